@@ -217,12 +217,7 @@ extension Lab {
     func askAll<Answer: Sendable>(
         _ query: @escaping @Sendable (Int) async throws -> Answer?
     ) async -> [Answer?] {
-        await withTaskGroup(of: (Int, Answer?).self) { group in
-            for port in ports.all { group.addTask { (port, try? await query(port)) } }
-            var answers: [Int: Answer] = [:]
-            for await (port, answer) in group { answers[port] = answer }
-            return ports.all.map { answers[$0] }
-        }
+        await ports.all.concurrentMap { port -> Answer? in try? await query(port) }
     }
 }
 

@@ -1,4 +1,5 @@
 import ClusterModel
+import RESP
 import ServerConnection
 
 /// Connections to many nodes, with a bound on the sockets that are open at once.
@@ -82,6 +83,13 @@ actor ConnectionPool {
         let result = await body(connection)
         await keep(connection, to: node)
         return result
+    }
+
+    /// Sends commands on a pooled connection; nil unless all of them are answered.
+    nonisolated func send(_ commands: [RESPCommand], to node: Endpoint, until deadline: ContinuousClock.Instant) async
+        -> [RESPValue]?
+    {
+        await withConnection(to: node, until: deadline) { try? await $0.send(commands, deadline: deadline) } ?? nil
     }
 
     /// The idle connection to a node; its permit goes to the caller.

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 
 /// Counts keys on a cluster's masters, and records where that failed.
 struct KeyCounter {
@@ -40,22 +41,18 @@ struct KeyCounter {
         _ masters: [NodeSample],
         body: @escaping @Sendable (KeyQuery, NodeSample) async throws(KeyCountError) -> KeyCounts
     ) async -> KeyCounts {
-        await withTaskGroup(of: KeyCounts.self) { group in
-            for node in masters {
-                group.addTask {
-                    let start = max(deadline, .now + KeyQuery.timeout)
-                    let counts = await pool.withConnection(to: node.endpoint, until: start) { connection in
-                        let query = KeyQuery(connection: connection, node: node, deadline: deadline)
-                        do throws(KeyCountError) {
-                            return try await body(query, node)
-                        } catch {
-                            return KeyCounts(error)
-                        }
-                    }
-                    return counts ?? KeyCounts(.noConnection(node.name))
+        let byNode = await masters.concurrentMap { node -> KeyCounts in
+            let start = max(deadline, .now + KeyQuery.timeout)
+            let counts = await pool.withConnection(to: node.endpoint, until: start) { connection in
+                let query = KeyQuery(connection: connection, node: node, deadline: deadline)
+                do throws(KeyCountError) {
+                    return try await body(query, node)
+                } catch {
+                    return KeyCounts(error)
                 }
             }
-            return await group.reduce(into: KeyCounts()) { $0 += $1 }.sorted
+            return counts ?? KeyCounts(.noConnection(node.name))
         }
+        return byNode.reduce(into: KeyCounts(), +=).sorted
     }
 }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Keyspace
+import Platform
 import ServerConnection
 
 /// What a scan learns from a sample of the keys; `rcdoctor keys` reads them all.
@@ -27,22 +28,17 @@ struct MasterSample: Sendable {
     private(set) var group: KeyGroupFact?
 
     static func all(of nodes: [NodeSample], pool: ConnectionPool, deadline: ContinuousClock.Instant) async -> [Self] {
-        await withTaskGroup(of: Self?.self) { group in
-            for node in nodes where isWorthSampling(node) {
-                group.addTask {
-                    await pool.withConnection(to: node.endpoint, until: deadline) { connection in
-                        var sample = MasterSample(node: node.name)
-                        var reader = KeyReader(connection, deadline: deadline)
-                        try? await sample.read(node, reader: &reader)
-                        // Later queries on this connection expect the first database.
-                        try? await reader.select(0)
-                        return sample
-                    }
-                }
+        let samples = await nodes.filter(isWorthSampling).concurrentMap { node in
+            await pool.withConnection(to: node.endpoint, until: deadline) { connection in
+                var sample = MasterSample(node: node.name)
+                var reader = KeyReader(connection, deadline: deadline)
+                try? await sample.read(node, reader: &reader)
+                // Later queries on this connection expect the first database.
+                try? await reader.select(0)
+                return sample
             }
-            return await group.reduce(into: [Self]()) { if let sample = $1 { $0.append(sample) } }
-                .sorted { $0.node < $1.node }
         }
+        return samples.compactMap(\.self).sorted { $0.node < $1.node }
     }
 
     private mutating func read(_ master: NodeSample, reader: inout KeyReader) async throws(KeyReader.ReadError) {

@@ -1,5 +1,6 @@
 import ClusterModel
 package import Keyspace
+import Platform
 import Synchronization
 
 /// What `rcdoctor keys` reads, and how fast.
@@ -40,18 +41,10 @@ package struct KeyspaceCollector: Sendable {
         let shared = SharedTally(options, expected: shards.reduce(0) { $0.plus($1.keys) })
         // A shard with an LFU policy needs a second connection.
         let width = max(1, access.maxConnections / 2)
-        let results = await withTaskGroup(of: ShardReader.self) { group in
-            var results: [ShardReader] = []
-            for (index, shard) in shards.enumerated() {
-                if index >= width, let done = await group.next() { results.append(done) }
-                group.addTask {
-                    var reader = ShardReader(shard, index: index, access: access, options: options, shared: shared)
-                    await reader.run()
-                    return reader
-                }
-            }
-            for await done in group { results.append(done) }
-            return results.sorted { $0.index < $1.index }
+        let results = await Array(shards.enumerated()).limitedMap(width) { index, shard in
+            var reader = ShardReader(shard, index: index, access: access, options: options, shared: shared)
+            await reader.run()
+            return reader
         }
         report.sources = results.map(\.source)
         report.notes += results.flatMap { reader in reader.notes.map { (reader.source.name, $0) } }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import ServerConnection
 
@@ -17,20 +18,16 @@ struct StreamSearch {
     let deadline: ContinuousClock.Instant
 
     func search(_ nodes: [NodeSample]) async -> [ConsumerGroupFact] {
-        await withTaskGroup(of: [ConsumerGroupFact].self) { tasks in
-            for node in nodes where Self.isWorthSearching(node) {
-                tasks.addTask {
-                    await pool.withConnection(to: node.endpoint, until: deadline) { connection in
-                        var facts: [ConsumerGroupFact] = []
-                        for key in await streams(connection) {
-                            facts += await groups(of: key, node: node, connection: connection)
-                        }
-                        return facts
-                    } ?? []
+        let byNode = await nodes.filter(Self.isWorthSearching).concurrentMap { node -> [ConsumerGroupFact] in
+            await pool.withConnection(to: node.endpoint, until: deadline) { connection in
+                var facts: [ConsumerGroupFact] = []
+                for key in await streams(connection) {
+                    facts += await groups(of: key, node: node, connection: connection)
                 }
-            }
-            return await tasks.reduce(into: [], +=).sorted { ($0.node, $0.slot) < ($1.node, $1.slot) }
+                return facts
+            } ?? []
         }
+        return byNode.joined().sorted { ($0.node, $0.slot) < ($1.node, $1.slot) }
     }
 
     private func streams(_ connection: ServerConnection) async -> ArraySlice<[UInt8]> {

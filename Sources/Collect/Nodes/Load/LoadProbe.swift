@@ -113,10 +113,8 @@ package struct LoadProbe: Sendable {
         let pool = ConnectionPool(access)
         let usage = await nodes.limitedMap(max(1, access.maxConnections)) { node -> Double in
             let deadline = ContinuousClock.now + access.timeout
-            let reply = await pool.withConnection(to: node.endpoint, until: deadline) {
-                try? await $0.send([RESPCommand("INFO", "cpu")], deadline: deadline).first?.string
-            }
-            guard let text = reply ?? nil, let since = node.answeredAt else { return .infinity }
+            let reply = await pool.send([RESPCommand("INFO", "cpu")], to: node.endpoint, until: deadline)?.first?.string
+            guard let text = reply, let since = node.answeredAt else { return .infinity }
             func seconds(_ info: InfoText?) -> Double {
                 ["used_cpu_sys", "used_cpu_user"].reduce(0) { $0 + (info?[$1].flatMap(Double.init) ?? 0) }
             }

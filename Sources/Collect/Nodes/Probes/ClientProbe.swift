@@ -35,14 +35,10 @@ package struct ClientProbe: Sendable {
         let answered = nodes.filter { $0.state == .answered && !$0.isSentinel }
         var sample = Sample()
         if let user {
-            sample.permissions = await withTaskGroup(of: [UserPermissionFact].self) { group in
-                for node in answered {
-                    group.addTask { await permissions(of: user, at: node, pool: pool, timeout: access.timeout) }
-                }
-                return await group.reduce(into: []) { $0 += $1 }.sorted {
-                    ($0.node, $0.command) < ($1.node, $1.command)
-                }
+            let facts = await answered.concurrentMap {
+                await permissions(of: user, at: $0, pool: pool, timeout: access.timeout)
             }
+            sample.permissions = facts.joined().sorted { ($0.node, $0.command) < ($1.node, $1.command) }
         }
         await pool.closeAll()
         if measuresOnlyWithQueues, !answered.contains(where: QueueSearch.isWorthMeasuring) { return sample }
@@ -67,11 +63,9 @@ package struct ClientProbe: Sendable {
         }
         guard !questions.isEmpty else { return [] }
         let deadline = ContinuousClock.now + timeout
-        let answer = await pool.withConnection(to: node.endpoint, until: deadline) {
-            try? await $0.send(questions, deadline: deadline)
-        }
+        let answer = await pool.send(questions, to: node.endpoint, until: deadline)
         // A denied command yields a string with the reason; an error means that DRYRUN itself failed.
-        return zip(needed, (answer ?? nil) ?? []).compactMap { arguments, reply in
+        return zip(needed, answer ?? []).compactMap { arguments, reply in
             guard reply.error == nil, let text = reply.string, let command = ServerCommand.find(arguments) else {
                 return nil
             }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import ServerConnection
 
@@ -64,68 +65,51 @@ struct FollowUpCollector {
             [.refused, .timedOut, .unreachable].contains($0.state) && !access.isTunnelled($0.endpoint)
         }
         guard !lost.isEmpty, let view = sample.nodes.lazy.compactMap(\.nodes).first else { return [] }
-        return await withTaskGroup(of: ProbeFact.self) { group in
-            for node in lost {
-                guard let line = view.nodes.first(where: { $0.endpoint == node.endpoint }) else { continue }
-                let target = Endpoint(host: line.host, port: line.busPort ?? line.port + NodePorts.busOffset)
-                group.addTask {
-                    let probe = await access.probe(target, deadline: .now + .milliseconds(500))
-                    return ProbeFact(bus: probe, node: node.name, target: target)
-                }
-            }
-            return await group.reduce(into: []) { $0.append($1) }.sorted { $0.node < $1.node }
+        let facts = await lost.concurrentMap { node -> ProbeFact? in
+            guard let line = view.nodes.first(where: { $0.endpoint == node.endpoint }) else { return nil }
+            let target = Endpoint(host: line.host, port: line.busPort ?? line.port + NodePorts.busOffset)
+            let probe = await access.probe(target, deadline: .now + .milliseconds(500))
+            return ProbeFact(bus: probe, node: node.name, target: target)
         }
+        return facts.compactMap(\.self).sorted { $0.node < $1.node }
     }
 
     /// What each replica without a link is waiting for: INFO says only that the link is down.
     private func linkStates(_ sample: LiveSample) async -> [ProbeFact] {
-        await withTaskGroup(of: ProbeFact?.self) { group in
-            for node in sample.nodes {
-                guard let info = node.info, let link = ReplicationInfo(info), link.linkStatus == .down,
-                    let host = link.masterHost, let port = link.masterPort
-                else { continue }
-                group.addTask {
-                    let answer = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
-                        try? await connection.send([RESPCommand("ROLE")], deadline: deadline)
-                    }
-                    guard let role = (answer ?? nil)?.first?.array, role.count > 3,
-                        let state = role[3].string.flatMap(ProbeResult.init)
-                    else { return nil }
-                    return ProbeFact(
-                        kind: .replicationState,
-                        node: node.name,
-                        target: Endpoint(host: host, port: port).description,
-                        ok: state == .connected,
-                        result: state
-                    )
-                }
-            }
-            return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }.sorted { $0.node < $1.node }
+        let facts = await sample.nodes.concurrentMap { node -> ProbeFact? in
+            guard let info = node.info, let link = ReplicationInfo(info), link.linkStatus == .down,
+                let host = link.masterHost, let port = link.masterPort
+            else { return nil }
+            let answer = await pool.send([RESPCommand("ROLE")], to: node.endpoint, until: deadline)
+            guard let role = answer?.first?.array, role.count > 3,
+                let state = role[3].string.flatMap(ProbeResult.init)
+            else { return nil }
+            return ProbeFact(
+                kind: .replicationState,
+                node: node.name,
+                target: Endpoint(host: host, port: port).description,
+                ok: state == .connected,
+                result: state
+            )
         }
+        return facts.compactMap(\.self).sorted { $0.node < $1.node }
     }
 
     /// Whether clients wait for keyspace notifications on nodes that send none; patterns can't be listed.
     private func keyEvents(_ sample: LiveSample) async -> [ProbeFact] {
-        await withTaskGroup(of: ProbeFact?.self) { group in
-            for node in sample.nodes where node.config?["notify-keyspace-events"]?.isEmpty == true {
-                // Listing takes the server as long as KEYS would.
-                guard let channels = node.info?["pubsub_channels"].flatMap({ Int($0) }),
-                    (1...10_000).contains(channels),
-                    node.details?.mayRead(with: ["pubsub|channels"]) == true
-                else { continue }
-                group.addTask {
-                    let answer = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
-                        try? await connection.send(
-                            [RESPCommand("PUBSUB", "CHANNELS", "__key[se]????@*")],
-                            deadline: deadline
-                        )
-                    }
-                    guard (answer ?? nil)?.first?.array?.isEmpty == false else { return nil }
-                    return ProbeFact(kind: .keyEvents, node: node.name, target: node.name, ok: false, result: .off)
-                }
-            }
-            return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }.sorted { $0.node < $1.node }
+        let silent = sample.nodes.filter { $0.config?["notify-keyspace-events"]?.isEmpty == true }
+        let facts = await silent.concurrentMap { node -> ProbeFact? in
+            // Listing takes the server as long as KEYS would.
+            guard let channels = node.info?["pubsub_channels"].flatMap({ Int($0) }),
+                (1...10_000).contains(channels),
+                node.details?.mayRead(with: ["pubsub|channels"]) == true
+            else { return nil }
+            let command = RESPCommand("PUBSUB", "CHANNELS", "__key[se]????@*")
+            let answer = await pool.send([command], to: node.endpoint, until: deadline)
+            guard answer?.first?.array?.isEmpty == false else { return nil }
+            return ProbeFact(kind: .keyEvents, node: node.name, target: node.name, ok: false, result: .off)
         }
+        return facts.compactMap(\.self).sorted { $0.node < $1.node }
     }
 
     /// Rereads each node's counters: an increase within milliseconds shows current activity.
@@ -133,25 +117,19 @@ struct FollowUpCollector {
         let lines = SharedLines()
         let sections = ["stats", "errorstats", "cpu", "commandstats"] + (rateWindow > .zero ? ["persistence"] : [])
         let commands = sections.map { RESPCommand("INFO", .text($0)) }
-        return await withTaskGroup(of: [RateFact].self) { group in
-            for node in sample.nodes where node.state == .answered {
-                guard let answeredAt = node.answeredAt else { continue }
-                group.addTask {
-                    if rateWindow > .zero { try? await Task.sleep(until: answeredAt + rateWindow) }
-                    let answers = await pool.withConnection(to: node.endpoint, until: deadline) { connection in
-                        try? await connection.send(commands, deadline: deadline)
-                    }
-                    let now = ContinuousClock.now
-                    guard let replies = answers ?? nil, let earlier = node.counters() else { return [] }
-                    let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
-                    let commandStats = later.entries(in: "commandstats")
-                    // One failed command says little about a window of milliseconds.
-                    return Counters(later, commandStats: commandStats, at: now).rates(since: earlier, node: node.name)
-                        .filter { rateWindow > .zero || !$0.name.hasPrefix("cmd") }
-                }
-            }
-            let byNode = await group.reduce(into: [[RateFact]]()) { if !$1.isEmpty { $0.append($1) } }
-            return byNode.sorted { $0[0].node < $1[0].node }.flatMap(\.self)
+        let answered = sample.nodes.filter { $0.state == .answered }.sorted { $0.name < $1.name }
+        let rates = await answered.concurrentMap { node -> [RateFact] in
+            guard let answeredAt = node.answeredAt else { return [] }
+            if rateWindow > .zero { try? await Task.sleep(until: answeredAt + rateWindow) }
+            let answers = await pool.send(commands, to: node.endpoint, until: deadline)
+            let now = ContinuousClock.now
+            guard let replies = answers, let earlier = node.counters() else { return [] }
+            let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
+            let commandStats = later.entries(in: "commandstats")
+            // One failed command says little about a window of milliseconds.
+            return Counters(later, commandStats: commandStats, at: now).rates(since: earlier, node: node.name)
+                .filter { rateWindow > .zero || !$0.name.hasPrefix("cmd") }
         }
+        return rates.flatMap(\.self)
     }
 }

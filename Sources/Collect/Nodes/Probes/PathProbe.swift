@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import ServerConnection
 
@@ -58,12 +59,8 @@ struct PathProbe {
     }
 
     private func measureLoss(to node: NodeSample) async -> ProbeFact {
-        let lost = await withTaskGroup(of: Bool.self) { group in
-            for _ in 0..<Self.attempts {
-                group.addTask { await isAttemptLost(to: node) }
-            }
-            return await group.reduce(into: 0) { $0 += $1 ? 1 : 0 }
-        }
+        let outcomes = await Array(0..<Self.attempts).concurrentMap { _ in await isAttemptLost(to: node) }
+        let lost = outcomes.count { $0 }
         let isLossy = (1..<Self.attempts).contains(lost)
         return ProbeFact(
             kind: .path,

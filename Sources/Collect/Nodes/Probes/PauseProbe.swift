@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import ServerConnection
 
@@ -15,17 +16,13 @@ struct PauseProbe {
     func run(_ nodes: [NodeSample]) async -> [ProbeFact] {
         // In a large cluster some client is already blocked, which CLIENT LIST shows.
         guard nodes.count <= access.maxConnections else { return [] }
-        return await withTaskGroup(of: ProbeFact?.self) { group in
-            for node in nodes where Self.hidesPauses(node) {
-                group.addTask {
-                    await pool.acquirePermit()
-                    let fact = await ask(node)
-                    await pool.releasePermit()
-                    return fact
-                }
-            }
-            return await group.reduce(into: []) { if let fact = $1 { $0.append(fact) } }.sorted { $0.node < $1.node }
+        let facts = await nodes.filter(Self.hidesPauses).concurrentMap { node in
+            await pool.acquirePermit()
+            let fact = await ask(node)
+            await pool.releasePermit()
+            return fact
         }
+        return facts.compactMap(\.self).sorted { $0.node < $1.node }
     }
 
     /// Uses a separate connection, as it may block.

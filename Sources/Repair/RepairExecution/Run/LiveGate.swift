@@ -137,18 +137,12 @@ actor LiveGate {
 
     private func refresh(_ nodes: Set<String>) async {
         let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
-        let answers = await withTaskGroup(of: (String, [RESPValue]?).self) { group in
-            for node in nodes where connections.endpoints[node] != nil {
-                // A node that did not answer the scan gets a short timeout, so that it doesn't delay every step.
-                let within: Duration =
-                    [.unknown, .none].contains(gate.copies[node].place) ? .milliseconds(300) : .seconds(5)
-                group.addTask { [connections] in
-                    (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
-                }
-            }
-            var answers: [(String, [RESPValue]?)] = []
-            for await answer in group { answers.append(answer) }
-            return answers
+        let silent = nodes.filter { [.unknown, .none].contains(gate.copies[$0].place) }
+        let known = Array(nodes).filter { connections.endpoints[$0] != nil }
+        let answers = await known.concurrentMap { [connections] node in
+            // A node that did not answer the scan gets a short timeout, so that it doesn't delay every step.
+            let within: Duration = silent.contains(node) ? .milliseconds(300) : .seconds(5)
+            return (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
         }
         for (node, replies) in answers {
             let old = gate.copies[node]
