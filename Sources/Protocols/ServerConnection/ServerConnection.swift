@@ -57,23 +57,18 @@ package final class ServerConnection: Sendable {
             throw ConnectionError(.wouldWrite(command: ReadOnlyCommands.title(command)), address: address)
         }
         guard !commands.isEmpty else { return [] }
-        let batch = Batch(
-            bytes: ByteBuffer(bytes: RESPEncoder.encode(commands)),
-            count: commands.count,
-            deadline: .now() + deadline.remaining,
-            started: .now,
-            promise: channel.eventLoop.makePromise()
-        )
+        let bytes = RESPEncoder.encode(commands)
+        let started = ContinuousClock.now
         do {
-            let replies = commands.withoutSecrets(try await replies(to: batch))
-            log(commands, replies: replies, since: batch.started)
+            let replies = commands.withoutSecrets(
+                try await replies(to: bytes, count: commands.count, deadline: deadline)
+            )
+            log(commands, replies: replies, since: started)
             return replies
-        } catch let error as ConnectionError {
+        } catch {
             let error = commands.withoutSecrets(error)
             Self.logger.info("\(error)")
             throw error
-        } catch {
-            throw ConnectionError(ConnectionError.Kind(error, host: address.host), address: address)
         }
     }
 
@@ -88,19 +83,7 @@ package final class ServerConnection: Sendable {
             throw ConnectionError(.wouldWrite(command: ReadOnlyCommands.title(command)), address: address)
         }
         guard keys.count > 0 else { return [] }
-        let batch = Batch(
-            bytes: ByteBuffer(bytes: keys.bytes),
-            count: keys.count,
-            deadline: .now() + deadline.remaining,
-            started: .now,
-            promise: channel.eventLoop.makePromise()
-        )
-        do {
-            return try await replies(to: batch)
-        } catch {
-            throw error as? ConnectionError
-                ?? ConnectionError(ConnectionError.Kind(error, host: address.host), address: address)
-        }
+        return try await replies(to: keys.bytes, count: keys.count, deadline: deadline)
     }
 
     /// Logs command names only: arguments may be passwords or keys.
@@ -127,14 +110,9 @@ package final class ServerConnection: Sendable {
     ) async -> String? {
         // SUBSCRIBE itself is answered with a push message.
         let commands = [RESPCommand("HELLO", "3"), RESPCommand("SUBSCRIBE", .text(channel))]
-        let batch = Batch(
-            bytes: ByteBuffer(bytes: RESPEncoder.encode(commands)),
-            count: 1,
-            deadline: .now() + deadline.remaining,
-            started: .now,
-            promise: self.channel.eventLoop.makePromise()
-        )
-        guard (try? await replies(to: batch)) != nil else { return nil }
+        guard (try? await replies(to: RESPEncoder.encode(commands), count: 1, deadline: deadline)) != nil else {
+            return nil
+        }
         while ContinuousClock.now < deadline, !Task.isCancelled {
             for push in await drainPushes() {
                 guard let parts = push.array, parts.count == 3, parts[0].string == "message" else { continue }
@@ -167,12 +145,26 @@ package final class ServerConnection: Sendable {
         channel.close(promise: nil)
     }
 
-    private func replies(to batch: Batch) async throws -> [RESPValue] {
-        try await withTaskCancellationHandler {
-            channel.eventLoop.execute { [handler] in handler.value.submit(batch) }
-            return try await batch.promise.futureResult.get()
-        } onCancel: {
-            channel.eventLoop.execute { [handler] in handler.value.fail(.cancelled) }
+    private func replies(to bytes: [UInt8], count: Int, deadline: ContinuousClock.Instant) async throws(ConnectionError)
+        -> [RESPValue]
+    {
+        let batch = Batch(
+            bytes: ByteBuffer(bytes: bytes),
+            count: count,
+            deadline: .now() + deadline.remaining,
+            started: .now,
+            promise: channel.eventLoop.makePromise()
+        )
+        do {
+            return try await withTaskCancellationHandler {
+                channel.eventLoop.execute { [handler] in handler.value.submit(batch) }
+                return try await batch.promise.futureResult.get()
+            } onCancel: {
+                channel.eventLoop.execute { [handler] in handler.value.fail(.cancelled) }
+            }
+        } catch {
+            throw error as? ConnectionError
+                ?? ConnectionError(ConnectionError.Kind(error, host: address.host), address: address)
         }
     }
 }
