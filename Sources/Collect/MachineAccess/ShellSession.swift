@@ -1,3 +1,4 @@
+import ClusterModel
 import Foundation
 import Glibc
 import Platform
@@ -145,7 +146,7 @@ package struct ShellSession: Sendable {
         /// Extracts the complete answers.
         private mutating func extractAnswers() {
             var start = 0
-            while let found = position(from: max(start, searched)),
+            while let found = outputBuffer.firstOffset(of: delimiter, in: max(start, searched)..<outputBuffer.count),
                 let end = outputBuffer[(found + delimiter.count)...].firstIndex(of: UInt8(ascii: "\n"))
             {
                 let status = Int(String(decoding: outputBuffer[(found + delimiter.count)..<end], as: UTF8.self)) ?? 1
@@ -156,20 +157,6 @@ package struct ShellSession: Sendable {
             outputBuffer.removeFirst(start)
             // The mark may have arrived only in part.
             searched = max(0, outputBuffer.count - delimiter.count - 8)
-        }
-
-        private func position(from start: Int) -> Int? {
-            outputBuffer.withUnsafeBytes { raw in
-                guard let base = raw.baseAddress else { return nil }
-                var start = start
-                while start + delimiter.count <= raw.count,
-                    let found = memchr(base + start, Int32(delimiter[0]), raw.count - start - delimiter.count + 1)
-                {
-                    if memcmp(found, delimiter, delimiter.count) == 0 { return UnsafeRawPointer(found) - base }
-                    start = UnsafeRawPointer(found) - base + 1
-                }
-                return nil
-            }
         }
     }
 }

@@ -43,11 +43,31 @@ extension String {
 }
 
 extension UnsafeBufferPointer<UInt8> {
+    /// Where `part` first occurs within a range of offsets; nil if it is empty.
+    func firstOffset(of part: Self, in range: Range<Int>) -> Int? {
+        guard let baseAddress, let wanted = part.baseAddress, let head = part.first else { return nil }
+        var place = range.lowerBound
+        let last = range.upperBound - part.count
+        while place <= last, let hit = memchr(baseAddress + place, Int32(head), last - place + 1) {
+            place = UnsafeRawPointer(hit) - UnsafeRawPointer(baseAddress)
+            if memcmp(hit, wanted, part.count) == 0 { return place }
+            place += 1
+        }
+        return nil
+    }
+
     /// Whether the bytes are the same.
     func hasSameBytes(as other: [UInt8]) -> Bool {
         guard count == other.count else { return false }
         guard let baseAddress else { return true }
         return memcmp(baseAddress, other, count) == 0
+    }
+}
+
+extension [UInt8] {
+    /// Where `part` first occurs within a range of offsets; much faster than `firstRange(of:)`.
+    package func firstOffset(of part: [UInt8], in range: Range<Int>) -> Int? {
+        withUnsafeBufferPointer { whole in part.withUnsafeBufferPointer { whole.firstOffset(of: $0, in: range) } }
     }
 }
 

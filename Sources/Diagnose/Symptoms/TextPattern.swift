@@ -1,4 +1,4 @@
-import Glibc
+import ClusterModel
 
 /// A pasted text, prepared for matching: on one line, with one kind of quote, and without the credentials of URIs.
 struct PastedText {
@@ -51,7 +51,7 @@ struct PastedText {
     /// A library that misreads a URI repeats parts of the password as the host or the port.
     func mayBeCredential(_ value: String) -> Bool {
         value.contains("@")
-            || TextPattern.find(value.utf8.map(Self.fold), in: credentials, range: credentials.indices) != nil
+            || credentials.firstOffset(of: value.utf8.map(Self.fold), in: credentials.indices) != nil
     }
 
     /// The text before the `@` of the last word, followed by a space; empty if there is no `@`.
@@ -154,7 +154,7 @@ struct TextPattern {
         let bytes = isCaseSensitive ? text.bytes : text.folded
         var matches: [Match] = []
         var place = 0
-        while matches.count < Self.maxMatches, let start = Self.find(first, in: bytes, range: place..<bytes.count) {
+        while matches.count < Self.maxMatches, let start = bytes.firstOffset(of: first, in: place..<bytes.count) {
             var fields: [Field: String] = [:]
             place = start + 1
             guard !Self.splitsWord(bytes, at: start),
@@ -190,23 +190,9 @@ struct TextPattern {
             guard case .literal(let next)? = rest.first else { return nil }
             let limit = min(bytes.count, place + Self.maxGap)
             var from = place
-            while let start = Self.find(next, in: bytes, range: from..<limit) {
+            while let start = bytes.firstOffset(of: next, in: from..<limit) {
                 if let end = match(rest, at: start, bytes: bytes, text: text, fields: &fields) { return end }
                 from = start + 1
-            }
-            return nil
-        }
-    }
-
-    fileprivate static func find(_ literal: [UInt8], in bytes: [UInt8], range: Range<Int>) -> Int? {
-        bytes.withUnsafeBytes { buffer -> Int? in
-            guard let base = buffer.baseAddress, let head = literal.first else { return nil }
-            var place = range.lowerBound
-            let last = range.upperBound - literal.count
-            while place <= last, let hit = memchr(base + place, Int32(head), last - place + 1) {
-                place = UnsafeRawPointer(hit) - base
-                if memcmp(hit, literal, literal.count) == 0 { return place }
-                place += 1
             }
             return nil
         }

@@ -1,5 +1,3 @@
-import Glibc
-
 /// Maps message text to event kinds.
 ///
 /// Compared in lower case with `primary` written `master` and `slave` written `replica`, so that one line covers all
@@ -365,21 +363,8 @@ extension String {
     func containsBytes(of part: String) -> Bool {
         var text = self
         var part = part
-        return text.withUTF8 { whole in part.withUTF8 { whole.containsBytes(of: $0) } }
-    }
-}
-
-extension UnsafeBufferPointer<UInt8> {
-    fileprivate func containsBytes(of part: UnsafeBufferPointer<UInt8>) -> Bool {
-        guard let wanted = part.baseAddress, let first = part.first, var start = baseAddress else {
-            return part.isEmpty
+        return text.withUTF8 { whole in
+            part.withUTF8 { $0.isEmpty || whole.firstOffset(of: $0, in: whole.indices) != nil }
         }
-        var left = count
-        while left >= part.count, let found = memchr(start, Int32(first), left - part.count + 1) {
-            if memcmp(found, wanted, part.count) == 0 { return true }
-            left -= UnsafeRawPointer(found) - UnsafeRawPointer(start) + 1
-            start = start + (UnsafeRawPointer(found) - UnsafeRawPointer(start)) + 1
-        }
-        return false
     }
 }

@@ -17,7 +17,7 @@ enum LogText {
         // `ERR unknown command 'AUTH', with args beginning with: 'the password'`
         for (sign, end) in endings {
             // Looking for one byte costs next to nothing, and few lines have any of them.
-            guard text.utf8.contains(sign), let cut = text.range(of: end) else { continue }
+            guard text.utf8.contains(sign), let cut = text.firstRange(of: end) else { continue }
             text = text[..<cut.lowerBound]
         }
         // The failed assertion is server source code, and a refusal has only known words.
@@ -101,12 +101,5 @@ enum LogText {
         if text.utf8.count <= limit, text.utf8.allSatisfy({ (0x20..<0x7F).contains($0) }) { return text }
         let short = text.count > limit ? text.prefix(limit - 1) + "…" : text[...]
         return String(short.map { $0.unicodeScalars.allSatisfy { $0.value >= 0x20 && $0.value != 0x7F } ? $0 : "." })
-    }
-}
-
-extension Substring {
-    /// The first occurrence of the other text.
-    fileprivate func range(of part: String) -> Range<Index>? {
-        ranges(of: part).first
     }
 }
