@@ -2,12 +2,14 @@ import Foundation
 
 /// A blocking TCP socket on this machine: all that a load or a proxy of the lab needs.
 struct PlainSocket: Sendable {
+    static let loopback = "127.0.0.1"
+
     let descriptor: Int32
 
     static func connect(_ port: Int) -> PlainSocket? {
         let socket = PlainSocket(descriptor: Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
         guard socket.descriptor >= 0 else { return nil }
-        let code = withAddress(port) { Glibc.connect(socket.descriptor, $0, $1) }
+        let code = withAddress(port, host: loopback) { Glibc.connect(socket.descriptor, $0, $1) }
         guard code == 0 else {
             socket.close()
             return nil
@@ -15,11 +17,12 @@ struct PlainSocket: Sendable {
         return socket
     }
 
-    static func listen(_ port: Int, backlog: Int32) -> PlainSocket? {
+    static func listen(_ port: Int, at host: String = loopback, backlog: Int32) -> PlainSocket? {
         let socket = PlainSocket(descriptor: Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
+        // As a server does: connections of an earlier one that linger in TIME_WAIT are no obstacle.
         var reuse: Int32 = 1
         setsockopt(socket.descriptor, SOL_SOCKET, SO_REUSEADDR, &reuse, socklen_t(MemoryLayout<Int32>.size))
-        guard withAddress(port, body: { bind(socket.descriptor, $0, $1) }) == 0,
+        guard withAddress(port, host: host, body: { bind(socket.descriptor, $0, $1) }) == 0,
             Glibc.listen(socket.descriptor, backlog) == 0
         else {
             socket.close()
@@ -62,11 +65,13 @@ struct PlainSocket: Sendable {
 
     func close() { Glibc.close(descriptor) }
 
-    private static func withAddress(_ port: Int, body: (UnsafePointer<sockaddr>, socklen_t) -> Int32) -> Int32 {
+    private static func withAddress(_ port: Int, host: String, body: (UnsafePointer<sockaddr>, socklen_t) -> Int32)
+        -> Int32
+    {
         var address = sockaddr_in()
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = in_port_t(port).bigEndian
-        address.sin_addr.s_addr = UInt32(0x7F00_0001).bigEndian
+        address.sin_addr.s_addr = inet_addr(host)
         return withUnsafePointer(to: &address) { pointer in
             pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) {
                 body($0, socklen_t(MemoryLayout<sockaddr_in>.size))
