@@ -59,14 +59,7 @@ package struct DifferenceReport {
 
     /// One line for each rule; all findings in verbose mode.
     private func findings(_ word: String, findings: [Finding]) -> String {
-        var order: [String] = []
-        var groups: [String: [Finding]] = [:]
-        for finding in findings {
-            let key = verbose ? finding.id : finding.rule.id
-            if groups[key] == nil { order.append(key) }
-            groups[key, default: []].append(finding)
-        }
-        return order.compactMap { groups[$0] }.map { group in
+        findings.grouped { verbose ? $0.id : $0.rule.id }.map { group in
             let more = group.count > 1 ? style.language.andMoreLikeIt(group.count - 1) : ""
             let first = group[0]
             return TerminalText.entry(

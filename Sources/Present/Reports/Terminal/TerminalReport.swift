@@ -131,15 +131,11 @@ package struct TerminalReport {
     /// Why rules were not evaluated on a capture, one line per reason.
     private var unevaluatedRules: String {
         guard capture != nil else { return "" }
-        var order: [String] = []
-        var counts: [String: Int] = [:]
-        for outcome in report.diagnosis.outcomes {
-            guard case .notEvaluated(let reason) = outcome.status else { continue }
-            if counts[reason] == nil { order.append(reason) }
-            counts[reason, default: 0] += 1
+        let reasons = report.diagnosis.outcomes.compactMap { outcome -> String? in
+            if case .notEvaluated(let reason) = outcome.status { reason } else { nil }
         }
-        return order.map {
-            entry(style.localized("not evaluated"), text: "\(style.language.rules(counts[$0] ?? 0)): \($0)")
+        return reasons.grouped(by: \.self).map {
+            entry(style.localized("not evaluated"), text: "\(style.language.rules($0.count)): \($0[0])")
         }.joined()
     }
 
