@@ -1,3 +1,5 @@
+import Glibc
+
 /// The time of a log line, as far as the line gives it.
 package struct LogTime: Sendable, Hashable {
     /// Nil in logs of Redis 3.0 to 4.0, which leave the year out.
@@ -119,21 +121,16 @@ extension LogTime {
     }
 
     private init(unixMilliseconds: Int) {
-        let seconds = unixMilliseconds / 1000
-        let days = seconds / 86_400 + 719_468
-        let era = days / 146_097
-        let ofEra = days - era * 146_097
-        let yearOfEra = (ofEra - ofEra / 1460 + ofEra / 36_524 - ofEra / 146_096) / 365
-        let ofYear = ofEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let shifted = (5 * ofYear + 2) / 153
-        let month = shifted < 10 ? shifted + 3 : shifted - 9
+        var seconds = unixMilliseconds / 1000
+        var parts = tm()
+        gmtime_r(&seconds, &parts)
         self.init(
-            year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0),
-            month: month,
-            day: ofYear - (153 * shifted + 2) / 5 + 1,
-            hour: seconds % 86_400 / 3600,
-            minute: seconds % 3600 / 60,
-            second: seconds % 60,
+            year: Int(parts.tm_year) + 1900,
+            month: Int(parts.tm_mon) + 1,
+            day: Int(parts.tm_mday),
+            hour: Int(parts.tm_hour),
+            minute: Int(parts.tm_min),
+            second: Int(parts.tm_sec),
             millisecond: unixMilliseconds % 1000,
             zone: "Z"
         )
