@@ -7,7 +7,6 @@ package struct NodeLoad: Sendable {
     /// Share of the measurement in which its main thread worked.
     package let busyPercent: Int
     package let commandsPerSecond: Int
-    package let medianMilliseconds: Double
     package let worstMilliseconds: Int
     /// The duration of the measurement.
     package let seconds: Int
@@ -25,7 +24,7 @@ package struct NodeLoad: Sendable {
     static func all(_ store: FactStore) throws -> [NodeLoad] {
         try store.read { db in
             let sql = """
-                SELECT node, min(100, busy_ms * 100 / max(1, window_ms)), commands * 1000 / max(1, window_ms), median_ms,
+                SELECT node, min(100, busy_ms * 100 / max(1, window_ms)), commands * 1000 / max(1, window_ms),
                     worst_ms, (window_ms + 500) / 1000
                 FROM ping_series WHERE busy_ms IS NOT NULL ORDER BY 2 DESC, node
                 """
@@ -38,9 +37,8 @@ package struct NodeLoad: Sendable {
                     node: row[0],
                     busyPercent: row[1],
                     commandsPerSecond: row[2],
-                    medianMilliseconds: row[3],
-                    worstMilliseconds: row[4],
-                    seconds: row[5],
+                    worstMilliseconds: row[3],
+                    seconds: row[4],
                     parts: try Row.fetchAll(db, sql: parts, arguments: [row[0] as String]).map { ($0[0], $0[1]) }
                 )
             }

@@ -330,14 +330,6 @@ extension History {
             .reversed()
     }
 
-    /// Problems that were open at a time, oldest first.
-    package func episodes(at time: Date) throws -> [Episode] {
-        try values(
-            "SELECT json FROM episode WHERE opened <= ?1 AND (closed IS NULL OR closed > ?1) ORDER BY opened, finding",
-            arguments: [time.milliseconds]
-        )
-    }
-
     /// Problems that were open at any time of a range, oldest first.
     package func episodes(_ range: Range<Date>) throws -> [Episode] {
         try values(

@@ -27,8 +27,6 @@ package struct Report: Sendable {
     package var repairTargets: [String] = []
     /// Shell-quoted options that make it connect in the same way.
     package var repairOptions: [String] = []
-    /// Config files were examined, and no node.
-    package var isOfFiles = false
     /// The servers were found with `--kubernetes` or `--docker`, so commands need no target.
     package var isOfContainers = false
     /// Remote machines were examined, and a repair may need access to them.

@@ -101,8 +101,8 @@ struct HistoryTests {
 
             let read = try #require(try folder.history(of: ["a"]))
             #expect(try read.events() == first.events)
-            #expect(try read.episodes(at: now + 30) == [episode])
-            #expect(try read.episodes(at: now + 61).isEmpty && read.openEpisodes().isEmpty)
+            #expect(try read.episodes((now + 30)..<(now + 31)) == [episode])
+            #expect(try read.episodes((now + 61)..<(now + 62)).isEmpty && read.openEpisodes().isEmpty)
             let growth = try read.growth(since: now)
             #expect(growth.map(\.amount) == [18] && growth.map(\.last) == [now + 60])
         }

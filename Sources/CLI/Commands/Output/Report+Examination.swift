@@ -40,7 +40,6 @@ extension Report {
         repairTargets = examination.targets.map(Shell.path)
         repairOptions = examination.sample.commandLine.allOptions
         nextStep = snapshot == nil ? plan?.next : nil
-        isOfFiles = examination.kind == .files
         isOfContainers = !examination.machines.allContainers.isEmpty
         hasMachines = !examination.machines.isLocalOnly || isOfContainers
     }

@@ -15,8 +15,6 @@ enum LinkLayer {
         return place &* 0xC2B2_AE35
     }
 
-    static func isKnown(_ link: UInt32) -> Bool { [0, 1, 12, 14, 101, 108, 113, 228, 229, 276].contains(link) }
-
     @inline(never)
     private static func otherOffset(_ link: UInt32, bytes: UnsafeRawPointer, count: Int) -> Int {
         switch link {

@@ -388,7 +388,7 @@ struct ClientRecords: ~Copyable {
     mutating func notePair(_ request: PendingRequest, bytes: UnsafeRawPointer?, size: Int) {
         guard pairs != nil else { return }
         let reply = bytes.map { Array(UnsafeRawBufferPointer(start: $0, count: size)) } ?? []
-        pairs?.append(RequestReplyPair(requestEnd: request.end, replyBytes: reply, replySize: size))
+        pairs?.append(RequestReplyPair(requestEnd: request.end, replyBytes: reply))
     }
 
     /// Updates the location of a tracked key from a successful reply.
@@ -569,5 +569,4 @@ struct RequestReplyPair: Hashable {
     let requestEnd: UInt32
     /// The reply; empty if it was too long to keep.
     let replyBytes: [UInt8]
-    let replySize: Int
 }

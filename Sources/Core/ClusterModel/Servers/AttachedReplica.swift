@@ -9,10 +9,6 @@ package struct AttachedReplica: Sendable, Hashable {
     package var offset: Int64?
     /// Seconds since the last acknowledgement.
     package var lag: Int?
-    /// Keys that this version of rcdoctor does not know, and `type` (Valkey 8 on).
-    package var extras: [String: String] = [:]
-
-    package init() {}
 
     /// Reads `ip=127.0.0.1,port=17205,state=online,offset=14,lag=0`; what can't be read keeps its default.
     init(_ text: String) {
@@ -24,7 +20,7 @@ package struct AttachedReplica: Sendable, Hashable {
             case "state": state = value.text
             case "offset": offset = value.integer()
             case "lag": lag = value.integer()
-            case let other: extras[other] = value.text
+            default: break
             }
         }
     }

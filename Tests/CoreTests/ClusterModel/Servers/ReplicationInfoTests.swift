@@ -11,9 +11,6 @@ import Testing
         #expect(master.replicas.count == 1)
         #expect(attached.ip == "127.0.0.1" && (17204...17206).contains(attached.port) && attached.state == "online")
         #expect(attached.offset != nil && attached.lag != nil)
-        #expect(
-            attached.extras == (version.hasPrefix("valkey") && version != "valkey-7.2.7" ? ["type": "replica"] : [:])
-        )
 
         let replica = try #require(ReplicationInfo(infos.replica))
         #expect(replica.role == .replica && replica.linkStatus == .up && replica.masterHost == "127.0.0.1")
@@ -59,7 +56,7 @@ import Testing
         let info = InfoText("role:master\nslave0:ip=::1,port=x,,new=1,junk\nslave10:\nslave_priority:100\nslave:ip=a\n")
         let replicas = try #require(ReplicationInfo(info)).replicas
         #expect(replicas.count == 2)
-        #expect(replicas.first?.ip == "::1" && replicas.first?.port == 0 && replicas.first?.extras == ["new": "1"])
+        #expect(replicas.first?.ip == "::1" && replicas.first?.port == 0)
         #expect(ReplicationInfo(InfoText("role:sentinel")) == nil && ReplicationInfo(InfoText("")) == nil)
     }
 }
