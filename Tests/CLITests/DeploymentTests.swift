@@ -214,8 +214,8 @@ import Testing
             "scan", try fixture("compose-features"), try fixture("replicas-within-reach"),
         ])
         #expect(!run.output.contains("/[") && !run.output.contains("CONFIG SET m"), "\(run.output)")
-        #expect(run.output.contains("Give each container a volume"), "\(run.output)")
-        #expect(run.output.contains("  maxmemory '0'\n"), "\(run.output)")
+        #expect(run.output.contains("give each its own volume"), "\(run.output)")
+        #expect(run.output.contains("  # maxmemory 0\n"), "\(run.output)")
     }
 
     @Test("a config file that no mount provides makes the scan incomplete")

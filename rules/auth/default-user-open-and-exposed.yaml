@@ -31,14 +31,17 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: Be ready to set auth-pass on every Sentinel together with the password. Without it, the Sentinels consider
-          the servers down.
-        if: [not in cluster, all.sentinels]
+      - text: If Sentinels monitor these servers, scan a Sentinel instead, because they need the password too.
+        if: [not in cluster, not node.group]
+      - text: Give NEW_PASSWORD to the Sentinels, which otherwise consider the servers down.
+        if: node.group
+        on: all.sentinels
+        run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
       - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
-        on: all.servers
+        on: node.servers
         set: masterauth {NEW_PASSWORD}
       - text: Then require that password on all nodes. Clients need it from this point on.
-        on: all.servers
+        on: node.servers
         set: requirepass {NEW_PASSWORD}
 cases:
   protected_mode_off:
@@ -60,14 +63,17 @@ cases:
       - { node: node, config: requirepass }
     fix:
       - advice:
-          - text: Be ready to set auth-pass on every Sentinel together with the password. Without it, the Sentinels
-              consider the servers down.
-            if: [not in cluster, all.sentinels]
+          - text: If Sentinels monitor these servers, scan a Sentinel instead, because they need the password too.
+            if: [not in cluster, not node.group]
+          - text: Give NEW_PASSWORD to the Sentinels, which otherwise consider the servers down.
+            if: node.group
+            on: all.sentinels
+            run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
           - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
-            on: all.servers
+            on: node.servers
             set: masterauth {NEW_PASSWORD}
           - text: Then require that password on all nodes. Clients need it from this point on.
-            on: all.servers
+            on: node.servers
             set: requirepass {NEW_PASSWORD}
           - text: Turn protected-mode back on only after the password is set. Without a password, protected mode rejects
               all remote clients and replicas.

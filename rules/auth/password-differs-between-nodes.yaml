@@ -95,6 +95,9 @@ fix:
         if: how = other_password
         on: all.servers
         set: masterauth {NEW_PASSWORD}
+      - if: node.group
+        on: all.sentinels
+        run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
       - text: Then require that password on all nodes. Clients need it from this point on.
         if: how = other_password
         on: all.servers

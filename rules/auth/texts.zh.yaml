@@ -68,7 +68,8 @@ default-user-open-and-exposed:
     常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点设置 \
     masterauth，再设置 requirepass，否则从节点就会失去主节点。"
   fix:
-    - 设置密码的同时，要在每个 Sentinel 上设置 auth-pass，否则 Sentinel 会认为服务器已下线。
+    - 如果有 Sentinel 监控这些服务器，请改为扫描 Sentinel，因为它们也需要该密码。
+    - 把 NEW_PASSWORD 告诉各个 Sentinel，否则它们会认为服务器已下线。
     - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
     - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
   cases:
@@ -82,7 +83,8 @@ default-user-open-and-exposed:
       title: 保护模式已关闭，而且没有密码
       message: "{node:node} 的 protected-mode 为 no，没有密码，监听 {bind}"
       fix:
-        - 设置密码的同时，要在每个 Sentinel 上设置 auth-pass，否则 Sentinel 会认为服务器已下线。
+        - 如果有 Sentinel 监控这些服务器，请改为扫描 Sentinel，因为它们也需要该密码。
+        - 把 NEW_PASSWORD 告诉各个 Sentinel，否则它们会认为服务器已下线。
         - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
         - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
         - 设置好密码之后再重新开启 protected-mode。没有密码时，保护模式会拒绝所有远程客户端和从节点。

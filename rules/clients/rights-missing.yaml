@@ -112,7 +112,7 @@ cases:
         WHERE f.last_refused IS NOT NULL
       )
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
-        GROUP_CONCAT(DISTINCT e.command) AS commands, e.user AS acl_user,
+        GROUP_CONCAT(DISTINCT e.command) AS commands, e.user AS acl_user, COALESCE(e.user, 'NAME') AS user,
         -- As ACL SETUSER takes it: +cluster|slots
         GROUP_CONCAT(DISTINCT IIF(e.command = '(unknown)' OR e.denied IN ('key', 'channel', 'unknown'), NULL,
           '+' || REPLACE(LOWER(e.command), ' ', '|'))) AS grant

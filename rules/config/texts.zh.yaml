@@ -290,7 +290,7 @@ wrong-unit:
     60），maxmemory 是字节，除非以 kb、mb 或 gb 结尾。手动查看：CONFIG GET 显示原始数字。"
   fix:
     - 把 {name} 设为 {wanted}，或其他单位正确的值。对于已停止的节点，改为修改配置文件。
-    - 设置 MEMORY_LIMIT，即带单位的预期上限，例如 {value}mb。对于已停止的节点，改为修改配置文件。
+    - 设置 MEMORY_LIMIT，即带单位的预期上限，例如 4gb。对于已停止的节点，改为修改配置文件。
   cases:
     milliseconds:
       impact: 健康的节点不断被标记为失败，主节点无故被取代

@@ -43,7 +43,7 @@ fix:
           instead.
         on: affected
         set: "{name} {wanted}"
-      - text: Set MEMORY_LIMIT, the intended limit with its unit, such as {value}mb. On a stopped node, change the
+      - text: Set MEMORY_LIMIT, the intended limit with its unit, such as 4gb. On a stopped node, change the
           config file instead.
         if: name = maxmemory
         on: affected

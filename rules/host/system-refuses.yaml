@@ -72,6 +72,8 @@ fix:
       - text: Rename the directory that has the name of the file. Docker creates such a directory if the source of a
           mount is missing.
         if: why = directory
+        shell: ls -l {node.dir}
+        read_only: true
       - text: If the server is a master, fail over first, because its newest data is not on disk. Then mount the volume
           again and restart the server.
         if: why = volume_lost

@@ -17,6 +17,10 @@ sql: |
   LEFT JOIN host_process AS h ON h.node = c.filter_node
   LEFT JOIN stopped_server AS s ON s.node = c.filter_node
   WHERE c.filter IS NOT NULL
+    -- A bus port that is open to the other members only is configured correctly.
+    AND NOT (c.origin = 'rcdoctor' AND c.purpose = 'bus'
+      AND EXISTS (SELECT 1 FROM node AS t WHERE t.node = c.target AND t.known_nodes > 1)
+      AND NOT EXISTS (SELECT 1 FROM broken_connection AS o WHERE o.target = c.target AND o.origin <> 'rcdoctor'))
   GROUP BY c.filter_node, c.filter
   UNION ALL
   -- Clients of one machine have reached the limit, others get through.
@@ -70,6 +74,11 @@ fix:
         where: host
         read_only: true
 tests:
+  - name: the bus port is closed to this host, and open to the members
+    given:
+      node: [{ node: "h:1", known_nodes: 6 }]
+      broken_connection: [{ origin: rcdoctor, target: "h:1", purpose: bus, filter_node: "h:1", filter: drop }]
+    expect: []
   - name: an outgoing filter, which blocks two other nodes
     given:
       broken_connection:

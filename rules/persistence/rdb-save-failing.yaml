@@ -36,7 +36,7 @@ sql: |
     GROUP BY p.node
   )
   SELECT f.*, IIF(f.effect = 'refuses', 'writes_fail', NULL) AS client_effect,
-    (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user,
+    (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user, f.data_dir AS folder,
     CASE WHEN f.why = 'disk_full' THEN 'disk_full' WHEN f.why <> 'folder_deleted' THEN NULL
       -- From 7.0 on, CONFIG SET refuses dir by default.
       WHEN f.version < 70000 THEN 'set_dir' WHEN f.role = 'master' THEN 'restart_master'

@@ -34,8 +34,8 @@ package enum RuleSkeleton {
               - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
             fix:
               - advice:
-              - text: See which commands are slow.
-                run: SLOWLOG GET 10
+                  - text: See which commands are slow.
+                    run: SLOWLOG GET 10
             tests:
               - name: a slow node
                 given:

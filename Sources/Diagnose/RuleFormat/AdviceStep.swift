@@ -60,7 +60,7 @@ package struct AdviceStep: Sendable, Hashable {
 /// The name in a placeholder of advice: a column, followed by any properties, as in `node.peer.host`.
 package struct AdviceReference {
     package enum Property: String {
-        case host, port, id, pid, dir, flavour, cli
+        case host, port, id, pid, dir, flavour, cli, group
         case busPort = "bus_port"
         case configFile = "config_file"
         case volumeAdvice = "volume_advice"

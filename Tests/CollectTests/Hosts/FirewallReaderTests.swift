@@ -7,6 +7,7 @@ import Testing
     @Test("a rule that names a set applies to the elements of that set")
     func sets() {
         let text = """
+            table inet guard {
             set banned {
                 elements = { 10.0.0.5 timeout 1h expires 59m, 203.0.113.0/24 }
             chain f2b {
@@ -14,6 +15,7 @@ import Testing
                 ip saddr @banned reject
             """
         #expect(FirewallReader.facts("db2", text: text).map(\.peers) == ["10.0.0.5 203.0.113.0/24"])
+        #expect(FirewallReader.facts("db2", text: text).map(\.nftTable) == ["inet guard"])
     }
 
     private func ranges(_ text: String) -> String {

@@ -21,6 +21,16 @@ import Testing
         }
     }
 
+    @Test("a path keeps neither its remote host nor the part after a space")
+    func paths() {
+        var scrubber = CellScrubber(scrubber: Scrubber(Pseudonyms()))
+        #expect(scrubber.scrub("192.0.2.7:/data", column: "real_path", of: "data_file", row: [:]) == "10.0.0.1:/data")
+        #expect(
+            scrubber.scrub("/a b/redis.conf", column: "value", of: "info", row: ["field": "config_file"])
+                == "/p1/redis.conf"
+        )
+    }
+
     @Test func embeddedIPv4() {
         var scrubber = Scrubber(Pseudonyms())
         #expect(scrubber.text("via 64:ff9b::10.9.8.7") == "via fd00::1")

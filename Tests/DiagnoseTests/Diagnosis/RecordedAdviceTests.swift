@@ -1,7 +1,6 @@
 import ClusterModel
 import Diagnosis
 import Facts
-import Foundation
 import GRDB
 import RepairPlanning
 import RuleFormat
@@ -26,25 +25,14 @@ import Testing
     func commands(_ name: String) async throws {
         let recorded = try await #require(RecordedCase.all[name]).value.examination
         var commands: Set<String> = []
-        //DUMP
-        try? recorded.store.save(to: URL(filePath: "/tmp/e/snap/\(name).rcd"))
-        //END
         for platform in [nil, ServerContainer.Platform.docker, .kubernetes] {
             var adviser = Adviser(try examination(recorded, on: platform))
-            for finding in recorded.diagnosis.findings {
+            for finding in recorded.diagnosis.findings where !finding.rule.advice.isEmpty {
                 let advice = adviser.advice(for: finding)
                 #expect(
-                    !advice.isEmpty || finding.rule.advice.allSatisfy { $0.kind == .kubectl },
+                    !advice.isEmpty || platform == .docker && name.hasPrefix("kubernetes-"),
                     "no step of \(finding.rule.id) applies"
                 )
-                //DUMP
-                try? advice.text.write(
-                    toFile:
-                        "/tmp/e/adv/\(platform?.rawValue ?? "host")~\(name)~\(finding.rule.id.replacing("/", with: "+"))",
-                    atomically: false,
-                    encoding: .utf8
-                )
-                //END
                 for command in advice.flatMap(\.commands) where commands.insert(command).inserted {
                     for name in Self.placeholders(in: command) where !Self.operatorInputs.contains(name) {
                         #expect(try lacks(name, for: finding, in: recorded.store), "\(finding.rule.id): \(command)")

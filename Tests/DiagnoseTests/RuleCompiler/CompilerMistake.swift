@@ -75,7 +75,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
     ]
 
     private static let unknownFormatter =
-        "unknown formatter in {seconds:colour}; expected one of node, address, slots, duration, bytes, limit, number, time, plural(word)"
+        "unknown formatter in {seconds:colour}; expected one of node, address, slots, duration, bytes, limit, number, time, words, plural(word)"
 
     private static let commands = [
         Self("[CONFIG, SET,", "[CONFG, SET,", "16:51", "no server knows the command 'CONFG', did you mean 'CONFIG'?"),

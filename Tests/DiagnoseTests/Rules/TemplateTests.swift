@@ -47,15 +47,15 @@ import Testing
             ("{secret:.x}", "write {secret:column.name}, not {secret:.x}"),
             (
                 "{node:}",
-                "unknown formatter in {node:}; expected one of node, address, slots, duration, bytes, limit, number, time, plural(word)"
+                "unknown formatter in {node:}; expected one of node, address, slots, duration, bytes, limit, number, time, words, plural(word)"
             ),
             (
                 "{node:Node}",
-                "unknown formatter in {node:Node}; expected one of node, address, slots, duration, bytes, limit, number, time, plural(word)"
+                "unknown formatter in {node:Node}; expected one of node, address, slots, duration, bytes, limit, number, time, words, plural(word)"
             ),
             (
                 "{keys:plural(key}",
-                "unknown formatter in {keys:plural(key}; expected one of node, address, slots, duration, bytes, limit, number, time, plural(word)"
+                "unknown formatter in {keys:plural(key}; expected one of node, address, slots, duration, bytes, limit, number, time, words, plural(word)"
             ),
         ]
     )

@@ -83,6 +83,7 @@ struct CellScrubber {
 
     private mutating func value(_ value: String, named name: String) -> String {
         if name == "masteruser" { return scrubber.user(value) }
+        if Self.paths.contains(name) { return scrubber.path(value) }
         if Self.hostFields.contains(name) { return scrubber.addresses(value) }
         if Self.freeTextFields.contains(name) { return scrubber.paths(value) }
         // INFO lists replicas, and the masters of a Sentinel, as pairs.

@@ -54,6 +54,8 @@ struct Scrubber {
         path.split(separator: "/", omittingEmptySubsequences: false).map { part in
             if Self.usualParts.contains(String(part)) || part.allSatisfy(\.isNumber) { return String(part) }
             if Self.isIPv4(String(part)) { return host(String(part)) }
+            // A file on another host is written as HOST:/PATH.
+            if part.hasSuffix(":") { return addresses(String(part.dropLast())) + ":" }
             let dot = part.lastIndex(of: ".") ?? part.endIndex
             let (stem, ending) = (part[..<dot], part[dot...])
             if stem.isEmpty { return String(part) }

@@ -10,7 +10,7 @@ package import Symptoms
 package struct AnswerReport {
     private let answer: Answer
     /// Nil if nothing was examined.
-    private let report: Report?
+    private var report: Report?
     private let style: TerminalStyle
     private let verbose: Bool
     /// Further open candidates are only named.
@@ -19,6 +19,8 @@ package struct AnswerReport {
     package init(_ answer: Answer, report: Report?, style: TerminalStyle, verbose: Bool = false) {
         self.answer = answer
         self.report = report
+        // An answer prints no next step, so its problems must show their advice.
+        self.report?.nextStep = nil
         self.style = style
         self.verbose = verbose
     }

@@ -77,6 +77,7 @@ struct AdviceFacts {
         case .host: return endpoint(of: node)?.host
         case .port: return Endpoint(node).map { String($0.port) }
         case .busPort: return self[node, "bus_port"] ?? Endpoint(node).map { String($0.port + NodePorts.busOffset) }
+        case .group: return examination.copies.sentinels.first { $0.members.contains(node) }?.group
         case .id, .pid, .dir, .configFile, .master: return self[node, property.rawValue]
         case .flavour: return flavour(of: node)
         case .cli: return CommandRenderer(facts: self).client(for: node)
@@ -88,6 +89,8 @@ struct AdviceFacts {
             let master = self[node, "master"] ?? node
             let members = replicas(of: master) + (running.contains(master) ? [master] : [])
             return members.isEmpty ? node : members.joined(separator: " ")
+        case .servers where !isCluster && !node.isEmpty:
+            return examination.copies.shard(of: node).map(\.node).filter(servers.contains).joined(separator: " ")
         case .servers: return servers.joined(separator: " ")
         case .masters: return having(role: "master").joined(separator: " ")
         case .sentinels: return having(role: "sentinel").joined(separator: " ")

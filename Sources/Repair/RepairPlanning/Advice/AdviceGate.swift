@@ -34,16 +34,15 @@ struct AdviceGate {
     private mutating func render(_ instruction: Instruction, followsDanger: Bool) -> Instruction {
         var result = instruction
         let verdicts = instruction.actions.flatMap(verdicts)
+        // Nobody saves a copy for a command that is run by hand, so even a presumably safe sync counts.
+        let dangers = verdicts.compactMap(\.self).filter { $0.mayLoseData || !$0.endangered.isEmpty }
         if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
             result.risk = .destructive
             result.notes = [facts.language.localized("This step is commented out too, as it may depend on that one.")]
-        } else if case let danger?? = verdicts.first(where: {
-            $0?.mayLoseData == true || $0?.endangered.isEmpty == false
-        }) {
-            // Nobody saves a copy for a command that is run by hand.
+        } else if !dangers.isEmpty {
             result.risk = .destructive
             let risk = facts.language.localized("Risk: this step may lose data, so it is commented out.")
-            result.notes = [risk] + [danger.refusal ?? danger.reasons.first].compactMap(\.self)
+            result.notes = [risk] + dangers.compactMap { $0.refusal ?? $0.reasons.first }.prefix(1)
         } else if instruction.risk == .unchecked || verdicts.contains(where: { $0 == nil }) {
             result.risk = .unchecked
             result.notes = [facts.language.localized("Risk: unchecked. rcdoctor can't tell what this step changes.")]
@@ -165,6 +164,8 @@ struct AdviceGate {
             if step.commandName == "BGSAVE" {
                 verdict.refusal = gate.evaluate(.set("save", .text("")), on: node).refusal
             }
+        // The server may have keys by the time the command is pasted.
+        case .erase: verdict.risk = .destructive
         case .set("requirepass", _): verdict.risk = max(verdict.risk, .disruptive)
         case .setUser(_, let rules) where rules.contains { $0.shown.hasPrefix("-") || $0.shown.hasPrefix("reset") }:
             verdict.risk = max(verdict.risk, .disruptive)

@@ -305,6 +305,11 @@ struct CommandRenderer {
                 ]
             }
         for rule in rules { writeOnHost(rule, of: node) }
+        if facts[node, "chain"] == nil {
+            notes.append(
+                language.localized("For nftables, firewalld or ufw, scan with --ssh as root to get their command.")
+            )
+        }
         notes.append(
             language.localized("Also add the rule to the saved firewall configuration, and to any security group.")
         )
@@ -322,7 +327,8 @@ struct CommandRenderer {
             let endpoint =
                 facts.endpoint(of: node) ?? node.flatMap { $0.contains(":") ? nil : Endpoint(host: $0, port: 0) }
             let isHere =
-                facts.examination.kind == .files || machines.localNodes.contains(node ?? "")
+                facts.examination.kind == .files
+                || machines.localNodes.contains(node ?? "") && !connection.machineOptions.contains("--via")
                 || endpoint?.isOnlyLocal == true && !connection.hasRemoteShell
             let remote = endpoint.flatMap {
                 connection.shell.commandLine(line, on: $0, routes: connection.routes, joining: ShellLine.joining)

@@ -218,8 +218,10 @@ package struct RepairPlanner: Sendable {
             if case .set(let name, let value) = step.action {
                 (action.kind, action.arguments) = (.set, [name, value.shown])
             }
-            let steps = [Instruction(examination.language.localized("To \(step.title):"), actions: [action])]
-            plan.advice += step.findings.map { RepairPlan.Advice(rule: step.rule, finding: $0, steps: steps) }
+            var advice = Instruction(examination.language.localized("To \(step.title):"), actions: [action])
+            // The command may contain a masked password.
+            advice.isOptional = true
+            plan.advice += step.findings.map { RepairPlan.Advice(rule: step.rule, finding: $0, steps: [advice]) }
         }
         plan.steps.removeAll { managed.contains($0.node) }
     }

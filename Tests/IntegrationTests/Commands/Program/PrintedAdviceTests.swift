@@ -8,8 +8,9 @@ extension RealClusters {
     @Suite struct PrintedAdviceTests {
         /// The redis-cli commands in which a person has nothing to fill in.
         private func commands(_ report: ScanReport) -> [String] {
-report.findings.flatMap { $0.fix?.adviceSteps ?? [] }.flatMap(\.commands).filter {
-$0.contains(/^(redis|valkey)-cli /) && !$0.contains(/[A-Z]_[A-Z]|HOST:PORT/) }
+            report.findings.flatMap { $0.fix?.adviceSteps ?? [] }.flatMap(\.commands).filter {
+                $0.contains(/^(redis|valkey)-cli\s/) && !$0.contains(/[A-Z]_[A-Z]|HOST:PORT/)
+            }
         }
 
         private func run(_ commands: [String], environment: [String: String], mustSucceed: Bool = true) async throws {
@@ -31,34 +32,34 @@ $0.contains(/^(redis|valkey)-cli /) && !$0.contains(/[A-Z]_[A-Z]|HOST:PORT/) }
             }
         }
 
-@Test(
-"pasting the advice clears a fault that has no repair",
-arguments: [
-("maxmemory-near", "memory/maxmemory-near"), ("maxmemory-over-ram", "memory/maxmemory-over-ram"),
-("oom-noeviction", "replication/master-maxmemory-smaller"),
-("replica-maxmemory-smaller", "replication/replica-maxmemory-smaller"),
-("min-replicas-unset", "replication/min-replicas-unset"), ("failover-waits", "topology/failover-waits"),
-("node-timeout-too-high", "config/node-timeout-too-high"),
-("maxclients-below-cluster-need", "clients/maxclients-below-cluster-need"),
-("hostname-missing", "network/hostname-missing-or-stale"), ("node-frozen", "host/process-stopped"),
-]
-)
-func clears(fault: String, rule: String) async throws {
-try await TestCluster.withLab { lab in
-try await lab.inject(fault)
-let before = try await lab.scan { $0.findings.contains { $0.rule == rule } }
-let fixes = before.findings.filter { $0.rule == rule }.compactMap(\.fix)
-let commands = fixes.flatMap(\.adviceSteps).flatMap(\.commands)
-try #require(!commands.isEmpty, "\(before.overview)")
-#expect(!fixes.contains(where: \.available) && !commands.contains { $0.hasPrefix("rcdoctor fix") })
-let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + commands).joined(separator: "\n"))
-let after = try await lab.scan { !$0.findings.contains { $0.rule == rule } }
-#expect(!after.findings.contains { $0.rule == rule }, "\(commands)\n\(run.text)")
-}
-}
+        @Test(
+            "pasting the advice clears a fault that has no repair",
+            arguments: [
+                ("maxmemory-near", "memory/maxmemory-near"), ("maxmemory-over-ram", "memory/maxmemory-over-ram"),
+                ("oom-noeviction", "replication/master-maxmemory-smaller"),
+                ("replica-maxmemory-smaller", "replication/replica-maxmemory-smaller"),
+                ("min-replicas-unset", "replication/min-replicas-unset"), ("failover-waits", "topology/failover-waits"),
+                ("node-timeout-too-high", "config/node-timeout-too-high"),
+                ("maxclients-below-cluster-need", "clients/maxclients-below-cluster-need"),
+                ("hostname-missing", "network/hostname-missing-or-stale"), ("node-frozen", "host/process-stopped"),
+            ]
+        )
+        func clears(fault: String, rule: String) async throws {
+            try await TestCluster.withLab { lab in
+                try await lab.inject(fault)
+                let before = try await lab.scan { $0.findings.contains { $0.rule == rule } }
+                let fixes = before.findings.filter { $0.rule == rule }.compactMap(\.fix)
+                let commands = fixes.flatMap(\.adviceSteps).flatMap(\.commands)
+                try #require(!commands.isEmpty, "\(before.overview)")
+                #expect(!fixes.contains(where: \.available) && !commands.contains { $0.hasPrefix("rcdoctor fix") })
+                let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + commands).joined(separator: "\n"))
+                let after = try await lab.scan { !$0.findings.contains { $0.rule == rule } }
+                #expect(!after.findings.contains { $0.rule == rule }, "\(commands)\n\(run.text)")
+            }
+        }
 
-/// Checks that the servers understand the commands; one may be for a node that a person has to start first.
-func followAdvice(in lab: TestCluster) async throws {
+        /// Checks that the servers understand the commands; one may be for a node that a person has to start first.
+        func followAdvice(in lab: TestCluster) async throws {
             let call = ["scan"] + lab.names + ["--format", "json"]
             var scan = try await lab.folder.doctor(call)
             let password =
@@ -91,10 +92,16 @@ func followAdvice(in lab: TestCluster) async throws {
                     ["scan", server.description, "--format", "json"] + options,
                     environment: password
                 )
-                let printed = try ScanReport(scan).findings.flatMap { $0.fix?.adviceSteps ?? [] }.flatMap(\.commands).filter { !$0.hasPrefix("rcdoctor") }
+                let printed = try ScanReport(scan).findings.flatMap { $0.fix?.adviceSteps ?? [] }.flatMap(\.commands)
+                    .filter { !$0.hasPrefix("rcdoctor") }
                 #expect(!printed.isEmpty && !scan.text.contains("ops-pass"), "\(scan.text)")
                 #expect(printed.contains { $0.contains("CONFIG SET maxmemory") }, "\(printed)")
-try await run(printed, environment: files.folder.environment.merging(password) { $1 }.merging(["MEMORY_LIMIT": "100mb"]) { $1 })
+                try await run(
+                    printed,
+                    environment: files.folder.environment.merging(password) { $1 }.merging(["MEMORY_LIMIT": "100mb"]) {
+                        $1
+                    }
+                )
             }
         }
     }
