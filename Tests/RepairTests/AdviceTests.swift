@@ -142,9 +142,11 @@ extension AdviceGate {
         )
     }
 
-    @Test("a value reaches a remote shell as one argument, and a command without its variable does not run")
-    func quoting() async throws {
-        let value = #"a 'b' "c" $(echo d); `echo e` \ !"#
+    @Test(
+        "a value reaches a remote shell as one argument, and a command without its variable does not run",
+        arguments: [#"a 'b' "c" $(echo d); `echo e` \ !"#, "a'\u{301} b"]
+    )
+    func quoting(value: String) async throws {
         let yaml = #"[{ text: A, shell: "printf '[%s]' {path} {NEW_NAME}" }]"#
         let steps = try render(yaml, node: "db:1", cells: ["path": .text(value)]) {
             $0.shell = MachineAccess(.command(["env"]))

@@ -52,9 +52,10 @@ fix:
       - text: Compare the running users with {file}. If the running users are correct, copy their lines into the file.
         if: not is_new
         run: ACL LIST
-      - text: If the file is correct, load it with the LOAD subcommand of ACL. Users that exist only in memory are then
-          lost.
+      - text: If the file is correct, load it. Users that exist only in memory are then lost.
         if: [not is_new, with_file]
+        run: ACL LOAD
+        optional: true
       - text: If the file is correct, it takes effect at the next restart. Users that exist only in memory are then
           lost.
         if: [not is_new, not with_file]

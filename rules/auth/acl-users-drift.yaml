@@ -78,12 +78,19 @@ fix:
           {holder.cli} ACL LIST | awk -v u={user} '$2 == u' | cut -d ' ' -f 3- | tr ' \n' '\0\0' | xargs -0 -r
           {other.cli} ACL SETUSER {user} reset
         where: local
+        optional: true
       - on: other
         run: ACL SAVE
-      - text: Find out who needs the user {user}. Create it with the same rules on all other nodes, or delete it if
-          nobody does.
+      - text: If the user {user} is needed, create it with the same rules on all other nodes.
         if: how = extra
         run: ACL LIST
+      - text: If the user {user} should not exist, delete it on all nodes.
+        if: how = extra missing
+        on: all.servers
+        run: ACL DELUSER {user}
+        optional: true
+      - on: all.servers
+        run: ACL SAVE
 cases:
   password:
     title: A user has different passwords on different nodes

@@ -41,6 +41,15 @@ tests:
       config:
         - { node: "h:1", name: client-query-buffer-limit, value: "1048576", origin: live }
     expect: [{ node: "h:1", times: 9, limit_lowered: 1 }]
+  - name: only the running limit of this node counts
+    given:
+      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
+      node: [{ node: "h:1", uptime_seconds: 60 }]
+      config:
+        - { node: "h:2", name: client-query-buffer-limit, value: "1048576", origin: live }
+        - { node: "h:1", name: client-query-buffer-limit, value: "1048576", origin: /redis.conf }
+        - { node: "h:1", name: hz, value: "10", origin: live }
+    expect: [{ node: "h:1", limit_lowered: null }]
   - name: once, or a few times in a day
     given:
       activity: [{ node: "h:1", query_limit_disconnections: 1 }, { node: "h:2", query_limit_disconnections: 9 }]

@@ -129,8 +129,8 @@ tests:
         - { node: "h:1", file: "/l", kind: client-buffer-overflow, count: 90, recent_count: 12, age_seconds: 4,
             text: "Client id=6 age=0 flags=N omem=1053552" }
       output_limit: [{ node: "h:1", kind: normal, hard_bytes: 1048576 },
-        { node: "h:1", kind: pubsub, hard_bytes: 33554432 }]
-    expect: [{ case: limited, node: "h:1", pubsub_raised: 0 }]
+        { node: "h:1", kind: pubsub, hard_bytes: 268435456 }]
+    expect: [{ case: limited, node: "h:1", pubsub_raised: 1 }]
   - name: yesterday
     given:
       node: [{ node: "h:1", state: answered }]

@@ -74,11 +74,14 @@ fix:
         where: host
         read_only: true
 tests:
-  - name: the bus port is closed to this host, and open to the members
+  - name: a bus port may be closed to this host if it is open to the other members
     given:
-      node: [{ node: "h:1", known_nodes: 6 }]
-      broken_connection: [{ origin: rcdoctor, target: "h:1", purpose: bus, filter_node: "h:1", filter: drop }]
-    expect: []
+      node: [{ node: "h:1", known_nodes: 6 }, { node: "h:2", known_nodes: 1 }]
+      broken_connection:
+        - { origin: rcdoctor, target: "h:1", purpose: bus, filter_node: "h:1", filter: drop }
+        - { origin: rcdoctor, target: "h:2", purpose: bus, filter_node: "h:2", filter: drop }
+        - { origin: "h:1", target: "h:3", purpose: bus }
+    expect: [{ node: "h:2" }]
   - name: an outgoing filter, which blocks two other nodes
     given:
       broken_connection:

@@ -49,11 +49,11 @@ fix:
         if: case = migrate_disabled
       - text: If a key exists on both nodes, review the plan that keeps both values.
         rcdoctor: fix {node} --keep-both
-      - text: Otherwise, finish the migration with the cluster tool. Before Valkey 9.1 the tool moves only database 0,
-          and the slot's keys in other databases are lost.
+      - text: Otherwise, move each remaining key, KEY_NAME, as a user that may run MIGRATE, and then repeat the repair.
+          If the target requires a password, add the AUTH2 option.
         if: not case = migrate_disabled
-        cli: "--cluster fix {node}"
-        optional: true
+        run: CLUSTER GETKEYSINSLOT {slot} 100
+      - run: MIGRATE {peer.host} {peer.port} {KEY_NAME} 0 5000
 cases:
   many:
     message: >-

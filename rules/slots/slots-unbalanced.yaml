@@ -31,8 +31,9 @@ fix:
     risk: disruptive
     procedure: share-slots
   - advice:
-      - text: Preview a rebalance. To move the slots, repeat the command without its last option when traffic is low.
-        cli: "--cluster rebalance {most} --cluster-simulate"
+      - text: To rebalance the slots with redis-cli, choose a time when traffic is low.
+        cli: --cluster rebalance {most}
+        optional: true
 tests:
   - name: one has half of all
     given:

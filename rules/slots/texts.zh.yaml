@@ -146,7 +146,8 @@ slot-migration-interrupted:
     - 确认没有仍在运行的 reshard。不要手动关闭该槽，否则已迁移的键将无法访问。
     - 从源节点的配置文件中删除针对 MIGRATE 的 rename-command 行。重启源节点后生效。
     - 如果某个键在两个节点上都存在，请查看同时保留两个值的计划。
-    - 否则，用集群工具完成迁移。Valkey 9.1 之前的工具只迁移 0 号数据库，该槽在其他数据库中的键会丢失。
+    - "否则，以有权执行 MIGRATE 的用户逐个迁移剩余的键 KEY_NAME，然后重新修复。\
+      如果目标节点要求密码，请加上 AUTH2 选项。"
   cases:
     many:
       message: "{slot_count:number} 个槽正从 {node:node} 迁往 {peer:node}，但没有键在移动：{slots:slots}"
@@ -330,7 +331,7 @@ slots-unbalanced:
     redis-cli --cluster info。"
   fix:
     - 让每个主节点分得相同数量的槽
-    - 预览重新均衡的结果。要实际迁移槽，请在流量较低时去掉最后一个选项再次运行。
+    - 如果用 redis-cli 重新均衡槽，请选择流量较低的时段。
 wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键"

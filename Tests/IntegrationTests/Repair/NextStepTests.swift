@@ -285,7 +285,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 1) { group in
                 try group[0].execute("REPLICAOF", "127.0.0.1", "\(unused)")
                 let scan = try await group.doctorOnAll("scan")
-                #expect(scan.nextStep.contains("Check the host and the port in replicaof"), "\(scan.text)")
+                #expect(scan.nextStep.contains("point the replica at the real master"), "\(scan.text)")
                 #expect(!scan.output.contains(/--gone|NO ONE|master is down/))
             }
         }

@@ -71,7 +71,7 @@ extension RealClusters {
                     message: "{node} needs a reshard"
                     impact: none
                     explain: none
-                    fix: [{ advice: "Run:\\n  redis-cli --cluster reshard {node}" }]
+                    fix: [{ advice: [{ text: Move slots., cli: "--cluster reshard {node}" }] }]
                     """
                 try FileManager.default.createDirectory(
                     atPath: cluster.servers.folder.file("rules/slots"),
@@ -82,7 +82,7 @@ extension RealClusters {
                     ["scan", "--rules", cluster.servers.folder.file("rules")],
                     tls: false
                 ).text
-                #expect(advice.contains("# redis-cli --cluster reshard") && advice.contains("valkey-cli"), "\(advice)")
+                #expect(advice.contains(/#\s\w+-cli --cluster reshard/) && advice.contains("database 0"), "\(advice)")
 
                 try cluster.openSlot(0)
                 let output = try await clusterTool("fix \(cluster.servers.names[0])", on: cluster.servers)

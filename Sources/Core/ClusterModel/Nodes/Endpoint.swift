@@ -60,12 +60,9 @@ package struct Endpoint: Sendable, Hashable {
     /// Whether a host only stands for a server whose address is not known: `unnamed-server`, `node-` and the start
     /// of its ID, or the name of its log.
     package static func isPlaceholder(_ host: some StringProtocol) -> Bool {
-        mayContainPlaceholder(String(host)) && String(host).contains(/^unnamed-|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
-    }
-
-    /// Whether a text may name such a host; much faster than compiling a regular expression that finds its hosts.
-    package static func mayContainPlaceholder(_ text: String) -> Bool {
-        ["unnamed-", "node-", ".log", ".txt"].contains { text.contains($0) }
+        // The first test spares most hosts the slow regular expression.
+        ["unnamed-", "node-", ".log", ".txt"].contains(where: String(host).contains)
+            && String(host).contains(/^unnamed-|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
     }
 
     /// Resolves an address reported by another machine: loopback means that machine.

@@ -21,7 +21,7 @@ struct AdviceResolver {
             guard !actions.contains(nil), let text = text(of: steps[index]) else { return nil }
             var instruction = Instruction(text, actions: actions.compactMap(\.self))
             if steps[index].isPlainText { instruction.risk = .unchecked }
-            instruction.isOptional = steps[index].isOptional
+            instruction.isOptional = sequence.contains(where: \.isOptional)
             return instruction
         }
     }
@@ -60,7 +60,8 @@ struct AdviceResolver {
     /// Nil if a value is missing that the operator can't supply.
     private func action(of step: AdviceStep) -> Instruction.Action? {
         let arguments = step.arguments.map { self.arguments(from: $0, isShell: step.kind == .shell) }
-        let subject = value(of: "node") ?? finding?.nodes.first ?? value(of: "machine") ?? ""
+        let names = [value(of: "node"), finding?.nodes.first, value(of: "machine")].compactMap(\.self)
+        let subject = names.first { !$0.hasPrefix("node ") } ?? ""
         let target = step.nodes.map(argument) ?? (ShellLine.accepts(subject) ? subject : nil)
         guard let kind = step.kind, !arguments.contains(nil), let target else { return nil }
         // A finding about a host names none of its nodes.
@@ -77,6 +78,7 @@ struct AdviceResolver {
         var text = ""
         for part in parts {
             if case .literal(let literal) = part { text += literal }
+            if case .secret(_, let name) = part { text += ShellLine.variable(name.uppercased()) }
             guard case .column(let name, let formatter) = part else { continue }
             guard let value = argument(for: name) else { return nil }
             let items = formatter == .words ? Self.items(in: value) : [value]

@@ -108,7 +108,7 @@ struct CommandRenderer {
             let command = connection.command(arguments.first ?? "", arguments: rest)
             if commands.last != command { commands.append(command) }
         case .kubectl: append(((facts.container(of: node) ?? facts.anyContainer)?.tool ?? ["kubectl"]) + arguments)
-        case .shell: writeShell(value, on: node, in: action.place)
+        case .shell: writeShell(value, on: node, in: action.place, isReadOnly: action.isReadOnly)
         }
     }
 
@@ -319,7 +319,12 @@ struct CommandRenderer {
         writeShell(ShellLine.joining(arguments), on: node, in: .host)
     }
 
-    private mutating func writeShell(_ line: String, on node: String?, in place: AdviceStep.Place) {
+    private mutating func writeShell(
+        _ line: String,
+        on node: String?,
+        in place: AdviceStep.Place,
+        isReadOnly: Bool = false
+    ) {
         let (machines, container) = (facts.examination.machines, facts.container(of: node))
         switch (place, facts.anyContainer) {
         case (.local, _): commands.append(line)
@@ -347,6 +352,7 @@ struct CommandRenderer {
             if let container, container.state == .running, machines.canAccessMachine(of: node ?? "") {
                 return append(container.execCommand() + ["sh", "-c", line])
             }
+            if isReadOnly { return }
             isIncomplete = true
             notes.append(language.localized("The container offers no shell. Run this in one that shares its volumes."))
             commands.append(line)

@@ -669,7 +669,7 @@ extension DataCopy {
             return language.localized(", offset \(offset) of history \(id)")
         }
         let age = changedAt.map { changed in
-            let time = Formatter.duration(Int64(max(0, -changed)), in: language)
+            let time = Formatter.duration(Int64(max(1, -changed)), in: language)
             return language.localized(", last written \(time) ago")
         }
         var count = language.localized("\(keys ?? 0, "key")")

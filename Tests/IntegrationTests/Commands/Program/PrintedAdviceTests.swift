@@ -47,13 +47,13 @@ extension RealClusters {
         func clears(fault: String, rule: String) async throws {
             try await TestCluster.withLab { lab in
                 try await lab.inject(fault)
-                let before = try await lab.scan { $0.findings.contains { $0.rule == rule } }
+                let before = try await lab.scan(from: lab.names) { $0.findings.contains { $0.rule == rule } }
                 let fixes = before.findings.filter { $0.rule == rule }.compactMap(\.fix)
                 let commands = fixes.flatMap(\.adviceSteps).flatMap(\.commands)
                 try #require(!commands.isEmpty, "\(before.overview)")
                 #expect(!fixes.contains(where: \.available) && !commands.contains { $0.hasPrefix("rcdoctor fix") })
                 let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + commands).joined(separator: "\n"))
-                let after = try await lab.scan { !$0.findings.contains { $0.rule == rule } }
+                let after = try await lab.scan(from: lab.names) { !$0.findings.contains { $0.rule == rule } }
                 #expect(!after.findings.contains { $0.rule == rule }, "\(commands)\n\(run.text)")
             }
         }

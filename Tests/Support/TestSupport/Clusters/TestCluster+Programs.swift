@@ -73,10 +73,10 @@ extension TestCluster {
     }
 
     /// Scans until a report meets the condition, for at most 20 seconds, and returns the last report.
-    package func scan(until condition: (ScanReport) -> Bool) async throws -> ScanReport {
+    package func scan(from targets: [String]? = nil, until condition: (ScanReport) -> Bool) async throws -> ScanReport {
         let deadline = ContinuousClock.now + .seconds(20)
         while true {
-            let report = try await scan(options: "--timeout", "2").report
+            let report = try await scan(from: targets, options: "--timeout", "2").report
             if condition(report) || ContinuousClock.now > deadline { return report }
             try await Task.sleep(for: .milliseconds(300))
         }
