@@ -86,10 +86,12 @@ fix:
         run: ACL LIST
       - text: If the user {user} should not exist, delete it on all nodes.
         if: how = extra missing
+      - if: all.servers
         on: all.servers
         run: ACL DELUSER {user}
         optional: true
-      - on: all.servers
+      - if: all.servers
+        on: all.servers
         run: ACL SAVE
 cases:
   password:
