@@ -4,7 +4,7 @@
 # of which failures its finding is a `symptom_of`. One finding explains another if it breaks what the other is a symptom
 # of, or anything that this needs, however indirectly, and if both are about the same node, link, shard or slots.
 #
-# So a full disk explains a failed save on that machine, and a missing password explains the broken replication link,
+# So a full disk explains a failed save on that host, and a missing password explains the broken replication link,
 # the stale replica, and the failover that can't happen. Neither rule has to know the other. See docs/causes.md.
 
 # One server
@@ -14,9 +14,9 @@ process:
   # Not `startup`: a server that runs does not read its files again.
   meaning: the server is running
 speed:
-  meaning: the server answers without delay
+  meaning: the server responds without delay
 responses:
-  meaning: the server answers at all
+  meaning: the server responds at all
   needs: [process]
 memory:
   meaning: there is room for new data
@@ -25,22 +25,22 @@ disk:
 saved_settings:
   meaning: the running settings are those of the config file
 equal_settings:
-  meaning: the node has the same settings as the others
+  meaning: the node has the same settings as the other nodes
 saved_passwords:
-  meaning: the config files have passwords that fit each other and the running nodes
+  meaning: the config files have passwords that match each other and the running nodes
 
 # The network
 address:
-  meaning: a node is at the address that the others know
+  meaning: a node is at the address that the other nodes list for it
 network:
-  meaning: packets pass between the machines, without loss
+  meaning: packets pass between the hosts, without loss
 connections:
-  meaning: others can connect to the node
+  meaning: clients and other nodes can connect to the node
   needs: [address, network]
 
 # Replication
 replication_login:
-  meaning: a replica may log in to its master and replicate
+  meaning: a replica can authenticate to its master and replicate
 full_sync:
   meaning: a replica can fetch its master's data
 replication:
@@ -58,11 +58,11 @@ agreement:
   meaning: all nodes agree on members, owners and config epochs
   needs: [bus]
 failover:
-  meaning: a replica could take over if its master failed
+  meaning: a replica could be promoted if its master failed
   needs: [redundancy, bus]
 election:
   # Not `process`: that the master is down is why an election is needed, not why it fails.
-  meaning: a replica does take over from a master that is down
+  meaning: a replica is promoted when its master is down
   needs: [connections, replication_login]
 slot_owners:
   meaning: every slot has a master that is running
@@ -71,7 +71,7 @@ service:
   meaning: the cluster serves requests
   needs: [slot_owners, bus]
 migration:
-  meaning: keys move from one master to another
+  meaning: keys can be migrated from one master to another
   needs: [responses]
 
 # Sentinel

@@ -1,4 +1,4 @@
-title: ACL users differ from the file
+title: A node's running ACL users differ from its ACL or config file
 severity: warning
 fix_kind: choice
 harm: later
@@ -21,28 +21,26 @@ sql: |
   WHERE NOT (d.aspect = 'channels' AND d.running IS '&*' AND COALESCE(d.written, '') = ''
     AND p.value IS 'allchannels')
   GROUP BY d.node
-message: "{node:node} has {users:plural(user)} out of sync with {file}: {names}"
-impact: >-
-  after the next restart those users are gone, back, or have different permissions or passwords, while the other nodes
-  are unchanged
+message: "{node:node} has {users:plural(ACL user)} out of sync with {file}: {names}"
+impact: At the node's next restart, these users will disappear, reappear, or get different permissions or passwords.
 explain: |
   ACL SETUSER and ACL DELUSER change the running node only. At startup a node loads its users from the aclfile, or from
-  the user lines of its config file if it has no aclfile. ACL SAVE writes the first, CONFIG REWRITE the second; nothing
-  does it automatically, and nothing tells other nodes. A replication user that is only in memory is the worst case:
-  after the restart the replica is refused.
+  the user lines of its config file if it has no aclfile. ACL SAVE writes the aclfile, and CONFIG REWRITE writes the
+  config file. Neither runs automatically or affects other nodes. A replication user that is only in memory is the worst
+  case: after the restart the replica is refused.
 evidence:
   - { source: "{node:node} ACL LIST", text: "not in the file: {unsaved}" }
   - { source: "{node:node} ACL LIST", text: "different from the file: {changed}" }
   - { source: "{place}", text: "only in the file: {unloaded}" }
-  - { source: "{place}", text: "what would be loaded" }
+  - { source: "{place}", text: "loaded at the next restart" }
 falsepositives:
-  - "The file was edited and ACL LOAD is still to come."
+  - "The file was edited and ACL LOAD has not been run yet."
   - >-
     The order or the spelling of key and channel patterns is not a difference; command rules are compared by effect
     before 7.2.
 references: ["redis/redis#9554", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
-  - title: "save the users"
+  - title: "persist the ACL users"
     risk: safe
     procedure: keep-users
   - advice:

@@ -1,4 +1,4 @@
-title: A user's permissions differ on one node
+title: An ACL user differs between nodes
 severity: error
 applies: ">=6.0"
 proved_by_files: true
@@ -45,26 +45,28 @@ sql: |
   FROM differing AS d
   -- Groups that share nothing but their Sentinels need not be alike.
   WHERE (SELECT TOTAL(t.role = 'master') FROM node g JOIN member t ON t.node = g.node WHERE g.cluster_enabled = 0) < 2
-message: "user {user} is {how} on {node:node}: {nodes} of {asked} nodes agree on another state"
+message: "The ACL user \"{user}\" {how}"
 impact: >-
-  clients of that user may fail with NOPERM or WRONGPASS as soon as their keys, or a failover, send them to this node
+  Clients of this user may fail with NOPERM or WRONGPASS when a redirect or a failover sends them to a different node.
 words:
   how:
-    missing: missing
-    extra: extra
-    rotating: at another step of a password rotation
-    different: different
+    missing: is missing on {node:node}, but exists on {nodes} of {asked} nodes
+    extra: exists on {node:node}, but is missing on {nodes} of {asked} nodes
+    rotating: >-
+      has a different number of passwords on {node:node} than on {nodes} of {asked} nodes, which suggests an unfinished
+      password rotation
+    different: has different rules on {node:node} than on {nodes} of {asked} nodes
 explain: |
   ACL users are not shared by the cluster. ACL SETUSER changes the node that it is sent to and no other: not the other
-  masters, not even the node's own replicas. An application that logs in everywhere then works on most slots and fails
-  on some, or works until a failover. The rules are compared as the server stores them, passwords included (as numbers:
-  the passwords themselves are not kept).
-  By hand: ACL LIST on each node, sorted, and diff.
+  masters, not even the node's own replicas. An application that authenticates everywhere then works on most slots and
+  fails on some, or works until a failover. The rules are compared as the server stores them, passwords included (as
+  numbers: the passwords themselves are not kept).
+  To check manually: ACL LIST on each node, sorted, and diff.
 breaks: [commands]
 explains: [auth/acl-not-persisted, auth/logins-refused]
 evidence:
-  - { source: "{node:node} ACL LIST", text: "user {user}: {how}" }
-  - { source: "{example:node} ACL LIST", text: "user {user}: as on {nodes:plural(node)}" }
+  - { source: "{node:node} ACL LIST", text: "user {user} {how}" }
+  - { source: "{example:node} ACL LIST", text: "user {user}: identical on {nodes:plural(node)}" }
 falsepositives:
   - "The user is being rolled out node by node right now."
   - "The default user differs by its password only: that is password-differs-between-nodes."
@@ -96,7 +98,7 @@ fix:
 cases:
   password:
     title: A user has different passwords on different nodes
-    message: "the password of the user {user} on {node:node} differs from that on {nodes} of {asked} nodes"
+    message: "The ACL user \"{user}\" has a different password on {node:node} than on {nodes} of {asked} nodes"
     symptom_of: [replication_login]
     fix:
       - advice:

@@ -18,8 +18,8 @@ sql: |
       OR o.name = 'tls-auth-clients' AND o.value = 'no' AND s.name = 'tls-replication')
   )
   GROUP BY c.node
-message: "the certificate of {node:node} lacks the extended key usage clientAuth, which {setting} needs"
-impact: "existing links keep working, but the other nodes reject this node after its next reconnection or restart"
+message: "The certificate of {node:node} lacks the extended key usage clientAuth, which {setting} requires"
+impact: "Existing links keep working, but the other nodes will reject this node when it reconnects or restarts."
 explain: |
   A node that connects to another node presents its certificate as a client certificate, unless tls-client-cert-file
   names a separate one. Redis 8.8.0 loads a certificate that allows only serverAuth without an error, and keeps its open

@@ -1,4 +1,4 @@
-title: A certificate lacks the host that clients are sent to
+title: A node's certificate does not cover the address that clients use
 severity: warning
 applies: ">=6.0"
 for: cluster
@@ -11,18 +11,18 @@ sql: |
     -- Where not even the seed fits, no client checks hosts.
     AND EXISTS (SELECT 1 FROM client_route AS s WHERE s.source = 'seed' AND s.certificate_fits = 1)
   GROUP BY r.node
-message: "clients are sent to {node:node} as {endpoint}, and its certificate is for {addresses} only"
-impact: "a client that checks the host gets past its seed, and then can't connect to this node"
+message: "Clients are redirected to {node:node} at {endpoint}, but its certificate is valid only for {addresses}"
+impact: "Clients that verify host names can connect to their seed node, but not to this node."
 explain: |
-  A cluster client uses its seed only to read the slot map. It then dials each host in that map, and most libraries
-  check the certificate against that host. The map has IP addresses unless the nodes announce host names, so a
-  certificate with only the name of the seed fails. redis-cli and the nodes themselves do not check hosts.
+  A cluster client uses its seed only to read the slot map. It then connects to each host in that map, and most
+  libraries check the certificate against that host. The map has IP addresses unless the nodes announce host names, so a
+  certificate with only the name of the seed fails. redis-cli and the nodes themselves do not verify host names.
 breaks: [sessions]
 evidence:
   - { source: "{observer} {source}", text: "{endpoint}" }
   - { source: "certificate of {node}", text: "{addresses}" }
 falsepositives:
-  - "All clients check the certificate against one fixed name, or do not check hosts."
+  - "All clients check the certificate against one fixed name, or do not verify host names."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
 fix:

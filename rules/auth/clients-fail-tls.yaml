@@ -25,32 +25,32 @@ sql: |
   JOIN node AS n ON n.node = e.node AND n.state = 'answered'
   JOIN known AS k ON e.text LIKE k.pattern
   WHERE e.kind = 'accept-failed' AND e.text LIKE '%client connection%' AND e.recent_count >= 10 AND e.age_seconds < 60
-message: "clients of {node:node} fail the TLS handshake: {why}"
-impact: "these clients can't connect; {times:plural(attempt)} failed in ten minutes"
+message: "Clients of {node:node} fail the TLS handshake: {why}"
+impact: "These clients cannot connect. {times:plural(attempt)} failed in ten minutes."
 words:
   why:
-    wrong_name: they reject its certificate, usually because it does not name the address that they use
-    untrusted: "they do not trust its certificate: they lack the CA, or it sends no intermediate certificate"
-    expired: by their clocks its certificate or CA has expired
-    client_untrusted: it rejects their certificates, which are expired or from another CA
+    wrong_name: they reject the server's certificate, usually because it does not cover the address that they use
+    untrusted: "they do not trust the server's certificate, because the CA or an intermediate certificate is missing"
+    expired: they report that the server's certificate or its CA has expired
+    client_untrusted: the server rejects their certificates, which have expired or are from an untrusted CA
     no_certificate: they have no client certificate, which tls-auth-clients requires
-    no_cipher: they support none of its ciphers
-    no_protocol: they support none of its tls-protocols
+    no_cipher: they support none of the server's ciphers
+    no_protocol: they support none of the TLS versions in tls-protocols
     plain_text: they do not use TLS
   who:
     client: the client rejects the server
     server: the server rejects the client
 explain: |
-  A scan may get through while other clients check more, or have other certificates. The side that rejects a
-  certificate, a version or a cipher ends the handshake with an alert. TLS 1.3 usually encrypts it; then a capture shows
-  only its sender. The server logs the reason of each failure, and the last one is shown. A TLS port closes a connection
-  that starts in plain text; what was sent, maybe a password, crossed the network unencrypted. A plain-text port takes a
-  ClientHello for an inline command, and waits for its end.
+  A scan may succeed while other clients fail, because they verify more strictly or have different certificates. The
+  side that rejects a certificate, a version or a cipher ends the handshake with an alert. TLS 1.3 usually encrypts it;
+  then a capture shows only its sender. The server logs the reason of each failure, and the last one is shown. A TLS
+  port closes a connection that starts in plain text; what was sent, maybe a password, crossed the network unencrypted.
+  A plain-text port treats a ClientHello as an inline command, and waits for its end.
 breaks: [sessions]
 explains: [traffic/idle-closed]
 evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
-  - "A scanner that tries versions and ciphers, or a health check that does not speak TLS."
+  - "A scanner that tries versions and ciphers, or a health check that does not use TLS."
   - "A capture that has the client's direction only."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
@@ -82,9 +82,11 @@ cases:
       GROUP BY f.client_host, f.server
       HAVING COUNT(f.tls_alert) >= MIN(2, COUNT(*))
     message: >-
-      TLS from {client} to {node:node} fails, {who} ({alert}): {connections:plural(connection)}, first in frame
-      {first_frame}
-    impact: "no command gets through; between nodes, replication{#cluster} and the cluster bus{/cluster} stop too"
+      TLS handshakes from {client} to {node:node} fail: {who} ({alert}). This affects {connections:plural(connection)},
+      first in frame {first_frame}
+    impact: >-
+      The client cannot send commands. If the client is another node, replication{#cluster} and the cluster
+      bus{/cluster} will also fail.
     evidence: [{ source: "{client} and {node:node}", text: "fatal TLS alert: connections from frame {first_frame} on" }]
     fix:
       - advice:
@@ -113,18 +115,17 @@ cases:
         )
       GROUP BY f.client_host, f.server
     message: >-
-      {client} sends plain text to {node:node}, which requires TLS: {connections:plural(connection)}, first in frame
-      {first_frame}
-    impact: "no command gets through"
+      {client} sends plain text to {node:node}, which requires TLS ({connections:plural(connection)}, first in frame
+      {first_frame})
+    impact: "The client cannot run any commands."
     evidence:
       - source: "{client} to {node:node}"
-        text: >-
-          a command in plain text answered with a TLS alert, or not at all: frame {first_frame}, tcp.stream eq {stream}
+        text: "a plain-text command got a TLS alert or no reply: frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Enable TLS in the client, for example with rediss:// instead of redis:// in its URL.
   tls_to_plain:
-    title: A client speaks TLS to a plain-text port
+    title: A client uses TLS on a plain-text port
     severity: error
     key: [client, node]
     subjects: { node: node, client: about }
@@ -136,12 +137,12 @@ cases:
         AND f.one_sided = 0 AND f.holes = 0
       GROUP BY f.client_host, f.server
     message: >-
-      {client} sends {node:node} a TLS hello and gets no answer: {connections:plural(connection)}, first in frame
-      {first_frame}
-    impact: "the client waits until its own timeout; the server waits for the end of a line that never comes"
+      {client} starts a TLS handshake with {node:node}, but gets no response ({connections:plural(connection)}, first in
+      frame {first_frame})
+    impact: "The client hangs until it times out, because the server treats the handshake as an incomplete command."
     evidence:
       - { source: "{client} to {node:node}",
-          text: "ClientHello without an answer: frame {first_frame}, tcp.stream eq {stream}" }
+          text: "ClientHello without a response: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
       - advice:
           - text: Point the client at the TLS port (tls-port). If the server has none, disable TLS in the client, for
@@ -151,7 +152,7 @@ cases:
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'accept-failed' AND r.text LIKE '%SSL%'
     message: "{count:plural(TLS handshake)} failed at {node:node}: {text}"
-    impact: "these clients can't connect"
+    impact: "These clients cannot connect."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -168,8 +169,9 @@ cases:
       FROM client_route AS r JOIN node AS n ON n.node = r.node AND n.plain_port = r.port
       WHERE r.result = 'tls_off'
       GROUP BY r.observer
-    message: "{node:node} redirects TLS clients to plain-text ports, as servers before 7.2 do with tls-cluster no"
-    impact: "cluster clients work only without TLS"
+    message: >-
+      {node:node} redirects TLS clients to plain-text ports. Versions before 7.2 do this when tls-cluster is disabled
+    impact: "Cluster clients work only without TLS."
     evidence: [{ source: "{node:node} CLUSTER SLOTS", text: "port {port}" }, { node: node, config: tls-cluster }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: Clients may run commands that reach beyond the data
+title: Clients are allowed to run dangerous commands
 severity: notice
 harm: later
 applies: ">=6.0"
@@ -20,17 +20,17 @@ sql: |
   GROUP BY u.node, u.user
   -- One connection is an operator at work; a pool is an application.
   HAVING COUNT(*) >= 3
-message: "{node:node}: {kind} exposes dangerous commands to clients: {what}"
-impact: "a compromised or buggy client can crash the server, load code into it, or delete all data"
+message: "The {kind} \"{what}\" on {node:node} allows clients to run dangerous commands"
+impact: "A compromised or buggy client can crash the server, load code into it, or delete all data."
 words:
   kind:
-    setting: a setting
-    user: a user
+    setting: setting
+    user: ACL user
 explain: |
-  The category @dangerous holds what no application needs: CONFIG, DEBUG, FLUSHALL, KEYS, MODULE, SHUTDOWN and the
-  like. enable-debug-command and enable-module-command open the two worst of them to all clients (from 7.0 on they are
-  off unless somebody sets them), and a user with +@all has the rest. An application's user should have what the
-  application calls, and -@dangerous.
+  The category @dangerous contains commands that applications rarely need: CONFIG, DEBUG, FLUSHALL, KEYS, MODULE,
+  SHUTDOWN and the like. enable-debug-command and enable-module-command open the two most dangerous of them to all
+  clients (from 7.0 on they are off unless somebody sets them), and a user with +@all has the rest. An application's
+  user should have only the commands that the application calls, and -@dangerous.
 breaks: [equal_settings]
 evidence: [{ source: "{node:node}", text: "{what} ({kind}): {value}" }]
 falsepositives:

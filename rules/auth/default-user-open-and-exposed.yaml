@@ -1,4 +1,4 @@
-title: Anybody on the network can run commands
+title: Anyone on the network can run commands without a password
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -13,14 +13,14 @@ sql: |
   WHERE n.state = 'answered' AND n.auth_required = 0
 message: "{node:node} accepts commands from the network without a password"
 impact: >-
-  anyone who reaches that address can read and delete everything, change the configuration and write files as the
-  server's user
+  Anyone who can reach the address can read or delete all data, change the configuration, and write files as the
+  server's OS user.
 explain: |
-  The default user has no password, and the node listens on an address that other machines can reach. Attackers scan
-  whole networks for this: with CONFIG SET dir and SAVE, or a module, such a server becomes a shell on the machine.
-  protected-mode guards only a server without a bind address and without a password. It is often switched off to get a
-  replica or a container to connect; with a password it has no effect, and can stay on. The order matters: masterauth on
-  every node first, then requirepass. Otherwise the replicas lose their masters.
+  The default user has no password, and the node listens on an address that other hosts can reach. Attackers scan whole
+  networks for this: with CONFIG SET dir and SAVE, or a module, they get a shell on the host. protected-mode guards only
+  a server without a bind address and without a password. It is often switched off to get a replica or a container to
+  connect; with a password it has no effect, and can stay on. The order matters: masterauth on every node first, then
+  requirepass. Otherwise the replicas lose their masters.
 evidence:
   - { source: "{node:node}", text: "the default user needs no password" }
   - { node: node, config: requirepass }
@@ -56,7 +56,7 @@ cases:
         -- What listens on loopback only can't be reached from elsewhere.
         AND b.value NOT IN ('127.0.0.1 ::1', '127.0.0.1 -::1', '::1', 'localhost')
         AND NOT (b.value LIKE '127.%' AND b.value NOT LIKE '% %')
-    message: "{node:node} has protected-mode no, no password, and listens on {bind}"
+    message: "{node:node} has no password, has protected mode disabled, and listens on {bind}"
     evidence:
       - { node: node, config: protected-mode }
       - { node: node, config: bind }
@@ -78,14 +78,14 @@ cases:
           - text: Turn protected-mode back on only after the password is set. Without a password, protected mode rejects
               all remote clients and replicas.
   reported:
-    title: A server follows a master on the internet
+    title: A server is configured to replicate from a public internet address
     harm: now
     breaks: [replication]
     sql: |
       SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'follows-internet'
-    message: "{node:node} tries to replicate from {peer}, an address on the internet"
-    impact: "it refuses writes, and that master can replace all its data"
+    message: "{node:node} tries to replicate from {peer}, a public internet address"
+    impact: "The server rejects writes, and the remote master can replace all of its data."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -99,7 +99,7 @@ cases:
       FROM container AS c
       -- The servers of the largest deployment are judged as nodes.
       WHERE c.admits_all = 1 AND c.published_at IS NOT NULL AND c.node NOT IN (SELECT n.node FROM node AS n)
-    evidence: [{ source: "{place}", text: "its port is published, with protected-mode no" }]
+    evidence: [{ source: "{place}", text: "the port is published, with protected-mode no" }]
     fix:
       - advice:
           - text: Set requirepass for the server, or publish its port on 127.0.0.1 only.
@@ -111,8 +111,8 @@ cases:
       JOIN config_file AS f ON f.node = m.node
       WHERE m.admits_all = 1
       GROUP BY m.node
-    message: "the Sentinel {node:node} has no password, and protected mode is off"
-    impact: "anyone who reaches its port can force a failover, or send the clients to another server"
+    message: "The Sentinel {node:node} has no password, and protected mode is off"
+    impact: "Anyone who can reach the Sentinel's port can force a failover or send clients to another server."
     evidence: [{ source: "{file}", text: "no requirepass" }]
     fix:
       - advice:

@@ -14,7 +14,7 @@ tests:
         - { node: "h:2", name: errorstat_WRONGPASS, difference: 9, window_ms: 2000 }
         - { node: "h:3", name: cmdrejected_replconf, difference: 4, window_ms: 2000 }
     expect: []
-  - name: other logins since the last failure are not those of this client
+  - name: other AUTH calls since the last failure are not those of this client
     given:
       acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 40 }]
       client:
@@ -66,7 +66,7 @@ tests:
       flow:
         - { client_host: c, server: "h:1", sent_password: 1, replies: 9, errors: 0, first_frame: 1, closed_by: server }
     expect: [{ difference: reconnected }]
-  - name: other connections that log in are no sign of a reconnect, nor of an open node in the cluster
+  - name: other connections that authenticate are no sign of a reconnect, nor of an open node in the cluster
     given:
       traffic_login: [{ client: c, node: "h:1", is_replica: 0, outcome: no_password, count: 2, first_frame: 50 }]
       bus_node: [{ node: "h:1" }]
@@ -86,7 +86,7 @@ tests:
         - { client: 10.0.0.4, node: "h:1", is_replica: 1, outcome: no_password, count: 900, first_frame: 9 }
         - { client: 10.0.0.9, node: "h:1", is_replica: 0, outcome: no_password, count: 1, first_frame: 5 }
     expect: [{ client: 10.0.0.9 }]
-  - name: the only login of a client fails, whatever happens on its other connections
+  - name: the only AUTH of a client fails, whatever happens on its other connections
     given:
       traffic_login:
         - { client: c, node: "h:1", is_replica: 0, outcome: wrong_password, count: 1 }

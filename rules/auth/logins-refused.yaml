@@ -1,4 +1,4 @@
-title: A client or an unlisted replica keeps failing to log in
+title: A client or an unlisted replica repeatedly fails to authenticate
 severity: error
 client_effect: logins_fail
 applies: ">=3.0"
@@ -33,32 +33,32 @@ sql: |
   FROM refused AS f
   -- Errors and commands are not read at the same moment, so both must show it.
   WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
-message: "a client can't log in to {node:node}"
+message: "A client cannot authenticate to {node:node}"
 cause: "{why}"
-impact: "its commands fail with NOAUTH; if the client is unknown, somebody may be guessing passwords"
+impact: "The client's commands fail with NOAUTH. If you do not recognize the client, someone may be guessing passwords."
 words:
   why:
-    wrong_masterauth: its masterauth is probably wrong
-    no_masterauth: it has no masterauth
-    wrong_login: its password or user is wrong
-    no_password: it sends no password
-    lost_user: there is no such user; one that was not saved is lost in a restart
-    no_user: there is no such user
+    wrong_masterauth: the replica's masterauth is probably wrong
+    no_masterauth: the replica has no masterauth
+    wrong_login: the user name or password is wrong
+    no_password: the client sends no password
+    lost_user: the user does not exist. If it was never persisted, it was lost in the last restart
+    no_user: the user does not exist
     disabled_user: the user is disabled
-    password_as_user: "it sends a password as its user name; in a URL, a colon goes before the password"
+    password_as_user: "the client sends a password as the user name. In a URL, the password must follow a colon"
     wrong_password: the password is wrong
   difference:
     none: ""
-    reconnected: " after reconnecting, though it logged in before"
-    required_only_here: ", but this node requires one, unlike others in the cluster"
-    accepted_elsewhere: " or user, though other nodes of the cluster accept both"
-    no_user_name: ", or just without the user name that other clients send"
+    reconnected: ". The client authenticated earlier, but not after reconnecting"
+    required_only_here: ". This node requires a password, unlike other nodes of the cluster"
+    accepted_elsewhere: ". Other nodes of the cluster accept this client's credentials"
+    no_user_name: ". The client may only be missing the user name, which other clients send"
 explain: |
   Usually one instance of an application missed a password change, or its user exists on some nodes only, or was created
-  with ACL SETUSER and never saved. If nobody knows the host, somebody is guessing passwords. The error counters also
-  count clients that send no password. Only replicas send REPLCONF, so rejected calls of it reveal a replica that INFO
-  replication does not list. ACL LOG (6.0+) and a capture name the client.
-  By hand: compare two readings of INFO errorstats and INFO commandstats, and read ACL LOG.
+  with ACL SETUSER and never saved. If you do not recognize the host, someone may be guessing passwords. The error
+  counters also count clients that send no password. Only replicas send REPLCONF, so rejected calls of it reveal a
+  replica that INFO replication does not list. ACL LOG (6.0+) and a capture name the client.
+  To check manually: compare two readings of INFO errorstats and INFO commandstats, and read ACL LOG.
 breaks: [redundancy, sessions]
 evidence: [{ node: node, info: errorstat_NOAUTH }, { node: node, info: errorstat_WRONGPASS }]
 falsepositives:
@@ -82,7 +82,7 @@ fix:
         rcdoctor: scan {node} --capture 5s
 cases:
   acl_log:
-    title: A client keeps failing to log in
+    title: A client repeatedly fails to authenticate
     severity: warning
     key: [node, client]
     subjects: { node: node, client: client }
@@ -110,12 +110,12 @@ cases:
         WHERE r.node IS NULL AND l.reason = 'auth' AND l.age_seconds < 3600
           AND NOT EXISTS (SELECT 1 FROM locked_out AS o WHERE o.master = l.node AND o.host = l.client_host)
         GROUP BY l.node, l.client_host
-        -- A person mistypes a password a few times; a program with an old one fails at every connect.
+        -- A person mistypes a password a few times; a client with an old one fails at every connect.
         HAVING SUM(l.count) >= CASE MAX(u.is_on) WHEN 0 THEN 10 ELSE 20 END
       )
       SELECT f.node AS node, f.client AS client, f.failures AS failures, f.user AS user,
         CAST(f.age AS INTEGER) AS age_seconds,
-        -- It is over if the same user has logged in from there since, or nobody has tried for minutes.
+        -- It is over if the same user has authenticated from there since, or nobody has tried for minutes.
         CASE WHEN f.age > 300 OR f.age > MAX(5, f.login_age) THEN 'notice' WHEN f.age < 3 THEN 'error' END AS severity,
         CASE WHEN f.is_missing THEN IIF(n.uptime_seconds < 86400, 'lost_user', 'no_user')
           WHEN f.user = '<secret>' THEN 'password_as_user'
@@ -124,9 +124,9 @@ cases:
         IIF(f.is_on = 0, f.node, NULL) AS off_on, IIF(f.is_missing OR f.is_on = 0, NULL, f.node) AS strict
       FROM failed AS f
       LEFT JOIN node AS n ON n.node = f.node
-    message: "{client} failed to log in to {node:node} as {user}, the last time {age_seconds:duration} ago: {why}"
-    impact: >-
-      {failures:number} attempts failed: a client is locked out while this lasts, or someone is guessing passwords
+    message: >-
+      {client} failed to authenticate to {node:node} as user {user}, most recently {age_seconds:duration} ago: {why}
+    impact: "{failures:number} attempts failed. Either a client is locked out, or someone is guessing passwords."
     evidence:
       - { source: "{node:node} ACL LOG", text: "reason=auth, user {user}, {failures:number} times from {client}" }
       - { source: "{without:node} ACL LIST", text: "without {user}" }
@@ -149,7 +149,7 @@ cases:
             run: ACL LOG 20
     breaks: []
   wrong_password:
-    title: A client logs in with a wrong password
+    title: A client sends the wrong password
     key: [node, client]
     subjects: { node: node, client: client }
     optional: [traffic_pattern, flow, bus_node]
@@ -177,15 +177,15 @@ cases:
           ) THEN 'no_user_name' ELSE 'none' END AS difference
       FROM traffic_login AS l
       WHERE l.is_replica = 0 AND l.outcome = 'wrong_password'
-        -- One or two are typos if the client logs in there, too; and scans try the password of a locked-out replica.
+        -- One or two are typos if the client also authenticates there; scans try the password of a locked-out replica.
         AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
-      {client} logs in to {node:node} with a wrong password{difference}: {connections:plural(connection)}, first in
-      frame {first_frame}
+      {client} sends the wrong password to {node:node} ({connections:plural(connection)}, first in frame
+      {first_frame}){difference}
     evidence:
       - { source: "{client} to {node:node}, {first_at}",
-          text: "AUTH refused on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }
+          text: "AUTH rejected on the connection that starts in frame {first_frame}, tcp.stream eq {stream}" }
       - { source: "{client} to {node:node}", text: "{connections:plural(connection)} in {seconds:duration}" }
     fix:
       - advice:
@@ -222,12 +222,12 @@ cases:
           SELECT r.client, r.node FROM traffic_login AS r WHERE r.is_replica = 1
         ))
     message: >-
-      {client} sends {node:node} commands without a password{difference}: {connections:plural(connection)}, first in
-      frame {first_frame}
-    impact: "every command on these connections fails with NOAUTH"
+      {client} sends commands to {node:node} without a password ({connections:plural(connection)}, first in frame
+      {first_frame}){difference}
+    impact: "Every command on these connections fails with NOAUTH."
     evidence:
       - { source: "{client} to {node:node}, {first_at}",
-          text: "a command answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}" }
+          text: "a command returned -NOAUTH: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
       - advice:
           - text: Put the password in the connection settings of the application on {client}, so that every new
@@ -238,9 +238,9 @@ cases:
     breaks: [sessions]
   replica:
     client_effect: none
-    message: "a replica can't log in to {node:node}"
+    message: "A replica cannot authenticate to {node:node}"
     cause: "{why}"
-    impact: "a replica that is locked out copies nothing"
+    impact: "The replica receives no data from its master."
     evidence:
       - { node: node, info: errorstat_NOAUTH }
       - { node: node, info: errorstat_WRONGPASS }
@@ -361,7 +361,7 @@ tests:
   - name: a client that is locked out now is an error
     given: { acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 0.2 }] }
     expect: [{ severity: error, case: acl_log }]
-  - name: it has logged in since
+  - name: it has authenticated since
     given:
       acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 40 }]
       client: [{ node: "h:1", host: c, user: app, kind: normal, command: get, age_seconds: 30 }]

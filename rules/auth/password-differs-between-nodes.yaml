@@ -1,4 +1,4 @@
-title: A node's password differs from the rest
+title: A node has a different password than the other nodes
 severity: critical
 fix_kind: repair
 applies: ">=3.0"
@@ -48,16 +48,16 @@ sql: |
       WHERE g.cluster_enabled = 0) < 2
 message: "{node:node} does not accept the same password as the other nodes"
 impact: >-
-  clients fail as soon as they are redirected to or from this node, and replication between it and the others breaks at
-  the next reconnect
+  Clients fail when they are redirected to or from this node. Replication between this node and the others will fail at
+  the next reconnect.
 explain: |
   Every node keeps its own password: CONFIG SET requirepass changes one node, not the cluster. Clients of a cluster are
-  redirected from node to node and log in everywhere with the same password, so one deviating node fails them on its
-  share of the slots only. Replicas log in to their master with one masterauth, which must work on every node.
-  The cluster bus uses no password, so the node is alive and CLUSTER NODES looks fine. Other tools call it down or say
-  that its slots are not covered. That is wrong, and a "fix" that hands its slots to other masters loses its data.
-  By hand: redis-cli with the usual password answers PONG on the other nodes. Here it answers WRONGPASS, "invalid
-  password" or NOAUTH.
+  redirected from node to node and authenticate everywhere with the same password, so only requests for the slots of
+  this node fail. Replicas authenticate to their master with one masterauth, which must work on every node.
+  The cluster bus uses no password, so the node is alive and CLUSTER NODES looks fine. Other tools report the node as
+  down or its slots as not covered. That is wrong, and a "fix" that assigns its slots to other masters loses its data.
+  To check manually: redis-cli with the usual password gets PONG on the other nodes. This node replies with WRONGPASS,
+  "invalid password" or NOAUTH.
 breaks: [saved_passwords, replication_login]
 explains: [replication/masterauth-missing, replication/masterauth-wrong]
 evidence:
@@ -66,7 +66,7 @@ evidence:
   - { node: node, config: masterauth }
 falsepositives:
   - "All nodes have the same password, or none has one."
-  - "No password was given to rcdoctor and every node requires one: that says nothing about differences."
+  - "No password was given to rcdoctor and every node requires one, so the passwords cannot be compared."
   - "The node has no password at all while the others have one: that is password-not-on-every-node."
   - "A node whose default user got its password by ACL shows an empty requirepass and still requires a password."
 references:
@@ -74,9 +74,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
   - "src/acl.c"
 fix:
-  - title: >-
-      give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files, then test
-      every pair
+  - title: set the same passwords on all nodes (masterauth, then requirepass), then persist and test them
     risk: disruptive
     procedure: align-passwords
   - advice:
@@ -104,10 +102,10 @@ fix:
         set: requirepass {NEW_PASSWORD}
 cases:
   only_here:
-    message: "{node:node} requires a password, and other nodes do not"
+    message: "{node:node} requires a password, but other nodes do not"
   user_line:
-    message: "{node:node} has another password than the others"
-    cause: "a user default line overrides its requirepass"
+    message: "{node:node} has a different password than the other nodes"
+    cause: "a \"user default\" line overrides its requirepass"
 tests:
   - name: one of three masters was changed, and answers because rcdoctor knows its password
     given:

@@ -31,15 +31,15 @@ sql: |
       WHERE g.cluster_enabled = 0) < 2
 message: "{node:node} accepts clients without a password, unlike the other nodes"
 impact: >-
-  clients that send the password are refused there, everybody else is not, and no node with a masterauth can replicate
-  from it
+  The node is open to anyone, but returns an error to clients that send the password. Nodes that have masterauth set
+  cannot replicate from it.
 explain: |
   CONFIG SET requirepass changes one node, not the cluster. Where it was set on the masters only, the replicas stay
   open: anybody who reaches them can read the data and run commands on them. It also breaks the next failover. A node
-  without a password answers AUTH with an error ("AUTH called without any password configured"), and a replica that gets
-  an error for its AUTH gives up. So when this node becomes a master, the nodes that have a masterauth cannot follow it,
-  and clients that log in everywhere fail on its slots.
-  By hand: redis-cli without a password answers PONG here and NOAUTH on the other nodes.
+  without a password replies to AUTH with an error ("AUTH called without any password configured"), and a replica that
+  gets an error for its AUTH gives up. So when this node becomes a master, the nodes that have a masterauth cannot
+  replicate from it, and clients that authenticate everywhere fail on its slots.
+  To check manually: redis-cli without a password gets PONG on this node and NOAUTH on the other nodes.
 breaks: [saved_passwords]
 evidence: [{ node: node, config: requirepass }, { node: node, config: masterauth }]
 falsepositives:
@@ -51,7 +51,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth everywhere first, then requirepass, then the config files"
+  - title: "set the same passwords on all nodes (masterauth, then requirepass), and persist them"
     risk: disruptive
     procedure: align-passwords
 tests:

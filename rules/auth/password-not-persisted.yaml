@@ -1,4 +1,4 @@
-title: A password differs from the config file
+title: A running server's password differs from its config file
 severity: warning
 fix_kind: repair
 harm: later
@@ -15,12 +15,15 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.name IN ('requirepass', 'masterauth')
-message: "the {name} of {node:node} changes at its next restart: only the running server has it"
-impact: "after a restart clients or replicas are locked out, or anyone can connect; replication stops silently"
+message: "{name} is set on {node:node} but not in its config file, so it will be lost at the next restart"
+impact: >-
+  After a restart, clients or replicas may be locked out, or the server may be open to anyone. Replication can stop
+  silently.
 explain: |
-  CONFIG SET requirepass and masterauth last until the process exits. A node that restarts takes what its config file
-  says, while the others keep theirs: then the passwords of the cluster no longer match.
-  By hand: CONFIG GET on the running node versus the line in the file. rcdoctor compares the two without storing them.
+  CONFIG SET requirepass and masterauth apply only until the process exits. A node that restarts loads the passwords
+  from its config file, while the other nodes keep theirs. Then the passwords of the cluster no longer match.
+  To check manually: CONFIG GET on the running node versus the line in the file. rcdoctor compares the two without
+  storing them.
 symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
 evidence: [{ source: "{node:node} CONFIG GET {name}", text: "set" }, { source: "{place}", text: "{name} not set" }]
@@ -45,13 +48,12 @@ fix:
         if: case = only_in_file
 cases:
   only_in_file:
-    message: "the {name} of {node:node} changes at its next restart: the running server has none, the file has one"
+    message: "{name} is not set on {node:node} but is in its config file, so it will take effect at the next restart"
     evidence: [{ source: "{node:node} CONFIG GET {name}", text: "not set" }, { source: "{place}", text: "{name} set" }]
   different:
-    message: >-
-      the {name} of {node:node} changes at its next restart: the running server and the file have different ones
+    message: "{name} on {node:node} differs from the value in its config file, so it will change at the next restart"
     evidence:
-      - { source: "{node:node} CONFIG GET {name}", text: "another one" }
+      - { source: "{node:node} CONFIG GET {name}", text: "a different password" }
       - { source: "{place}", text: "{name} set" }
 tests:
   - name: masterauth was set at runtime only

@@ -17,7 +17,7 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN sentinel_peer AS s ON s.peer = n.node
   LEFT JOIN sentinel_master AS w ON w.node = s.node AND w.name = s.name
-  -- It may answer rcdoctor, which runs on its machine, and refuse its replicas.
+  -- It may answer rcdoctor, which runs on its host, and refuse its replicas.
   LEFT JOIN broken_connection AS c ON c.target = n.node AND c.purpose = 'replication' AND c.result = 'protected'
   -- If only the master is scanned: it keeps rejecting connections, with room for many more clients.
   LEFT JOIN config AS p ON p.node = n.node AND p.name = 'protected-mode' AND p.value = 'yes' AND p.origin = 'live'
@@ -26,21 +26,19 @@ sql: |
     AND i.rejected_connections >= 5 AND i.rejected_connections * 10 > n.uptime_seconds AND n.auth_required = 0
   WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
   GROUP BY n.node
-message: "{node:node} runs in protected mode and refuses connections from other machines"
-impact: >-
-  no client on another machine can use it, and no replica there can sync from it{#cluster}; the cluster bus keeps
-  working{/cluster}
+message: "{node:node} runs in protected mode and refuses connections from other hosts"
+impact: Clients and replicas on other hosts cannot connect.{#cluster} The cluster bus is not affected.{/cluster}
 explain: |
   protected-mode is on by default: as long as the server has no bind directive and no password for the default user, it
-  answers only connections from its own machine, with -DENIED for all others. The cluster bus is not
-  protected, so CLUSTER MEET works and CLUSTER NODES says "connected" on both sides, which makes this hard to see.
+  accepts only connections from its own host, with -DENIED for all others. The cluster bus is not protected, so CLUSTER
+  MEET works and CLUSTER NODES shows "connected" on both sides, which makes this hard to see.
   The remedy is a password (and a bind address), not switching the protection off.
 breaks: [replication, commands, sessions]
 evidence:
   - { source: "{refuses_us:node}", text: "DENIED: running in protected mode" }
   - { source: "{source}", text: "{refused} gets DENIED: running in protected mode" }
-  - { source: "{node:node} INFO stats, far from maxclients", text: "rejected_connections:{rejected}" }
-falsepositives: ["The node is for clients on its own machine only."]
+  - { source: "{node:node} INFO stats, well below maxclients", text: "rejected_connections:{rejected}" }
+falsepositives: ["The node is for clients on its own host only."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
@@ -54,8 +52,9 @@ cases:
   sentinel:
     title: A Sentinel in protected mode refuses remote connections
     subjects: { node: node, master: shard }
-    message: "the Sentinel {node:node} runs in protected mode and refuses connections from other hosts"
-    impact: "clients can't ask it for the master, and the other Sentinels can't get its vote for a failover"
+    message: "The Sentinel {node:node} runs in protected mode and refuses connections from other hosts"
+    impact: >-
+      Clients cannot query the Sentinel for the master, and the other Sentinels cannot get its vote for a failover.
     breaks: [sentinel_quorum]
     fix:
       - advice:
@@ -71,7 +70,7 @@ cases:
       WHERE l.outcome = 'protected'
       GROUP BY l.node
     message: >-
-      {node:node} runs in protected mode and refuses {connections:plural(connection)}, first from {client} in frame
+      {node:node} runs in protected mode and refused {connections:plural(connection)}, first from {client} in frame
       {first_frame}
     evidence:
       - { source: "{client} to {node:node}",
@@ -82,7 +81,7 @@ tests:
       node: [{ node: "10.0.0.1:7000", state: protected }]
       member: [{ node: "10.0.0.1:7000", role: replica, master: "10.0.0.2:7000" }]
     expect: [{ node: "10.0.0.1:7000", role: replica }]
-  - name: its replica on another machine is refused, and rcdoctor is not
+  - name: its replica on another host is refused, and rcdoctor is not
     given:
       node: [{ node: "10.0.0.1:7000", state: answered }]
       broken_connection:
@@ -106,7 +105,7 @@ tests:
   - name: other refusals are other findings
     given: { node: [{ node: "10.0.0.1:7000", state: no_password }, { node: "10.0.0.2:7000", state: answered }] }
     expect: []
-  - name: from another machine
+  - name: from another host
     given:
       traffic_login: [{ client: 10.0.0.9, node: "10.0.0.1:7001", outcome: protected, count: 2, first_frame: 4 }]
     expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 2, case: capture }]

@@ -1,4 +1,4 @@
-title: A command that rcdoctor or the cluster tools need was renamed or disabled
+title: A command that cluster tools need is renamed or disabled
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -12,14 +12,15 @@ sql: |
   WHERE c.status = 'renamed' AND n.service IS NULL
     -- Elsewhere it is a way to protect a server, and what can't be seen for it is said anyway.
     AND n.cluster_enabled IS NOT 0
-message: "{node:node} does not know {what}: renamed or disabled"
-impact: "redis-cli --cluster, operators and rcdoctor can't see or repair this node; some report it as missing"
+message: "The command {what} is renamed or disabled on {node:node}"
+impact: >-
+  Tools such as redis-cli --cluster and rcdoctor cannot inspect or repair the node. Some tools report it as missing.
 explain: |
   rename-command in the config file gives a command another name or disables it. It was the way to protect dangerous
-  commands before users had permissions (ACL, 6.0+). A renamed CLUSTER or CONFIG breaks every tool that manages
-  the cluster: redis-cli --cluster check calls such a node "not available" and its slots "not covered".
+  commands before users had permissions (ACL, 6.0+). A renamed CLUSTER or CONFIG breaks every tool that manages the
+  cluster: redis-cli --cluster check calls such a node "not available" and its slots "not covered".
   With ACL the same protection needs no renaming: the application's user gets -@dangerous, and the tools keep a user
-  that may do what they need.
+  with the permissions that they need.
 evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
 falsepositives:
   - "A server older than the command, which never had it."

@@ -1,4 +1,4 @@
-title: The RDB is saved where the system would execute it
+title: The RDB file path points to a system location, which indicates an attack
 severity: critical
 applies: ">=3.0"
 key: [node]
@@ -9,11 +9,11 @@ sql: |
   JOIN config AS f ON f.name = 'dbfilename' AND f.node = d.node AND f.origin = d.origin
   WHERE d.name = 'dir' AND (d.value GLOB '/var/spool/cron*' OR d.value GLOB '/etc/cron*' OR d.value GLOB '*/.ssh*'
     OR f.value IN ('crontab', 'authorized_keys') OR f.value GLOB '*.so' OR f.value GLOB '*.php')
-message: "{node:node} saves its RDB as {path}: somebody is trying to take over its machine"
-impact: "the next successful save installs their cron job, SSH key, module or script"
+message: "{node:node} is configured to save its RDB file as {path}. An attacker is trying to compromise the host"
+impact: "The next successful save installs the attacker's cron job, SSH key, module or script."
 explain: |
-  Whoever may run CONFIG SET can point dir and dbfilename at any file that the server may write, and choose its content
-  through keys. Worms do this to servers that are open to the internet.
+  Anyone who can run CONFIG SET can point dir and dbfilename at any file that the server may write, and choose its
+  content through keys. Worms do this to servers that are open to the internet.
 breaks: [disk]
 explains: [host/disk-fails, topology/nodes-conf-stale]
 evidence: [{ node: node, config: dir }, { node: node, config: dbfilename }]
@@ -32,7 +32,9 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'saves-to-system'
-    message: "{node:node} tries to save its RDB where the system would execute it: somebody is after its machine"
+    message: >-
+      {node:node} tries to save its RDB file where the system would execute it. An attacker is trying to compromise the
+      host
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -45,7 +47,7 @@ tests:
         - { node: "h:1", name: dir, value: /var/spool/cron, origin: live }
         - { node: "h:1", name: dbfilename, value: root, origin: live }
     expect: [{ path: /var/spool/cron/root }]
-  - name: a data folder
+  - name: a data directory
     given:
       config:
         - { node: "h:1", name: dir, value: /data, origin: live }

@@ -1,4 +1,4 @@
-title: Pods run with different values of one Secret
+title: Pods run with different values of the same Secret
 severity: critical
 fix_kind: repair
 blocks_restart: cluster
@@ -19,21 +19,24 @@ sql: |
   HAVING outdated > 0
 message: "{new:node} has the new password, and {old:node} still has the old one"
 cause: "the Secret {secret} was changed {age_seconds:duration} ago, and not all pods have restarted since"
-impact: "no password works on all nodes: clients fail on some of them, and replication between old and new breaks"
+impact: >-
+  No password works on all nodes. Clients fail on some nodes, and replication fails between pods with different
+  passwords.
 explain: |
-  A server reads its password once, at its start. When the Secret changes, the pods that run keep the old password, and
-  each pod that starts later gets the new one. A chart that generates the password may change it in an upgrade.
-  Restarting the others one by one is not safe: a replica with the new password can't copy a master with the old one.
+  A server reads its password once, at startup. When the Secret changes, running pods keep the old password, and each
+  pod that starts later gets the new one. A chart that generates the password may change it in an upgrade.
+  Restarting the others one by one is not safe: a replica with the new password cannot sync from a master with the old
+  one.
 breaks: [saved_passwords]
 explains: [auth/password-differs-between-nodes, auth/logins-refused, sentinel/login-refused]
 evidence:
   - source: "the Secret {secret}, key {entry}"
-    text: "accepted by {current:plural(pod)}, refused by {outdated:plural(pod)}"
+    text: "accepted by {current:plural(pod)}, rejected by {outdated:plural(pod)}"
 falsepositives:
   - "A change of the password is under way, and the remaining servers are about to get the new one."
 references: ["https://kubernetes.io/docs/concepts/configuration/secret/"]
 fix:
-  - { title: give all nodes the same password, risk: disruptive, procedure: align-passwords }
+  - { title: set the same password on all nodes, risk: disruptive, procedure: align-passwords }
   - advice:
       - text: If the change was not intended, restore the old value in the Secret {secret}. The pods that have started
           since then need the old password too.
@@ -46,7 +49,7 @@ cases:
     severity: warning
     message: "{old:node} does not accept the password in the Secret {secret}"
     cause: "the Secret was changed {age_seconds:duration} ago, and no pod has restarted since"
-    impact: "clients that read the Secret now are refused, and the next pod to restart can't replicate with the others"
+    impact: "Clients that read the Secret now are rejected. Replication will fail for the next pod that restarts."
     fix:
       - advice:
           - text: If the change was not intended, restore the old value in the Secret {secret}.

@@ -1,7 +1,7 @@
 acl-not-persisted:
   title: ACL 用户与文件不一致
   message: "{node:node} 上有 {users:number} 个用户与 {file} 不一致：{names}"
-  impact: 下次重启后，这些用户会消失、复活，或者权限和密码变样，而其他节点一切照旧
+  impact: 下次重启后，这些用户会消失、复活，或者权限和密码变样，而其他节点一切照旧。
   explain: "ACL SETUSER 和 ACL DELUSER 只改变运行中的节点。节点启动时从 aclfile 加载用户；没有 aclfile 时，则读取配置文\
     件中的 user 行。ACL SAVE 写入前者，CONFIG REWRITE 写入后者；两者都不会自动执行，也不会通知其他节点。最糟糕的是复制\
     用户只存在于内存中：重启之后，从节点会被拒绝。"
@@ -13,16 +13,16 @@ acl-not-persisted:
     - 如果文件是正确的，它会在下次重启时生效。只存在于内存中的用户会因此丢失。
 acl-users-drift:
   title: 某个用户在一个节点上的权限与其他节点不同
-  message: "用户 {user} 在 {node:node} 上{how}：被询问的 {asked} 个节点中有 {nodes} 个彼此一致"
-  impact: 一旦键的位置或一次故障转移把该用户的客户端带到这个节点，它们就可能收到 NOPERM 或 WRONGPASS
+  message: "ACL 用户 {user} {how}"
+  impact: 一旦键的位置或一次故障转移把该用户的客户端带到这个节点，它们就可能收到 NOPERM 或 WRONGPASS。
   words:
     how:
-      missing: 不存在
-      extra: 存在，而多数节点上没有
-      rotating: "处于密码轮换的不同阶段"
-      different: 与其他节点不同
+      missing: 在 {node:node} 上不存在，而 {asked} 个节点中有 {nodes} 个有该用户
+      extra: 存在于 {node:node}，而 {asked} 个节点中有 {nodes} 个没有该用户
+      rotating: "在 {node:node} 上的密码数量与 {asked} 个节点中的 {nodes} 个不同，可能是密码轮换尚未完成"
+      different: 在 {node:node} 上的规则与 {asked} 个节点中的 {nodes} 个不同
   explain: "集群不会同步 ACL 用户。ACL SETUSER 只改变收到命令的那个节点：其他主节点不受影响，连它自己的从节点也不受影\
-    响。于是，到处登录的应用在大多数槽上正常，在少数槽上失败；或者一直正常，直到发生故障转移。比较的是服务器所保存的规\
+    响。于是，到处认证的应用在大多数槽上正常，在少数槽上失败；或者一直正常，直到发生故障转移。比较的是服务器所保存的规\
     则，密码也包括在内（用编号代替，不保留密码本身）。手动查看：在每个节点上执行 ACL LIST，排序后用 diff 比较。"
   fix:
     - 如果 {holder} 上的用户 {user} 是正确的，从那里复制它。这会替换目标节点上该用户的权限和密码。
@@ -38,7 +38,7 @@ acl-users-drift:
 certificate-lacks-name:
   title: 证书中没有客户端被指向的主机
   message: "客户端通过 {endpoint} 访问 {node:node}，而它的证书只适用于 {addresses}"
-  impact: 校验主机的客户端能连上种子节点，随后却连不上该节点
+  impact: 校验主机的客户端能连上种子节点，随后却连不上该节点。
   explain: "集群客户端只用种子节点读取槽映射表，然后连接表中的每个主机，多数客户端库会按该主机校验证书。\
     除非节点通告主机名，否则表中都是 IP 地址，只含种子主机名的证书就通不过校验。redis-cli 和节点自身不校验主机。"
   fix:
@@ -48,7 +48,7 @@ certificate-lacks-name:
 dangerous-commands-open:
   title: 客户端可以执行超出数据范围的命令
   message: "{node:node}：{kind}使客户端可以执行危险命令：{what}"
-  impact: 被盗用或写错的客户端可以让服务器崩溃、加载代码或删光数据
+  impact: 被盗用或写错的客户端可以让服务器崩溃、加载代码或删光数据。
   words:
     kind:
       setting: 配置项
@@ -63,9 +63,9 @@ dangerous-commands-open:
 default-user-open-and-exposed:
   title: 网络上的任何人都可以执行命令
   message: "{node:node} 不需要密码就接受来自网络的命令"
-  impact: 能连到这个地址的人可以读取和删除一切、修改配置，并以服务器用户的身份写文件
-  explain: "default 用户没有密码，而节点监听着其他机器能够访问的地址。攻击者会扫描整个网段寻找这样的服务器：用 CONFIG \
-    SET dir 加 SAVE，或者加载一个模块，就能在机器上得到 shell。protected-mode 只保护既没有 bind 也没有密码的服务器。常\
+  impact: 能连到这个地址的人可以读取和删除一切、修改配置，并以服务器用户的身份写文件。
+  explain: "default 用户没有密码，而节点监听着其他主机能够访问的地址。攻击者会扫描整个网段寻找这样的服务器：用 CONFIG \
+    SET dir 加 SAVE，或者加载一个模块，就能在主机上得到 shell。protected-mode 只保护既没有 bind 也没有密码的服务器。常\
     常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点设置 \
     masterauth，再设置 requirepass，否则从节点就会失去主节点。"
   fix:
@@ -77,7 +77,7 @@ default-user-open-and-exposed:
     sentinel_file:
       title: Sentinel 无需密码即可接受来自网络的命令
       message: "Sentinel {node:node} 没有密码，且保护模式已关闭"
-      impact: 任何能连接其端口的人都可以强制故障转移，或把客户端引向别的服务器
+      impact: 任何能连接其端口的人都可以强制故障转移，或把客户端引向别的服务器。
       fix:
         - 先为客户端配置 Sentinel 密码 SENTINEL_PASSWORD，然后在每个 Sentinel 的配置文件中加入相同的一行。
     protected_mode_off:
@@ -92,7 +92,7 @@ default-user-open-and-exposed:
     reported:
       title: 服务器跟随了互联网上的主节点
       message: "{node:node} 试图从互联网上的地址 {peer} 复制数据"
-      impact: "它拒绝写入，那个主节点可以替换它的全部数据"
+      impact: "它拒绝写入，那个主节点可以替换它的全部数据。"
       fix:
         - 如果该地址不属于你，说明攻击者修改了服务器的配置。对不受信任的主机关闭端口，并设置密码。
         - 在这种情况下，应把主机或容器视为已被入侵，并从备份恢复数据。
@@ -103,24 +103,24 @@ known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：攻击者可能使服务器崩溃或控制服务器（\
     {cve}）"
-  impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序"
+  impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序。"
   explain: "该发现列出的是最新的漏洞。Redis 的 CVE-2026-81934 是 TLS 连接处理中的释放后使用问题；Valkey 的 \
     CVE-2026-63639 位于流的加载过程，GHSA-fq2f-crmw-q97r 位于 Lua 调试器。更旧的版本漏洞更多，例如 CVE-2026-56684、\
     -23479、-25243、-23631、-21863 和 CVE-2025-49844。Redis 7.0 和 8.0 已不再发布新版本。发行版修复漏洞时不会更改版本\
-    号。rcdoctor 会读取本机（使用 --ssh 时还包括其他机器）软件包的变更日志（dpkg、rpm），如果运行中的服务器已包含修复，\
-    则不会报告。"
+    号。rcdoctor 会读取本机（使用 --ssh 时还包括其他主机）软件包的变更日志（dpkg、rpm），如果运行中的服务器已包含修\
+    复，则不会报告。"
   fix:
     - 规划升级到 {flavour} {fixed} 或更高版本。
     - 如果服务器来自发行版的软件包，检查该软件包是否已包含向后移植的修复。
 password-differs-between-nodes:
   title: 某个节点的密码与其他节点不同
   message: "{node:node} 接受的密码与其他节点不同"
-  impact: 客户端一旦被重定向到这个节点或离开这个节点就会失败；它与其他节点之间的复制在下次重连时会断开
+  impact: 客户端一旦被重定向到这个节点或离开这个节点就会失败；它与其他节点之间的复制在下次重连时会断开。
   explain: "每个节点各自保存密码：CONFIG SET requirepass 只改变一个节点，而不是整个集群。集群的客户端在节点之间被重定\
-    向，到处使用同一个密码登录，所以只要有一个节点不同，访问它那部分槽就会失败。从节点用同一个 masterauth 登录主节点，\
-    它必须对每个节点都有效。集群总线不使用密码，所以该节点仍然在线，CLUSTER NODES 看起来也正常。其他工具会说它已下线，\
-    或者说它的槽无人负责。这不对；如果据此“修复”，把它的槽交给其他主节点，就会丢失它的数据。手动查看：用平常的密码执行 \
-    redis-cli，其他节点应答 PONG，这里应答 WRONGPASS、“invalid password” 或 NOAUTH。"
+    向，到处使用同一个密码认证，所以只要有一个节点不同，访问它那部分槽就会失败。从节点用同一个 masterauth 向主节点认\
+    证，它必须对每个节点都有效。集群总线不使用密码，所以该节点仍然在线，CLUSTER NODES 看起来也正常。其他工具会说它已下\
+    线，或者说它的槽无人负责。这不对；如果据此“修复”，把它的槽交给其他主节点，就会丢失它的数据。手动查看：用平常的密码\
+    执行 redis-cli，其他节点应答 PONG，这里应答 WRONGPASS、“invalid password” 或 NOAUTH。"
   fix:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件，最后逐对验证
     - 在此期间不要用其他工具修复槽。它可能认为该节点已丢失并重新分配其槽，导致其中的键丢失。
@@ -139,18 +139,18 @@ password-differs-between-nodes:
 password-not-on-every-node:
   title: 其他节点都有密码，而某个节点没有
   message: "{node:node} 不需要密码就放行所有人，与其他节点不同"
-  impact: 发送密码的客户端在那里会被拒绝，不发送的反而可以进入；设置了 masterauth 的节点都无法从它复制
-  explain: "CONFIG SET requirepass 只改变一个节点，而不是整个集群。如果只在主节点上设置，从节点就仍然敞开：能连上的人都\
-    可以读取数据、执行命令。它还会妨碍下一次故障转移。没有密码的节点对 AUTH 应答错误（“AUTH called without any \
+  impact: 发送密码的客户端在那里会被拒绝，不发送的反而可以进入；设置了 masterauth 的节点都无法从它复制。
+  explain: "CONFIG SET requirepass 只改变一个节点，而不是整个集群。如果只在主节点上设置，从节点就仍然敞开：能连上的人\
+    都可以读取数据、执行命令。它还会妨碍下一次故障转移。没有密码的节点对 AUTH 应答错误（“AUTH called without any \
     password configured”），而从节点的 AUTH 一旦出错就会放弃连接。所以，这个节点成为主节点之后，设置了 masterauth 的节\
-    点都无法跟随它，到处用密码登录的客户端访问它的槽也会失败。手动查看：不带密码执行 redis-cli，这里应答 PONG，其他节点\
-    应答 NOAUTH。"
+    点都无法跟随它，到处用密码认证的客户端访问它的槽也会失败。手动查看：不带密码执行 redis-cli，这里应答 PONG，其他节\
+    点应答 NOAUTH。"
   fix:
     - 让所有节点使用相同的密码：先在各处设置 masterauth，再设置 requirepass，然后写入配置文件
 password-not-persisted:
   title: 密码与配置文件中的不一致
   message: "{node:node} 的 {name} 会在下次重启时改变：只有运行中的服务器有密码"
-  impact: 重启后客户端或从节点会被拒之门外，或者所有人都被放行；复制会悄悄停止
+  impact: 重启后客户端或从节点会被拒之门外，或者所有人都被放行；复制会悄悄停止。
   explain: "CONFIG SET 设置的 requirepass 和 masterauth 只在进程结束之前有效。重启的节点使用配置文件中的密码，其他节点\
     保持不变，于是整个集群的密码不再一致。手动查看：把运行中节点的 CONFIG GET 与文件中的那一行对比。rcdoctor 只比较两\
     者，不保存密码。"
@@ -165,8 +165,8 @@ password-not-persisted:
       message: "{node:node} 的 {name} 会在下次重启时改变：运行中的服务器与文件中的密码不同"
 protected-mode-denied:
   title: 某个节点因保护模式而拒绝所有外部连接
-  message: "{node:node} 处于保护模式，拒绝来自其他机器的连接"
-  impact: 其他机器上的客户端都无法使用它，那里的从节点也无法从它同步{#cluster}，而集群总线仍照常工作{/cluster}
+  message: "{node:node} 处于保护模式，拒绝来自其他主机的连接"
+  impact: 其他主机上的客户端都无法使用它，那里的从节点也无法从它同步{#cluster}，而集群总线仍照常工作{/cluster}。
   explain: "protected-mode 默认开启：只要服务器既没有 bind 指令，default 用户也没有密码，它就只接受来自本机的连接，对其\
     他连接一律应答 -DENIED。集群总线不受保护，所以 CLUSTER MEET 能够成功，两边的 CLUSTER NODES 都显示 “connected”，因此\
     很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
@@ -177,7 +177,7 @@ protected-mode-denied:
     sentinel:
       title: 某个哨兵因保护模式而拒绝外部连接
       message: "哨兵 {node:node} 处于保护模式，拒绝来自其他主机的连接"
-      impact: 客户端无法向它询问主节点，其他哨兵也无法在故障转移时得到它的投票
+      impact: 客户端无法向它询问主节点，其他哨兵也无法在故障转移时得到它的投票。
       fix:
         - "逐个停止 Sentinel，在其配置文件中加入这一行，再启动它。如果不受信任的主机能访问该端口，则改为给所有 \
           Sentinel 设置相同的 requirepass。"
@@ -187,7 +187,7 @@ protected-mode-denied:
 renamed-commands:
   title: 诊断工具或集群自带工具需要的命令被改名或禁用
   message: "{node:node} 不认识 {what}，而它的版本本应支持"
-  impact: redis-cli --cluster、运维人员和本诊断工具都无法查看或修复这个节点；有的工具会把它报为缺失
+  impact: redis-cli --cluster、运维人员和本诊断工具都无法查看或修复这个节点；有的工具会把它报为缺失。
   explain: "配置文件中的 rename-command 可以给命令改名，或者禁用它。在用户有了各自的权限（ACL，6.0 起）之前，人们用它来\
     保护危险命令。CLUSTER 或 CONFIG 一旦改名，所有维护集群的工具都无法工作：redis-cli --cluster check 会说这样的节点 “\
     not available”，它的槽 “not covered”。有了 ACL，不改名也能得到同样的保护：给应用的用户加上 -@dangerous，另外保留一\
@@ -196,9 +196,9 @@ renamed-commands:
     - 改用 ACL 规则 -@dangerous（6.0+）限制应用的用户，并从配置文件中删除 rename-command 行。
     - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
 tls-certificate-expiring:
-  title: TLS 证书即将到期
+  title: TLS 证书已过期或即将到期
   message: "{node:node} 的证书 {how}：有效期至 {valid_until}"
-  impact: 从那一刻起，校验证书的客户端无法连接；启用了 tls-cluster 或 tls-replication 时，其他节点也无法连接
+  impact: 从那一刻起，校验证书的客户端无法连接；启用了 tls-cluster 或 tls-replication 时，其他节点也无法连接。
   words:
     how:
       expired: 已过期
@@ -211,7 +211,7 @@ tls-certificate-expiring:
 tls-mismatch:
   title: 节点之间有的使用 TLS，有的不使用
   message: "{node:node} 的 {name} 为 {value}，{nodes:number} 个节点为 {usual}"
-  impact: 这个节点在该通道上无法与其他节点通信：现有连接一旦断开，就再也连不上
+  impact: 这个节点在该通道上无法与其他节点通信：现有连接一旦断开，就再也连不上。
   explain: "tls-cluster 决定集群总线是否使用 TLS，tls-replication 决定从节点是否用 TLS 连接主节点。两者都没有协商过程：\
     在同一通道上，使用 TLS 的节点与不使用的节点无法通信。修改之前建立的连接会继续存在，所以要到下一次重启或网络抖动时才\
     会断开。CLUSTER SLOTS 还会根据这一设置告诉客户端相应的端口：设置错误的节点会宣告端口 0 或非 TLS 端口，使用 TLS 的客\
@@ -223,14 +223,14 @@ tls-mismatch:
     capture:
       message: "{client} 上的节点用 TLS 连接总线端口 {port}，而该端口使用明文：{count:number} 个连接，首次在第 \
         {first_frame} 帧"
-      impact: 两者永远收不到对方的消息，并互相认为对方已失效
+      impact: 两者永远收不到对方的消息，并互相认为对方已失效。
       fix:
         - 在所有节点上把 tls-cluster 设为相同的值。
 tls-refused:
   title: 与某个节点的 TLS 失败，与其他节点则正常
   message: "无法与 {node:node} 建立连接"
   cause: "{how}"
-  impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上
+  impact: 校验证书的客户端连不上；启用 tls-cluster 或 tls-replication 时，其他节点也连不上。
   words:
     option: { with: 使用 --tls, without: 不使用 --tls }
     how:
@@ -252,21 +252,21 @@ tls-refused:
     other_port:
       title: 服务器被列出的端口类型与扫描所用的不同
       message: "{node:node} 未被检查，因为扫描该端口时必须{option}"
-      impact: 本次扫描不完整；该服务器可能是正常的
+      impact: 本次扫描不完整；该服务器可能是正常的。
       fix:
         - 改为扫描 {host} 的端口 {port}（{option}）。服务器之间使用的是这类端口。
 tool-user-lacks-rights:
   title: 本次扫描所用的用户权限不足
   message: "{what} 在 {nodes:number} 个节点上被拒绝：需要它的规则无法检查"
-  impact: 这些命令本可显示的内容仍然未知；相关规则列为未评估
-  explain: "rcdoctor 登录所用的用户缺少某项权限。这不是集群的故障，但这时即使报告中没有问题，也不能说明一切正常。\
+  impact: 这些命令本可显示的内容仍然未知；相关规则列为未评估。
+  explain: "rcdoctor 认证所用的用户缺少某项权限。这不是集群的故障，但这时即使报告中没有问题，也不能说明一切正常。\
     rcdoctor 需要的都是只读权限；报告末尾会给出一行 ACL 命令，一次授予全部权限。"
   fix:
     - 以管理员身份在每个节点上应用报告末尾的 ACL 行，并持久化用户。
 save-path-hijacked:
-  title: RDB 被保存到系统会执行的位置
-  message: "{node:node} 把 RDB 保存为 {path}：有人试图控制它所在的机器"
-  impact: "下一次成功保存就会装上对方的定时任务、SSH 密钥、模块或脚本"
+  title: RDB 文件路径指向系统位置，这表明受到了攻击
+  message: "{node:node} 把 RDB 保存为 {path}：有人试图控制它所在的主机"
+  impact: "下一次成功保存就会装上对方的定时任务、SSH 密钥、模块或脚本。"
   explain: "能执行 CONFIG SET 的人可以把 dir 和 dbfilename 指向服务器可写的任何文件，并通过键决定其内容。蠕虫会这样攻击\
     暴露在互联网上的服务器。"
   fix:
@@ -274,13 +274,13 @@ save-path-hijacked:
     - 检查该文件是否存在。如果存在，应把主机视为已被入侵。
   cases:
     reported:
-      message: "{node:node} 试图把 RDB 保存到会被系统执行的位置：有人想控制它的机器"
+      message: "{node:node} 试图把 RDB 保存到会被系统执行的位置：有人想控制它的主机"
       fix:
         - 不要让该目录变为可写。对不受信任的主机关闭端口，恢复 dir 和 dbfilename，并更换所有密码。
 clients-fail-tls:
   title: 客户端的 TLS 握手不断失败
   message: "{node:node} 的客户端 TLS 握手失败：{why}"
-  impact: "这些客户端无法连接；十分钟内失败了 {times:number} 次"
+  impact: "这些客户端无法连接；十分钟内失败了 {times:number} 次。"
   words:
     why:
       wrong_name: "它们拒绝它的证书，通常是因为证书中没有它们使用的地址"
@@ -307,7 +307,7 @@ clients-fail-tls:
       title: TLS 握手失败
       message: "{client} 到 {node:node} 的 TLS 失败，{who}（{alert}）：{connections:number} 个连接，首次在第 \
         {first_frame} 帧"
-      impact: "任何命令都无法送达；如果发生在节点之间，复制{#cluster}和集群总线{/cluster}也会中断"
+      impact: "任何命令都无法送达；如果发生在节点之间，复制{#cluster}和集群总线{/cluster}也会中断。"
       fix:
         - "在 {client} 上重现握手，CA_FILE、CERT_FILE 和 KEY_FILE 使用客户端自己的文件。检查双方证书的有效期和签发者，\
           以及协议和加密套件。"
@@ -315,32 +315,32 @@ clients-fail-tls:
     plain_to_tls:
       title: 客户端不用 TLS 访问要求 TLS 的端口
       message: "{client} 以明文访问 {node:node}，而它要求 TLS：{connections:number} 个连接，首次在第 {first_frame} 帧"
-      impact: 没有一条命令能送达
+      impact: 没有一条命令能送达。
       fix:
         - 在客户端启用 TLS，例如把 URL 中的 redis:// 改为 rediss://。
     tls_to_plain:
       title: 客户端用 TLS 访问不使用 TLS 的端口
       message: "{client} 用 TLS 连接 {node:node}，没有得到应答：{connections:number} 个连接，首次在第 {first_frame} 帧"
-      impact: 客户端一直等到自己超时；服务器则在等待一个永远不会到来的行尾
+      impact: 客户端一直等到自己超时；服务器则在等待一个永远不会到来的行尾。
       fix:
         - 让客户端连接 TLS 端口（tls-port）。如果服务器没有 TLS 端口，在客户端关闭 TLS，例如把 rediss:// 改为 redis://。
     reported:
       message: "{node:node} 上有 {count:number} 次 TLS 握手失败：{text}"
-      impact: "这些客户端无法连接"
+      impact: "这些客户端无法连接。"
       fix:
         - "根据错误修正客户端：“wrong version number”需启用 TLS，“peer did not return a certificate”需配置客户端证书，“\
           unknown ca”和“bad certificate”需添加服务器的 CA。只探测端口的健康检查造成的失败可以忽略。"
     plain_redirects:
       title: TLS 客户端被重定向到明文端口
       message: "{node:node} 把 TLS 客户端重定向到明文端口，7.2 之前的服务器在 tls-cluster no 时都是如此"
-      impact: 集群客户端只能在不使用 TLS 时工作
+      impact: 集群客户端只能在不使用 TLS 时工作。
       fix:
         - 在应用切换到 TLS 之前，升级到 7.2 或更高版本，或者以 tls-cluster yes 重启所有节点。
 logins-refused:
-  title: 某个客户端或未列出的从节点不断登录失败
-  message: "一个客户端无法登录 {node:node}"
+  title: 某个客户端或未列出的从节点不断认证失败
+  message: "一个客户端无法向 {node:node} 认证"
   cause: "{why}"
-  impact: 它的命令以 NOAUTH 失败；如果没有人认识这个客户端，可能是有人在猜密码
+  impact: 它的命令以 NOAUTH 失败；如果没有人认识这个客户端，可能是有人在猜密码。
   words:
     why:
       wrong_masterauth: "它的 masterauth 很可能不对"
@@ -354,7 +354,7 @@ logins-refused:
       wrong_password: 密码错误
     difference:
       none: ""
-      reconnected: "（重连之后；它之前登录过）"
+      reconnected: "（重连之后；它之前认证过）"
       required_only_here: "，而它要求密码，与集群的其他节点不同"
       accepted_elsewhere: "或用户（集群的其他节点接受两者）"
       no_user_name: "，或者只是没有像其他客户端那样发送用户名"
@@ -367,9 +367,9 @@ logins-refused:
     - 找出客户端的地址，并为它配置密码。在服务器所在主机上以 root 身份抓包即可看到该地址。
   cases:
     acl_log:
-      title: 某个客户端不断登录失败
-      message: "{client} 以 {user} 登录 {node:node} 失败，最近一次在 {age_seconds:duration}前：{why}"
-      impact: "已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码"
+      title: 某个客户端不断认证失败
+      message: "{client} 以 {user} 向 {node:node} 认证失败，最近一次在 {age_seconds:duration}前：{why}"
+      impact: "已失败 {failures:number} 次：在此期间该客户端无法工作；也可能是有人在试密码。"
       fix:
         - 如果不认识 {client}，在防火墙中屏蔽它，不要做其他改动。
         - 用密码 USER_PASSWORD 和键模式 KEY_PATTERN 重新创建该用户。请按该用户原有的权限调整命令和频道权限。
@@ -377,8 +377,8 @@ logins-refused:
         - 通过 ACL 日志确定是哪个应用，并更正它的凭据。
     wrong_password:
       title: 客户端使用错误的密码
-      message: "{client} 用错误的密码{difference}登录 {node:node}：{connections:number} 个连接，首次在第 {first_frame} \
-        帧"
+      message: "{client} 用错误的密码{difference}向 {node:node} 认证：{connections:number} 个连接，首次在第 \
+        {first_frame} 帧"
       fix:
         - 比较各节点的用户和密码，使该节点与其他节点一致。
         - 更正 {client} 上应用的用户名和密码。如果不认识该主机，在防火墙中屏蔽它。
@@ -386,21 +386,21 @@ logins-refused:
       title: 客户端没有发送密码
       message: "{client} 不带密码向 {node:node} 发送命令{difference}：{connections:number} 个连接，首次在第 \
         {first_frame} 帧"
-      impact: 这些连接上的每条命令都以 NOAUTH 失败
+      impact: 这些连接上的每条命令都以 NOAUTH 失败。
       fix:
         - 把密码写入 {client} 上应用的连接配置，使每个新连接都进行认证。
         - 规划修复，让所有节点使用相同的密码。
     replica:
-      message: "一个从节点无法登录 {node:node}"
+      message: "一个从节点无法向 {node:node} 认证"
       cause: "{why}"
-      impact: 无法登录的从节点复制不到任何数据
+      impact: 无法认证的从节点复制不到任何数据。
       fix:
         - 加上缺失从节点的主机和端口 REPLICA_ADDRESS 再次扫描，以便比较密码。
 secret-changed:
   title: 各 Pod 使用着同一个 Secret 的不同值
   message: "{new:node} 已使用新密码，而 {old:node} 仍使用旧密码"
   cause: "Secret {secret} 在 {age_seconds:duration} 前被修改，此后只有部分 Pod 重启过"
-  impact: 没有一个密码对所有节点都有效：客户端在部分节点上失败，新旧节点之间的复制会中断
+  impact: 没有一个密码对所有节点都有效：客户端在部分节点上失败，新旧节点之间的复制会中断。
   explain: "服务器只在启动时读取一次密码。Secret 修改后，正在运行的 Pod 保留旧密码，之后启动的 Pod 得到新密码。\
     自动生成密码的 chart 可能在升级时改变它。逐个重启其余 Pod 并不安全：使用新密码的从节点无法复制使用旧密码的主节点。"
   fix:
@@ -413,7 +413,7 @@ secret-changed:
       title: Secret 中的新密码还没有被 Pod 使用
       message: "{old:node} 不接受 Secret {secret} 中的密码"
       cause: "Secret 在 {age_seconds:duration} 前被修改，此后没有 Pod 重启过"
-      impact: 现在读取 Secret 的客户端会被拒绝，下一个重启的 Pod 将无法与其他节点复制
+      impact: 现在读取 Secret 的客户端会被拒绝，下一个重启的 Pod 将无法与其他节点复制。
       fix:
         - 如果这次修改并非有意，恢复 Secret {secret} 中的旧值。
         - "否则，在任何 Pod 重启之前，在所有服务器上把 masterauth 设为新值 NEW_PASSWORD。Sentinel 也需要把它设为 \
@@ -422,7 +422,7 @@ secret-changed:
 certificate-lacks-client-auth:
   title: 节点的证书不能用于连接其他节点
   message: "{node:node} 的证书缺少 {setting} 所需的扩展密钥用途 clientAuth"
-  impact: 已有的连接仍然有效，但该节点下次重连或重启后会被其他节点拒绝
+  impact: 已有的连接仍然有效，但该节点下次重连或重启后会被其他节点拒绝。
   explain: "节点连接其他节点时，会把自己的证书用作客户端证书，除非 tls-client-cert-file 指定了另一个证书。Redis 8.8.0 加\
     载只允许 serverAuth 的证书时不会报错，已有的连接也会保留，所以故障在证书更新很久之后才出现。"
   fix:

@@ -1,4 +1,4 @@
-title: A TLS certificate expires soon
+title: A TLS certificate has expired or expires soon
 severity: error
 applies: ">=6.0"
 key: [node]
@@ -11,17 +11,17 @@ sql: |
   FROM certificate AS c
   -- A month is what it takes where certificates are ordered by hand; automatic renewal happens earlier.
   WHERE c.days_left < 30
-message: "the certificate of {node:node} {how}: it is valid until {valid_until}"
+message: "The TLS certificate of {node:node} {how} (valid until {valid_until})"
 impact: >-
-  from that moment clients that verify it can't connect, and with tls-cluster or tls-replication neither can the other
-  nodes
+  Clients that verify the certificate cannot connect once it has expired. With tls-cluster or tls-replication, other
+  nodes cannot connect either.
 words:
   how:
     expired: has expired
     expiring: expires soon
 explain: |
-  A certificate expires, and nothing in the cluster warns about it. Links that are open stay open, so on the day itself
-  little happens: the trouble comes with each reconnect, restart and failover, node by node.
+  The cluster gives no warning before a certificate expires. Links that are open stay open, so on the day itself little
+  happens: failures appear with each reconnect, restart and failover, node by node.
   A new certificate needs no restart from 6.2 on: put the files in place and set the directive again, then new
   connections use it.
 evidence:

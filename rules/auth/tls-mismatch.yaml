@@ -1,4 +1,4 @@
-title: Some nodes use TLS with each other and some do not
+title: Only some nodes use TLS for connections between nodes
 severity: critical
 applies: ">=6.0"
 replaces: [traffic/bus-tls-mismatch]
@@ -26,11 +26,12 @@ sql: |
       SELECT MIN(COALESCE(n.plain_port AND n.tls_port AND n.cluster_enabled AND n.version_num >= 70200, 0))
       FROM node AS n WHERE n.state = 'answered'
     ))
-message: "{node:node} has {name} {value}, {nodes:plural(node has|nodes have)} {usual}"
-impact: "this node can't talk to the others on that channel: its links break at the next reconnect and stay broken"
+message: "{name} is set to {value} on {node:node}, but to {usual} on {nodes:plural(other node)}"
+impact: "The affected links between this node and the others will fail at the next reconnect, and will not recover."
 explain: |
-  tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas speak TLS to their masters.
-  There is no negotiation: a node that speaks TLS and one that does not cannot understand each other on that channel.
+  tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas use TLS to connect to their
+  masters.
+  There is no negotiation: a node that uses TLS and one that does not cannot communicate on that channel.
   Links that were made before the change stay up, so the break shows up with the next restart or network hiccup. CLUSTER
   SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain port,
   and clients with TLS can't connect.
@@ -64,12 +65,12 @@ cases:
         AND (EXISTS (SELECT 1 FROM bus_node AS b WHERE b.host = s.client)
           OR EXISTS (SELECT 1 FROM bus_gossip AS g WHERE g.subject LIKE s.client || ':%'))
     message: >-
-      a node on {client} speaks TLS to the bus port {port}, which uses plain text: {count:plural(connection)}, first in
-      frame {first_frame}
-    impact: "the two can't communicate and consider each other failed"
+      A node on {client} uses TLS to connect to the plain-text cluster bus port {port} ({count:plural(connection)},
+      first in frame {first_frame})
+    impact: "The two nodes cannot communicate, and flag each other as failing."
     evidence:
       - { source: "{client} to {port}",
-          text: "TLS on a port of the bus in plain text: frame {first_frame}, tcp.stream eq {stream}" }
+          text: "TLS on a plain-text cluster bus port: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
       - advice:
           - text: Set tls-cluster to the same value on all nodes.
@@ -86,7 +87,7 @@ tests:
         - { node: "h:3", name: tls-cluster, value: "no", origin: live }
         - { node: "h:3", name: tls-replication, value: "no", origin: live }
     expect: [{ node: "h:3", name: tls-cluster, value: "no", usual: "yes", nodes: 2 }]
-  - name: all alike, other settings, files, a node that is gone, one that is not a member
+  - name: all alike, other settings, files, a node that is down, one that is not a member
     given:
       node:
         - { node: "h:1", state: answered, known_nodes: 2 }
@@ -117,7 +118,7 @@ tests:
         - { client: 10.0.0.2, server: "10.0.0.1:7001", kind: tls, bus: 0, count: 3 }
       bus_node: [{ node: "10.0.0.2:7001", host: 10.0.0.2 }]
     expect: []
-  - name: somebody on the machine of a node tries TLS twice; a node would go on
+  - name: somebody on the host of a node tries TLS twice; a node would go on
     given:
       traffic_unparsed:
         - { client: 10.0.0.2, server: "10.0.0.1:17001", node: "10.0.0.1:7001", kind: tls, bus: 1, count: 2 }

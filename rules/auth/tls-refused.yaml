@@ -1,4 +1,4 @@
-title: TLS fails with one node, and works with others
+title: TLS connections fail on one node but work on others
 severity: error
 client_effect: connections_fail
 applies: ">=6.0"
@@ -20,29 +20,30 @@ sql: |
     AND EXISTS (SELECT 1 FROM node AS n WHERE n.state = 'answered'
       AND NOT (n.role IS 'sentinel' AND c.result = 'tls_only'))
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS w WHERE w.purpose = 'watch' AND w.target = c.target)
-message: "no connection to {node:node}"
+message: "rcdoctor cannot connect to {node:node}"
 cause: "{how}"
 impact: >-
-  clients that verify certificates can't connect; with tls-cluster or tls-replication neither can the other nodes
+  Clients that verify certificates cannot connect. With tls-cluster or tls-replication, other nodes cannot connect
+  either.
 words:
   how:
-    tls_expired: its certificate has expired
-    tls_untrusted: its certificate is from a CA that is not trusted here, or lacks its intermediate
-    tls_wrong_name: its certificate is for another host
-    tls_distrusts: it does not trust the certificate that the others accept
-    tls_only: it speaks TLS only, unlike the others
-    tls_off: it speaks plain text, and the others TLS
+    tls_expired: the node's certificate has expired
+    tls_untrusted: the node's certificate is from an untrusted CA, or an intermediate certificate is missing
+    tls_wrong_name: the node's certificate is for another host
+    tls_distrusts: the node rejects the client certificate that the other nodes accept
+    tls_only: the node requires TLS, unlike the other nodes
+    tls_off: the node does not use TLS, unlike the other nodes
     tls: the TLS handshake fails
   option: { with: with --tls, without: without --tls }
 explain: |
   The same certificates and options work on the other nodes, so it is this node that differs: an expired certificate,
-  one that was renewed by another CA, or an old tls-ca-cert-file that does not know the new CA. Open connections stay
-  up, so the node drops out of the cluster link by link.
-  By hand: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
+  one that was renewed by another CA, or an old tls-ca-cert-file that lacks the new CA. Open connections stay up, so the
+  node drops out of the cluster link by link.
+  To check manually: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
 breaks: [connections]
 explains: [network/bus-tls-refused]
 evidence: [{ source: "{source}", text: "{text}" }]
-falsepositives: ["No node accepts the connection: then it is the options of this scan (--cacert, --cert, --key)."]
+falsepositives: ["If no node accepts the connection, check the options of the scan (--cacert, --cert, --key)."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
@@ -59,11 +60,11 @@ fix:
         if: not how = tls_only tls_off
 cases:
   other_port:
-    title: A server is listed by another kind of port than the one that was scanned
+    title: A server's listed port does not match the TLS mode of this scan
     severity: warning
     client_effect: none
     message: "{node:node} was not examined, because that port must be scanned {option}"
-    impact: "this scan is incomplete; the server may be healthy"
+    impact: "The scan is incomplete. The server may be healthy."
     fix:
       - advice:
           - text: Scan port {port} of {host} instead, {option}. The servers use that kind of port between themselves.

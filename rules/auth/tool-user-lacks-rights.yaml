@@ -1,4 +1,4 @@
-title: The user for this scan lacks permissions
+title: The ACL user for this scan lacks permissions
 severity: notice
 applies: ">=6.0"
 key: [what]
@@ -9,14 +9,14 @@ sql: |
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   WHERE c.status = 'denied'
   GROUP BY c.collector
-message: "{what} was refused on {nodes:plural(node)}: rules that need it could not run"
-impact: "what these commands would have shown stays unknown; the affected rules are listed as not evaluated"
+message: "rcdoctor's ACL user is not allowed to run {what} on {nodes:plural(node)}, so some rules were not evaluated"
+impact: "The scan may have missed problems. The affected rules are listed as not evaluated."
 explain: |
-  The user that rcdoctor logged in as lacks a permission. That is not a fault of the cluster, but a clean report then
-  means less than it seems. The permissions that rcdoctor needs are all read-only; the end of the report prints the one
-  ACL line that grants them.
+  The user that rcdoctor authenticated as lacks a permission. That is not a fault of the cluster, but a clean report may
+  then be incomplete. The permissions that rcdoctor needs are all read-only; the end of the report prints the one ACL
+  line that grants them.
 evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
-falsepositives: ["The user is restricted on purpose, and the rest is examined with another one."]
+falsepositives: ["The user is restricted on purpose, and the rest is examined with another user."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:

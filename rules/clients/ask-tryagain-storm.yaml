@@ -1,4 +1,4 @@
-title: Clients bounce between the two nodes of an open slot
+title: Clients keep getting ASK or TRYAGAIN for a migrating slot
 severity: warning
 client_effect: requests_fail
 applies: ">=6.2"
@@ -17,24 +17,24 @@ sql: |
   GROUP BY e.node
   HAVING SUM(COALESCE(r.per_second, e.per_second)) > 10
 message: >-
-  {node:node} answers {per_second:plural(request)} per second with ASK or TRYAGAIN ({open_slots:plural(slot)} open)
+  {node:node} replies with ASK or TRYAGAIN to {per_second:plural(request)} per second ({open_slots:plural(slot)} in
+  migration)
 impact: >-
-  each takes another round trip; TRYAGAIN fails until the slot is closed, since the keys of one command are split across
-  both nodes
+  Each redirect adds a round trip. Commands whose keys are split between two nodes fail until the migration finishes.
 words:
-  commands: { unnamed: commands }
+  commands: { unnamed: unidentified commands }
 explain: |
-  While a slot moves, its keys are split between two nodes. A key that has already moved is answered with ASK: try
-  there, this once. A command with several keys of which some have moved gets TRYAGAIN. In a running reshard this lasts
-  moments for each slot. If it lasts for minutes, the migrating tool is gone and the slot is left open, or a huge key is
-  being moved.
-  By hand: errorstat_ASK and errorstat_TRYAGAIN in INFO errorstats twice, CLUSTER NODES shows the open slot in brackets.
+  During a slot migration, the keys of the slot are split between two nodes. A request for a migrated key gets ASK, a
+  one-time redirect to the target. A multi-key command gets TRYAGAIN if only some of its keys have been migrated. In a
+  running reshard this lasts moments for each slot. If it lasts for minutes, the migration tool has exited and left the
+  slot open, or a huge key is being moved. To check manually, watch errorstat_ASK and errorstat_TRYAGAIN in INFO
+  errorstats. CLUSTER NODES shows the open slot in brackets.
 symptom_of: [migration]
 evidence:
   - { node: node, info: errorstat_ASK }
   - { node: node, info: errorstat_TRYAGAIN }
 falsepositives:
-  - "A reshard that makes progress: it is over soon."
+  - "A reshard that is making progress and will finish soon."
   - "Past errors: only what happens now counts."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -46,7 +46,7 @@ cases:
   capture:
     severity: error
     parameters:
-      seconds: { default: 5, unit: s, meaning: time for which TRYAGAIN belongs to a reshard }
+      seconds: { default: 5, unit: s, meaning: how long TRYAGAIN errors are normal during a reshard }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame,
@@ -56,12 +56,12 @@ cases:
       GROUP BY e.node
       HAVING MAX(e.seconds) >= :seconds
     message: >-
-      a slot of {node:node} has been half moved for {seconds:duration}, so {commands} with several keys fail with
-      TRYAGAIN: {count:plural(time)}, first in frame {first_frame}
-    impact: "these commands fail until the slot has moved"
+      Multi-key requests ({commands}) failed with TRYAGAIN on {node:node} {count:plural(time)} in {seconds:duration}
+      because a slot is only partly migrated
+    impact: "These commands fail until the slot migration finishes."
     evidence:
       - source: "{node:node}"
-        text: "{commands} answered -TRYAGAIN, {clients:plural(client)}: first in frame {first_frame}"
+        text: "{commands} returned -TRYAGAIN, {clients:plural(client)}: first in frame {first_frame}"
 tests:
   - name: a slot that stands open
     given:

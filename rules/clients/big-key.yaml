@@ -9,18 +9,17 @@ sql: |
   JOIN node AS n ON n.node = k.node AND n.role = 'master'
   WHERE k.keys > 0 AND ((k.unit = 'bytes' AND k.at_least >= 8388608) OR (k.unit = 'items' AND k.at_least >= 262144))
   GROUP BY k.node, k.kind, k.unit
-message: "{node:node} has very large keys: {what}, {keys} of them, the largest with {size:number} {unit} or more"
-impact: >-
-  reading, deleting, expiring or moving such a key blocks the node; a reshard that reaches it times out, and one slot
-  can't be split
+message: "{node:node} has very large {what} ({keys} keys). The largest has at least {size:number} {unit}"
+impact: Reading, deleting, expiring or migrating a very large key blocks the node. A reshard can time out on such a key.
 words:
   unit: { items: elements, bytes: bytes }
   direction: { reply: reply, request: request }
 explain: |
   A key lives in one slot of one node, however large it grows, and most commands touch all of it. DEL frees element by
-  element, MIGRATE sends it in one piece while both nodes are blocked, a replica's buffer must hold it whole. Redis 8.0+
-  counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG). On all versions a scan
-  measures the keys of a master that has few but large ones. rcdoctor keys looks at all keys, and shows their names.
+  element, MIGRATE sends it in one piece while both nodes are blocked, and a replica's output buffer must hold the
+  entire key. Redis 8.0+ counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG).
+  On all versions a scan measures the keys of a master that has few but large ones. rcdoctor keys looks at all keys, and
+  shows their names.
 breaks: [speed]
 explains: [slots/migrate-big-key-stall]
 evidence:
@@ -47,7 +46,9 @@ cases:
         AND s.command NOT IN ('keys', 'scan', 'eval', 'evalsha', 'fcall', 'eval_ro', 'evalsha_ro', 'fcall_ro',
           'cluster|nodes', 'cluster|slots', 'cluster|shards', 'monitor')
       GROUP BY s.node, s.kind, s.command
-    message: "{node:node} has very large keys: a {direction} of {command} had up to {size:bytes}, {times:plural(time)}"
+    message: >-
+      {node:node} has very large keys. The command log shows a large {command} {direction} {times:plural(time)} (up to
+      {size:bytes})
     evidence:
       - { source: "{node:node} COMMANDLOG GET", text: "{command}: {times}, up to {size} bytes" }
   measured:
@@ -57,7 +58,7 @@ cases:
         k.searched AS searched
       FROM largest_key AS k
       WHERE k.bytes >= 8388608
-    message: "{node:node} has a very large key: one {kind} takes {bytes:bytes}"
+    message: "{node:node} has a very large {kind} key that uses {bytes:bytes}"
     evidence:
       - { source: "{node:node} MEMORY USAGE", text: "{bytes:bytes}, the largest of {searched:plural(key)}" }
 tests:

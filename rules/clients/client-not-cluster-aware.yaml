@@ -1,4 +1,4 @@
-title: A client keeps asking the wrong node
+title: A client keeps sending requests to the wrong node
 severity: error
 applies: ">=6.2"
 for: cluster
@@ -20,20 +20,22 @@ sql: |
       WHEN r.node IS NOT NULL THEN r.per_second > 5 AND r.difference * 20 > COALESCE(c.difference, 0)
       ELSE e.per_second > 10 AND e.count * 20 > a.commands
     END
-message: "clients of {node:node} {how}: it redirects {per_second:plural(request)} per second with MOVED"
+message: "{node:node} redirects {per_second:plural(request)} per second with MOVED because clients {how}"
 impact: >-
-  each such request takes two round trips and a new connection, or fails if the client does not handle MOVED at all
+  Each redirected request needs two round trips and a new connection. The request fails if the client does not handle
+  MOVED.
 words:
-  how: { replica: "use this replica without READONLY, or take it for a master", master: ignore the slot map }
+  how: { replica: "use this replica without READONLY or treat it as a master", master: ignore the slot map }
   why:
-    discards_map: "; it fetches the slot map each time, so it computes slots wrongly (hash tags) or discards the map"
+    discards_map: >-
+      . The client keeps fetching the slot map, so it either discards the map or miscalculates slots (hash tags)
 explain: |
-  A cluster client keeps a map of slots and asks the right node at once; MOVED tells it that the map is old, and it
-  fetches a new one. So after a reshard or failover there is a handful of MOVED and then silence. A steady stream means
-  a client without cluster support, one that follows redirections without remembering them, or one that can't fetch the
-  map (a proxy, a user without CLUSTER SLOTS). A load balancer in front of the cluster, or a client that computes slots
-  differently, has the same effect.
-  By hand: errorstat_MOVED in INFO errorstats twice, some seconds apart; CLIENT LIST shows who it is.
+  A cluster client caches the slot map and sends each request directly to the right node. MOVED means that the map is
+  stale, and the client fetches it again. A few redirects are therefore normal after a reshard or failover. A steady
+  stream means a client without cluster support, one that follows redirections without updating its map, or one that
+  can't fetch the map (a proxy, a user without CLUSTER SLOTS). A load balancer in front of the cluster, or a client that
+  computes slots differently, has the same effect. To check manually, watch errorstat_MOVED in INFO errorstats, and
+  identify the client with CLIENT LIST.
 symptom_of: [routing]
 explains: [clients/slot-map-storm]
 evidence:
@@ -62,7 +64,7 @@ cases:
       minimum:
         default: 20
         unit: redirections
-        meaning: fewer of them are the start of a client or the end of a failover
+        meaning: minimum number of redirects; a few are normal when a client starts or after a failover
     sql: |
       SELECT r.client AS client, MIN(r.node) AS node, SUM(r.count) AS count, COUNT(DISTINCT r.node) AS nodes,
         MIN(r.first_frame) AS first_frame, MIN(r.stream) AS stream
@@ -77,7 +79,7 @@ cases:
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
           AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)
-    message: "{client} got MOVED {count:plural(time)} and never asked for the slot map, first in frame {first_frame}"
+    message: "Client {client} received MOVED {count:plural(time)} but never requested the slot map"
     evidence:
       - source: "{client} to {node:node}"
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"
@@ -94,7 +96,7 @@ cases:
       minimum:
         default: 20
         unit: redirections
-        meaning: fewer of them are the start of a client or the end of a failover
+        meaning: minimum number of redirects; a few are normal when a client starts or after a failover
     sql: |
       SELECT r.client AS client, r.node AS node, r.moved AS count, p.commands AS commands,
         r.moved * 100 / MAX(p.commands, 1) AS percent, r.first_frame AS first_frame, r.stream AS stream,
@@ -110,12 +112,12 @@ cases:
         + (SELECT TOTAL(f.hole_bytes) / 20 FROM flow AS f
           WHERE f.client_host = r.client AND f.server = r.node AND f.desyncs > 0)
     message: >-
-      {percent} % of what {client} asks {node:node} is for other nodes: {count:plural(MOVED redirect)}, first in frame
-      {first_frame}{why}
+      {percent}% of the requests from {client} to {node:node} are for slots of other nodes
+      ({count:plural(MOVED redirect)}){why}
     evidence:
       - source: "{client} to {node:node}"
         text: >-
-          {count} of {commands:plural(request)} answered MOVED: first in frame {first_frame}, tcp.stream eq {stream}
+          {count} of {commands:plural(request)} returned MOVED: first in frame {first_frame}, tcp.stream eq {stream}
     fix:
       - advice:
           - text: Check that the client library caches the slot map and honours hash tags, and that no load balancer is

@@ -15,19 +15,19 @@ sql: |
   WHERE i.field = 'evicted_clients'
     -- Now, or more than one a minute since the start.
     AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
-message: "{node:node} has disconnected {evicted:plural(client)}: together they use more than maxmemory-clients allows"
-impact: "these clients lose their connection mid-operation, reconnect and are disconnected again"
+message: "{node:node} has disconnected {evicted:plural(client)} because total client memory exceeded maxmemory-clients"
+impact: "Evicted clients lose their connection during a request, and may be evicted again after they reconnect."
 explain: |
-  maxmemory-clients limits the memory of all connections together: unread answers, unfinished requests, tracking tables.
-  Above it the server closes those that use most. That protects the data from a few greedy clients; set too low it hits
-  everybody.
-  By hand: evicted_clients in INFO stats rises; CLIENT LIST shows tot-mem of each.
+  maxmemory-clients limits the memory of all connections together: unread replies, unfinished requests, tracking tables.
+  Above the limit, the server closes the connections that use the most memory. This protects the dataset from a few
+  heavy clients, but a limit that is too low affects all clients. To check manually, watch evicted_clients in INFO stats
+  and tot-mem in CLIENT LIST.
 breaks: [sessions, equal_settings]
 evidence:
   - { node: node, info: evicted_clients }
   - { node: node, config: maxmemory-clients }
 falsepositives:
-  - "A few greedy clients long ago: the counter runs from startup."
+  - "Evictions that happened long ago, since the counter accumulates from startup."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -47,33 +47,33 @@ sql: |
     UNION ALL SELECT * FROM probed UNION ALL SELECT * FROM silent
   ) AS t
   GROUP BY t.node
-message: "clients of {node:node} are paused: {effect}"
+message: "Clients of {node:node} are paused, so {effect}"
 impact: >-
-  requests hang until the pause ends or the client gives up{#cluster}; the cluster bus still works, so there is no
-  failover{/cluster}
+  Requests hang until the pause ends or the client times out.{#cluster} No failover starts, because the cluster bus
+  still works.{/cluster}
 words:
   effect: { writes: writes are blocked, all: all commands are blocked }
 explain: |
   CLIENT PAUSE makes the server hold requests: all of them, or writes only (6.2+). Tools for failovers and migrations
-  use it and may die before they lift it; a pause with a long timeout then stays. Valkey 8.1 says so in INFO clients;
-  elsewhere it shows as clients that are blocked in a command which never blocks, or as a node that answers its peers
-  and nobody else.
-  By hand: paused_reason in INFO clients, CLIENT LIST with flag b and cmd=set.
+  use it and may exit without lifting it, so that the pause remains until its timeout. Valkey 8.1 reports a pause in
+  INFO clients. On other versions, clients are blocked in non-blocking commands, or the node responds only on the
+  cluster bus. To check manually, look for paused_reason in INFO clients, or for CLIENT LIST entries with flag b and
+  cmd=set.
 explains: [topology/node-unresponsive, replication/replica-lagging]
 evidence:
   - { node: node, info: paused_reason }
   - { node: node, info: paused_actions }
   - { node: node, info: paused_timeout_milliseconds }
   - source: "{node:node} CLIENT LIST"
-    text: "{waiting:plural(client)} blocked in a command that does not block by itself"
+    text: "{waiting:plural(client)} blocked in a non-blocking command"
 falsepositives:
   - "A manual failover pauses the master for some milliseconds."
-  - "BLPOP, XREAD, WAIT and the like block by themselves."
-  - "A frozen node does not answer the bus either."
+  - "Blocking commands such as BLPOP, XREAD and WAIT."
+  - "A frozen node, which does not respond on the cluster bus either."
 references:
   - "https://redis.io/docs/latest/commands/client-pause/"
 fix:
-  - { title: end the pause, risk: safe, procedure: end-pause }
+  - { title: unpause the clients, risk: safe, procedure: end-pause }
   - advice:
       - text: End the pause.
         if: effect = writes

@@ -1,4 +1,4 @@
-title: Clients are told that the cluster is down
+title: Clients receive CLUSTERDOWN errors
 severity: critical
 client_effect: cluster_down
 applies: ">=6.2"
@@ -18,21 +18,22 @@ sql: |
   FROM refusing AS r
   HAVING COUNT(*) > 0
 message: >-
-  {nodes:plural(node answers|nodes answer)} clients with CLUSTERDOWN, for example {node:node} ({count:number} times
+  {nodes:plural(node returns|nodes return)} CLUSTERDOWN to clients, including {node:node} ({count:number} times in total
   since startup)
-impact: "requests fail; with cluster-require-full-coverage yes, the default, one unserved slot stops all of them"
+impact: >-
+  Requests fail. With cluster-require-full-coverage yes (the default), one unserved slot makes all requests fail.
 explain: |
-  A node answers CLUSTERDOWN when its own view says that the cluster is down: a slot has no owner, the owner of a slot
-  is marked fail and not replaced (with full coverage required), or it sees less than half of the masters. Right after a
-  start a node says so for two seconds too. The counter proves that clients got it. After a master dies it lasts until a
-  replica has taken over; without a replica it persists.
-  By hand: errorstat_CLUSTERDOWN in INFO errorstats, cluster_state in CLUSTER INFO.
+  A node returns CLUSTERDOWN when it considers the cluster down: a slot has no owner, the owner of a slot is marked fail
+  and not replaced (with full coverage required), or it sees less than half of the masters. A node also returns it for
+  two seconds after startup. The counter proves that clients received the error. After a master fails, the errors
+  continue until a replica is promoted, or indefinitely if it has no replica. To check manually, read
+  errorstat_CLUSTERDOWN in INFO errorstats and cluster_state in CLUSTER INFO.
 symptom_of: [service]
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }
   - { source: CLUSTER INFO, text: "cluster_state:fail on {failed} of these nodes" }
 falsepositives:
-  - "In the past: the cluster is up and nobody is refused any more (the counter runs from startup)."
+  - "Past errors in a cluster that is up again, since the counter accumulates from startup."
   - "The first seconds after a node has started."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -64,9 +65,7 @@ cases:
           )
         )
       GROUP BY e.node
-    message: >-
-      {node:node} says that the cluster is down: {count:plural(refusal)} for {clients:plural(client)}, first in frame
-      {first_frame}
+    message: "{node:node} returned CLUSTERDOWN {count:plural(time)} to {clients:plural(client)}"
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN: first in frame {first_frame}, {first_at}" }
     fix:
@@ -80,8 +79,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'cluster-fail'
-    message: "{node:node} takes the cluster to be down: {text}"
-    impact: "it answers requests with CLUSTERDOWN"
+    message: "{node:node} reports that the cluster is down: {text}"
+    impact: "The node rejects requests with CLUSTERDOWN."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -104,7 +103,7 @@ tests:
       error_stat: [{ node: "h:9001", error: CLUSTERDOWN, count: 7 }, { node: "h:9002", error: MOVED, count: 7 }]
       cluster_info: [{ node: "h:9001", state: ok }, { node: "h:9002", state: fail }]
     expect: []
-  - name: a slot owner is gone
+  - name: a slot owner is down
     given:
       traffic_error:
         - { client: 10.0.0.9, node: "h:1", command: GET, code: CLUSTERDOWN, reason: The cluster is down, count: 2,

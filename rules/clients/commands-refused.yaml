@@ -109,62 +109,63 @@ sql: |
       AND NOT EXISTS (SELECT 1 FROM config_drift AS d WHERE d.node = r.node AND d.name = 'proto-max-bulk-len')
       AND r.difference <= 5 + 3 * (SELECT TOTAL(o.difference) FROM rate AS o
         WHERE o.node = r.node AND o.name = 'total_connections_received'))
-message: "{node:node} answers {asked} with {error}: {meaning}"
-impact: "these requests fail, and many applications only log it"
+message: "{node:node} replies to {asked} with {error}: {meaning}"
+impact: "The affected requests fail, and many applications only log the error."
 words:
   asked: { clients: clients }
   meaning:
     wrongtype: the key holds the wrong type for the command
-    execabort: a transaction was aborted because a command in it was refused
+    execabort: a transaction was aborted because one of its commands was rejected
     crossslot: the keys of one command are in different slots
-    nogroup: a stream or its consumer group does not exist (any more)
+    nogroup: the stream or consumer group does not exist
     noproto: the client requests a protocol version that the server does not support
     unblocked: a blocked client was forcibly unblocked
-    denied: protected mode rejects clients from other machines
-    misconf: it can't save its data and refuses writes
-    noreplicas: too few replicas are in sync for a write
-    masterdown: a replica without its master refuses reads
-    oom: its memory limit is reached
+    denied: protected mode rejects clients from other hosts
+    misconf: the node rejects writes because it can't save to disk
+    noreplicas: too few replicas are in sync to accept writes
+    masterdown: the replica rejects reads while it is disconnected from its master
+    oom: the node has reached maxmemory
     noperm: the user lacks a permission
-    err: the command does not exist here, or its arguments are wrong
-    no_database: clients select a database that does not exist; a cluster has only database 0, unless set otherwise
-    script_rejected: a script calls a command that is rejected, usually for an undeclared key of another slot
-    no_cluster: a cluster client talks to a server that is not in cluster mode
-    read_only_function: the function lacks the no-writes flag, fails, or is not loaded there
-    function_fails: the function fails, or is not loaded there
-    no_password: clients send a password, and none is set
-    no_save: it can't start a background save
-    replica: it is a replica
-    no_aof: the command needs appendonly yes
+    err: the command is unknown on this node or has invalid arguments
+    no_database: clients select a database that does not exist (by default, a cluster has only database 0)
+    script_rejected: a command in a script is rejected, usually because it uses an undeclared key in another slot
+    no_cluster: a cluster client is connected to a server that is not in cluster mode
+    read_only_function: the function lacks the no-writes flag, fails, or is not loaded on this node
+    function_fails: the function fails or is not loaded on this node
+    no_password: clients send a password, but the node has no password set
+    no_save: the node can't start a background save
+    replica: the command can't be used on a replica
+    no_aof: the command requires appendonly yes
     script_fails: a script fails
     rejected: >-
-      it is rejected before it runs: it is not allowed on that connection, or has the wrong number of arguments, such as
-      an option that is newer than the server
+      the command is not allowed on that connection or has the wrong number of arguments (the server may be too old for
+      an option)
     no_number: the value is not a plain number, often because another client serializes it
-    arguments: usually its arguments do not fit the command or the value
-    lacks_commands: "it lacks commands that other nodes have: its version is older, or a module is missing"
+    arguments: the arguments are probably invalid for the command or the stored value
+    lacks_commands: >-
+      the node supports fewer commands than other nodes, because it runs an older version or lacks a module
   lead_up:
-    written: "; just before, {writer} sent {write}"
-    subscribed: "; that connection is still subscribed"
-    arity: "; the server may be too old for an option, or an argument list is empty"
-    syntax: "; the server may be too old for an option"
+    written: ". The errors began right after {writer} sent {write}"
+    subscribed: ". The connection is still in subscriber mode"
+    arity: ". The server may be too old for an option, or an argument list may be empty"
+    syntax: ". The server may be too old for an option"
   why:
-    sentinel: ", since it is a Sentinel and has no data"
-    disabled: ", since rename-command or the provider has disabled it"
+    sentinel: ". The server is a Sentinel and stores no data"
+    disabled: ". The command was disabled with rename-command or by the provider"
 explain: |
-  Each error names its reason in its first word. Servers count them (INFO errorstats), and which commands fail most
-  (INFO commandstats); a rise during the scan means it is still happening. A capture also shows the client. WRONGTYPE:
-  two parts or versions of an application use one key name for different things. An unknown command is newer than the
-  server, belongs to a module that is not loaded, or was renamed. Other errors usually come with a new version of the
-  application, or one that was written for another kind of server. Keys, values and words that are not known commands
-  are never shown.
+  The first word of an error reply is its code. Servers count errors by code (INFO errorstats) and by command (INFO
+  commandstats). An increase during the scan means that the errors are ongoing. A capture also shows the client.
+  WRONGTYPE means that two parts or versions of an application use one key name for different things. An unknown command
+  is newer than the server, belongs to a module that is not loaded, or was renamed. Other errors usually come with a new
+  version of the application, or one that was written for another kind of server. Keys, values and words that are not
+  known commands are never shown.
 symptom_of: [commands]
 evidence:
   - source: "{node:node} INFO errorstats"
     text: "errorstat_{error}:count={count}, {now:number} of them within {window_ms:number} ms"
-  - { source: "{node:node} INFO commandstats", text: "fails most: {command}" }
+  - { source: "{node:node} INFO commandstats", text: "command that fails most often: {command}" }
 falsepositives:
-  - "A program that tests whether something exists, and expects the error."
+  - "An application that tests whether something exists, and expects the error."
   - "Client probes of older servers: HELLO, CLIENT SETINFO, COMMAND DOCS."
   - "A typo."
 references:
@@ -186,7 +187,10 @@ cases:
     topics: ["{code}"]
     optional: [flow]
     parameters:
-      failures: { default: 10, unit: errors, meaning: fewer failures of a command may be typing errors or probes }
+      failures:
+        default: 10
+        unit: errors
+        meaning: minimum number of failures of a command; fewer may be typos or probes
     sql: |
       -- Clients that hung up after a request with which libraries start, and were never served.
       WITH given_up AS MATERIALIZED (
@@ -222,22 +226,21 @@ cases:
         AND w.first_frame > f.first_call AND f.first_frame - w.first_frame BETWEEN 1 AND 100
       GROUP BY f.client, f.node, f.command, f.error
     message: >-
-      {command} from {client} fails on {node:node} with "{reason}": {count} of {calls:plural(call)}, first in frame
-      {first_frame}{lead_up}
+      {command} from {client} failed on {node:node} with "{reason}" ({count} of {calls:plural(call)}){lead_up}
     evidence:
       - source: "{client} to {node:node}"
-        text: "{command} answered -{reason}: first in frame {first_frame}, tcp.stream eq {stream}"
+        text: "{command} returned -{reason}: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Read the full error in frame {first_frame} with Wireshark. Check what changed at that time in the
               application on {client}, its data or its scripts.
     symptom_of: []
   wrong_type:
-    title: A client uses keys as the wrong type
+    title: A client runs commands on keys of the wrong type
     key: [client, node, command]
     subjects: { node: about, client: about }
     parameters:
-      minimum: { default: 3, unit: refusals, meaning: fewer may be typing errors }
+      minimum: { default: 3, unit: refusals, meaning: minimum number of errors; fewer may be typos }
     sql: |
       SELECT e.client AS client, e.node AS node, e.command AS command, e.code AS error, SUM(e.count) AS count,
         MIN(e.first_frame) AS first_frame, MIN(e.stream) AS stream
@@ -245,23 +248,21 @@ cases:
       WHERE e.code = 'WRONGTYPE'
       GROUP BY e.client, e.node, e.command
       HAVING SUM(e.count) >= :minimum
-    message: >-
-      {command} from {client} hits keys of another type on {node:node}: {count:plural(WRONGTYPE error)}, first in frame
-      {first_frame}
+    message: "{command} from {client} accesses keys of the wrong type on {node:node} ({count:plural(WRONGTYPE error)})"
     evidence:
       - source: "{client} to {node:node}"
-        text: "{command} answered -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}"
+        text: "{command} returned -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Find the key name in the request before frame {first_frame} with Wireshark. Make the application use a
               separate key for each data type.
     symptom_of: []
   unknown_command:
-    title: A client sends commands that the node does not know
+    title: A client sends commands that the node does not recognize
     key: [client, node]
     subjects: { node: about, client: about }
     parameters:
-      minimum: { default: 3, unit: refusals, meaning: fewer may be typing errors }
+      minimum: { default: 3, unit: refusals, meaning: minimum number of errors; fewer may be typos }
     sql: |
       SELECT e.client AS client, e.node AS node, e.code AS error, SUM(e.count) AS count,
         MIN(e.first_frame) AS first_frame, GROUP_CONCAT(DISTINCT e.command) AS commands,
@@ -281,9 +282,7 @@ cases:
         AND e.command <> '(unknown)' AND e.optional IS NOT 1
       GROUP BY e.client, e.node
       HAVING SUM(e.count) >= :minimum
-    message: >-
-      {node:node} does not know what {client} asks for ({commands}){why}: {count:plural(refusal)}, first in frame
-      {first_frame}
+    message: "{node:node} rejected {count:plural(request)} from {client} with \"unknown command\" ({commands}){why}"
     evidence:
       - { source: "{client} to {node:node}", text: "{commands}: unknown, first in frame {first_frame}" }
     fix:

@@ -25,15 +25,16 @@ sql: |
     END
     -- Rejected replicas reconnect at once; the reason for that is a finding of its own.
     AND a.node NOT IN (SELECT l.master FROM replica_link AS l WHERE l.status = 'down')
-message: "{node:node} accepts {per_second:plural(new connection)} per second, for few commands each"
+message: >-
+  {node:node} accepts {per_second:plural(new connection)} per second, and each connection runs only a few commands
 impact: >-
-  making a connection costs more than a command, with TLS a hundred times more; ports and file descriptors run out
+  Opening a connection costs more than running a command, and far more with TLS. Ports and file descriptors can run out.
 explain: |
-  Clients should keep their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a
-  pool that is too small or closes too soon, health checks that are too eager) makes the node accept, log in and close
-  instead of serving. Each closed connection ties up a client port for a minute: above a few hundred a second the client
-  runs out of ports.
-  By hand: total_connections_received versus total_commands_processed in INFO stats, twice.
+  Clients should reuse their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a
+  pool that is too small or closes too soon, health checks that are too frequent) makes the node spend its time
+  accepting, authenticating and closing connections. Each closed connection ties up a client port for a minute: above a
+  few hundred a second the client runs out of ports. To check manually, compare the growth of total_connections_received
+  and total_commands_processed in INFO stats.
 symptom_of: [sessions]
 breaks: [balance]
 evidence:
@@ -55,7 +56,7 @@ cases:
     key: [client, node]
     subjects: { node: node, client: client }
     parameters:
-      minimum: { default: 30, unit: connections, meaning: fewer say nothing }
+      minimum: { default: 30, unit: connections, meaning: minimum number of short-lived connections }
     sql: |
       -- The client closed these while it was waiting: the reply came later (there is no idle time), or never.
       WITH abandoned AS (
@@ -73,8 +74,8 @@ cases:
       WHERE p.short_lived >= :minimum AND p.short_lived * 10 >= p.connections * 8
         AND p.connections >= MAX(q.seconds, 1) * 2
     message: >-
-      {client} opens {per_second:plural(connection)} a second to {node:node}; {short_lived} of {connections} end after
-      two commands or fewer
+      {client} opens {per_second:plural(connection)} per second to {node:node}. {short_lived} of {connections}
+      connections were closed after at most two commands
     evidence:
       - { source: "{client} to {node:node}", text: "{connections:plural(connection)}, {commands:plural(command)}" }
     fix:
@@ -83,7 +84,7 @@ cases:
   timeouts:
     title: A client times out and reconnects repeatedly
     message: "{client} timed out waiting for {node:node} and reconnected {timeouts:plural(time)}"
-    impact: "these requests fail or are sent again, and each new connection adds load"
+    impact: "The requests fail or are retried, and each new connection adds load."
     evidence:
       - { source: "{client} to {node:node}",
           text: "{timeouts} of {connections:plural(connection)} closed by the client before the reply" }

@@ -1,11 +1,11 @@
-title: A consumer group does not get its work done
+title: A consumer group is not processing its stream correctly
 severity: warning
 applies: ">=3.0"
 replaces: [clients/stream-never-acknowledged]
 key: [node, slot, kind]
 subjects: [node]
 parameters:
-  seconds: { default: 900, unit: s, meaning: time that a job or a pause may take }
+  seconds: { default: 900, unit: s, meaning: how long an entry may stay pending or a group may stay idle }
 optional: [clock]
 sql: |
   WITH judged AS (
@@ -30,22 +30,22 @@ sql: |
     NULLIF(g.missed, 0) AS missed, IIF(g.kind = 'poison', 'error', NULL) AS severity
   FROM judged AS g
   WHERE g.kind IS NOT NULL
-message: "a consumer group on {node:node} (stream in slot {slot}) is in trouble: {why}"
-impact: "jobs stay undone or memory grows, and no client gets an error"
+message: "A consumer group on {node:node} (stream in slot {slot}) {why}"
+impact: "Entries remain unprocessed or memory usage grows, but clients get no error."
 words:
   why:
-    poison: an entry is delivered again and again, and never acknowledged
-    unread: no consumer reads it
-    trimmed: "the stream is trimmed faster than the group reads it, and it has lost {missed:plural(entry|entries)}"
-    full: the capped stream holds only unread entries, so each new one pushes one of them out
-    ahead: its position is in the future, and it skips all entries before that
-    abandoned: a consumer took entries long ago without acknowledging them, and nobody claims them
-    leak: it collects consumers that are never removed
+    poison: keeps redelivering an entry that is never acknowledged
+    unread: has a backlog but no active consumer
+    trimmed: "has lost {missed:plural(entry|entries)} because the stream is trimmed faster than it is read"
+    full: is so far behind that each new entry pushes an unread entry out of the capped stream
+    ahead: skips new entries because its last-delivered ID is in the future
+    abandoned: has old pending entries that no consumer acknowledges or claims
+    leak: accumulates consumers that are never deleted
 explain: |
   A server only records what a group has read and acknowledged. Retries, dead letters and the cleanup after a dead
   consumer are left to the application. A scan looks at up to ten streams among the first 20,000 keys of a master. Each
-  entry stays pending until its consumer sends XACK: a program that forgets this works, and leaks memory.
-  Most versions forget the entries that were trimmed unread as soon as the group reads again.
+  entry stays pending until its consumer sends XACK. An application that omits XACK works but leaks memory. On most
+  versions, the loss of unread entries to trimming is no longer visible once the group reads again.
 explains: [memory/one-key-takes-most]
 evidence:
   - { source: "{node:node} XINFO GROUPS", text: "{consumers:plural(consumer)}, {pending:number} pending" }
@@ -91,11 +91,10 @@ cases:
         -- Readers with NOACK, or of an empty stream, leave nothing pending.
         AND (SELECT MAX(g.pending) FROM consumer_group AS g WHERE g.node = r.node AND n.keys <= 20000
           AND NOT EXISTS (SELECT 1 FROM keyspace AS k WHERE k.node = r.node AND k.database > 0)) IS NOT 0
-    message: >-
-      clients of {node:node} have read from streams {reads:plural(time)} with XREADGROUP, and never acknowledged
-      anything with XACK
+    message: "Clients of {node:node} have called XREADGROUP {reads:plural(time)} but have never called XACK"
     impact: >-
-      each message stays in the pending list: memory grows, and after a restart consumers may get all of them again
+      Every entry stays in the pending entries list, so memory usage grows. Consumers may receive all entries again
+      after a restart.
     evidence:
       - { source: "{node:node} INFO commandstats", text: "xreadgroup: {reads:plural(call)}, xack: none" }
     fix:
@@ -114,7 +113,7 @@ tests:
   - name: a job that kills each worker
     given: { consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, pending: 1, deliveries: 40 }] }
     expect: [{ kind: poison }]
-  - name: all workers are gone
+  - name: all workers are down
     given: { consumer_group: [{ node: "h:1", slot: 7, length: 5000, consumers: 3, lag: 4000, idle_seconds: 3600 }] }
     expect: [{ kind: unread }]
   - name: workers catch up with a backlog

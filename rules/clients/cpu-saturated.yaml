@@ -33,30 +33,34 @@ sql: |
   LEFT JOIN activity AS a ON a.node = s.node
   LEFT JOIN rate AS r ON (r.node, r.name) = (s.node, 'total_commands_processed')
   LEFT JOIN load_share AS c ON c.node = s.node AND c.part = 'command' AND c.percent >= 50
-  -- Azure's limit for sustained load. A thread that is never idle can show less than 90 % if it shares its core.
+  -- Azure's limit for sustained load. A thread that is never idle can show less than 90% if it shares its core.
   WHERE s.used > 0.8
   GROUP BY s.node
 message: >-
-  the main thread of {node:node} is busy {percent} % of the time ({commands_per_second:plural(command)} per second)
+  The main thread of {node:node} is busy {percent}% of the time ({commands_per_second:plural(command)} per second)
 cause: "{how}"
-impact: "all clients wait{#cluster}, as do cluster bus pings, and the others may suspect the node{/cluster}"
+impact: >-
+  Latency rises for all clients of the node.{#cluster} Cluster bus pings are also delayed, so other nodes may flag the
+  node as PFAIL.{/cluster}
 words:
-  how: { command: "mostly with {command}", client: "mostly with {command}, from {client_host}" }
+  how:
+    command: "most of the load is from {command} commands"
+    client: "most of the load is from {command} commands sent by {client_host}"
 explain: |
-  All commands run in one thread, on one processor. When that is saturated, more clients only wait longer. A few
-  expensive commands do it as well as many cheap ones; commands_per_second tells which. I/O threads take over reading
-  and writing, not the commands.
-  By hand: used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu twice (6.2+), top -H on the host.
+  All commands run in one thread, on one CPU. Once that thread is saturated, additional clients only increase latency.
+  The load can come from a few expensive commands or from many cheap ones, which commands_per_second distinguishes. I/O
+  threads offload network reads and writes, but not command execution. To check manually, watch
+  used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu (6.2+), or run top -H on the host.
 breaks: [speed, balance]
 evidence:
   - source: "{node:node} INFO commandstats"
-    text: "{command}: {share} % of the time of all commands, {mean_us:number} µs each"
+    text: "{command}: {share}% of total command time, {mean_us:number} µs per call"
   - { node: node, info: used_cpu_user_main_thread }
   - { node: node, info: used_cpu_sys_main_thread }
   - { node: node, info: instantaneous_ops_per_sec }
 falsepositives:
   - "A brief burst: this rule looks at two seconds."
-  - "Other threads or a child that saves: they are not counted."
+  - "Other threads and background saves are not counted."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
   - "https://learn.microsoft.com/azure/azure-cache-for-redis/cache-best-practices-server-load"

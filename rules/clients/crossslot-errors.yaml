@@ -15,13 +15,14 @@ sql: |
   -- Ten and more, and one each minute or one just now.
   WHERE e.error = 'CROSSSLOT' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
 message: >-
-  {node:node} has refused {count:plural(command)} in {uptime_seconds:duration} because their keys are in different slots
-impact: "these requests always fail: the bug is in the application, not the cluster"
+  {node:node} has rejected {count:plural(command)} in {uptime_seconds:duration} because their keys are in different
+  slots
+impact: "These requests always fail. The bug is in the application, not in the cluster."
 explain: |
   A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must be
-  in one slot. In a key with braces only the part between the first pair is hashed (a hash tag), so that keys which
-  share it go together. Applications that were written for one server hit this after the move to a cluster.
-  By hand: errorstat_CROSSSLOT in INFO errorstats, CLUSTER KEYSLOT for each key.
+  in one slot. In a key with braces only the part between the first pair is hashed (a hash tag), so keys with the same
+  tag are in the same slot. Applications that were written for one server hit this after the move to a cluster. To check
+  manually, read errorstat_CROSSSLOT in INFO errorstats and run CLUSTER KEYSLOT for each key.
 breaks: [commands]
 evidence:
   - { node: node, info: errorstat_CROSSSLOT }
@@ -48,12 +49,11 @@ cases:
       WHERE e.code = 'CROSSSLOT'
       GROUP BY e.client, e.node
     message: >-
-      {client} uses keys from several slots in one command on {node:node} ({commands}): {count:plural(CROSSSLOT error)},
-      first
-      in frame {first_frame}
+      {client} sends commands ({commands}) to {node:node} with keys in different slots, causing
+      {count:plural(CROSSSLOT error)}
     evidence:
       - source: "{client} to {node:node}"
-        text: "{commands} answered -CROSSSLOT: first in frame {first_frame}, tcp.stream eq {stream}"
+        text: "{commands} returned -CROSSSLOT: first in frame {first_frame}, tcp.stream eq {stream}"
 tests:
   - name: a hundred in half an hour
     given:

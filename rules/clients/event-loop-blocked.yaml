@@ -1,4 +1,4 @@
-title: A command blocked a node long enough for the cluster to notice
+title: A node was blocked long enough to risk a failover
 severity: error
 applies: ">=3.0"
 replaces: [traffic/blocked-by-command]
@@ -23,36 +23,35 @@ sql: |
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
   GROUP BY s.node
 message: >-
-  {node:node} was blocked for {longest_ms:number} ms, {age_seconds:duration} ago: {kind} {what}; the node timeout is
+  The {what} {kind} blocked {node:node} for {longest_ms:number} ms ({age_seconds:duration} ago). The node timeout is
   {node_timeout_ms:number} ms
 impact: >-
-  nobody was served meanwhile{#cluster}; with cluster-node-timeout {node_timeout_ms:number} ms that is enough for the
-  others to suspect it and to start a failover{/cluster}
+  No clients were served while the node was blocked.{#cluster} With a cluster-node-timeout of {node_timeout_ms:number}
+  ms, such a stall can trigger a failover.{/cluster}
 words:
   kind: { command: command, event: event }
   outcome:
-    promoted: a replica has taken over
-    replaced: Sentinel has made another node the master
-    failed: it was declared failed
-    suspected: other nodes suspected it
+    promoted: a replica was promoted
+    replaced: Sentinel promoted another node
+    failed: the node was marked as FAIL
+    suspected: the node was flagged as PFAIL
 explain: |
-  One thread serves all clients and the cluster bus. While a command runs nothing else does, pings from the others
-  included. A node that is silent for cluster-node-timeout is marked fail by a majority, and its replica takes over;
-  when the command is done the node comes back as a replica, and its last writes are lost. Commands that can do that:
-  KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, long scripts. The new master
-  gets the same command from the same client, and fails the same way.
-  By hand: SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the log of the others at that
-  time.
+  One thread serves all clients and the cluster bus. While a command runs, the node can't even respond to pings. A node
+  that does not respond for cluster-node-timeout is marked as FAIL by a majority, and its replica is promoted. When the
+  command finishes, the node rejoins as a replica, and its last writes are lost. Commands that can do that: KEYS,
+  FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, long scripts. The new master gets
+  the same command from the same client, and fails the same way. To check manually, look at SLOWLOG GET (the third
+  field, in microseconds), LATENCY LATEST, and "fail" in the logs of the other nodes at that time.
 breaks: [speed, bus]
 explains: [config/node-timeout-too-low, clients/lazyfree-off]
 evidence:
   - source: "{node:node} SLOWLOG GET, LATENCY LATEST"
-    text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times} like it in the last hour"
+    text: "{what} took {longest_ms} ms, {age_seconds:duration} ago; {times:plural(such stall)} in the last hour"
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "It was an hour or more ago."
-  - "Blocking commands (BLPOP, XREAD BLOCK): waiting is not running, and SLOWLOG does not list it."
-  - "The command waited for something else itself, such as a stalled machine."
+  - "The stall was more than an hour ago."
+  - "Blocking commands (BLPOP, XREAD BLOCK), whose waiting time is not recorded in SLOWLOG."
+  - "The command was delayed by something else, such as a stalled host."
 references:
   - "redis/redis#2820"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
@@ -90,7 +89,10 @@ cases:
     client_effect: requests_hang
     subjects: { node: node, client: about }
     parameters:
-      milliseconds: { default: 500, unit: ms, meaning: delay from which a command can make others suspect the node }
+      milliseconds:
+        default: 500
+        unit: ms
+        meaning: minimum duration of a command that can get the node flagged as failing
     sql: |
       WITH blocked AS (
         SELECT s.*, ROW_NUMBER() OVER (PARTITION BY s.node ORDER BY s.ms DESC, s.began_s) AS place
@@ -125,12 +127,15 @@ cases:
       WHERE b.place = 1
       GROUP BY b.node
     message: "{command} from {client} blocked {node:node} for {ms} ms at {at:time}, so {outcome}"
-    impact: "the node answers neither clients nor the cluster bus meanwhile: {lost:plural(request)} got no reply at all"
+    impact: >-
+      A blocked node responds to neither clients nor the cluster bus. In this capture, {lost:plural(request)} got no
+      reply.
     evidence:
       - source: "{client} to {node:node}"
         text: >-
           {command}: {ms} ms, frame {request_frame}, tcp.stream eq {stream}; {count:plural(time)} among the slowest
-      - { source: the other nodes, text: "{reporters:plural(node)} suspected {node} meanwhile: first in frame {frame}" }
+      - source: the other nodes
+        text: "{reporters:plural(node)} flagged {node} as failing during the stall: first in frame {frame}"
     fix:
       - advice:
           - text: Look up the arguments and the client in the slow log.

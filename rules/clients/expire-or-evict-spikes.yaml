@@ -1,4 +1,4 @@
-title: Expiry or eviction stalls a node
+title: Key expiration or eviction stalls a node
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -19,17 +19,16 @@ sql: |
   LEFT JOIN activity AS a ON a.node = s.node
   GROUP BY s.node
 message: "{node:node} stalls briefly while it removes keys ({what}): {how}"
-impact: "commands wait meanwhile, and latency comes in waves"
+impact: "Commands are delayed during each stall, which causes latency spikes."
 words:
-  what: { expire_share: share of the time for expiry }
-  how: { eviction: "it is full, and evicts keys to make room", expiry: many keys expire at the same time }
+  what: { expire_share: high CPU time in the expire cycle }
+  how: { eviction: "the node has reached maxmemory and is evicting keys", expiry: many keys expire at the same time }
 explain: |
   The server looks for expired keys ten times a second, as long as more than a tenth or a quarter of a sample has
   expired. When very many keys get the same TTL at once (a mass import, a daily job) they expire together, and the
-  server spends a quarter of its time on them. Evictions at maxmemory happen within commands, and a big one blocks them
-  all.
-  By hand: LATENCY LATEST (with latency-monitor-threshold set), expire_cycle_cpu_milliseconds and expired_stale_perc in
-  INFO stats.
+  server spends a quarter of its time on them. Evictions at maxmemory happen within commands, and a large eviction
+  blocks all clients. To check manually, read LATENCY LATEST (with latency-monitor-threshold set),
+  expire_cycle_cpu_milliseconds and expired_stale_perc in INFO stats.
 breaks: [speed]
 explains: [clients/lazyfree-off]
 evidence:
@@ -38,7 +37,7 @@ evidence:
   - { node: node, info: expired_keys }
   - { node: node, info: evicted_keys }
 falsepositives:
-  - "A single wave an hour or longer ago."
+  - "A single spike more than an hour ago."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

@@ -1,4 +1,4 @@
-title: The open file limit is below what clients may need
+title: The open file limit of a node is too low
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -14,11 +14,12 @@ sql: |
   -- The server keeps 32 descriptors for itself, and lowers maxclients at the start if it must.
   WHERE p.file_limit < CAST(c.value AS INTEGER) + 32 OR e.kind IS NOT NULL OR p.open_files * 10 > p.file_limit * 9
 message: >-
-  {node:node} may open {file_limit:number} files, has {open_files:number} open, and allows {max_clients:number} clients
-impact: "new clients, replicas and cluster links are refused although maxclients is not reached"
+  The open file limit of {node:node} is only {file_limit:number} ({open_files:number} in use, maxclients
+  {max_clients:number})
+impact: "Connections from clients, replicas and other nodes can be refused before the configured maxclients is reached."
 explain: |
   Every connection is an open file: clients, replicas, and two for each other node of the cluster. The server tries to
-  raise its limit at startup. If it can't, it lowers maxclients and says so in its log, where nobody looks.
+  raise its limit at startup. If it can't, it lowers maxclients and only logs a warning.
 evidence:
   - { source: "/proc/PID/limits of {node:node}", text: "Max open files {file_limit:number}" }
   - { node: node, config: maxclients }
@@ -47,7 +48,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'file-limit'
-    message: "{node:node} may open fewer files than maxclients needs"
+    message: "The open file limit of {node:node} is too low for its maxclients setting"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: A function library is not the same on all masters
+title: A function library is missing or different on some masters
 severity: error
 fix_kind: choice
 applies: ">=7.0"
@@ -36,17 +36,17 @@ sql: |
   WHERE c.node IS NULL OR c.code_no <> u.code_no
   GROUP BY u.name
 message: >-
-  library {library} is on {holders} of {masters} masters ({holder:node}); {lacking} lack it, {different} have different
-  code, for example {node:node}
-impact: "FCALL works for some keys and fails for others, depending on the slot"
+  Function library {library} is missing on {lacking} and has different code on {different} of {masters} masters (for
+  example, {node:node} compared with {holder:node})
+impact: "FCALL works for some keys and fails for others, depending on the slot."
 explain: |
-  Functions (7.0+) live on the nodes as data does: FUNCTION LOAD reaches one master and its replicas, nobody tells the
-  other masters. Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node.
-  By hand: FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not check this.
+  Functions (7.0+) are replicated like data. FUNCTION LOAD reaches one master and its replicas, but not the other
+  masters. Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node. To check
+  manually, run FUNCTION LIST WITHCODE on each master. redis-cli --cluster check does not check this.
 breaks: [commands]
 evidence:
   - source: FUNCTION LIST
-    text: "{library}: the same on {holders} of {masters} masters, not on {lacking}, different on {different}"
+    text: "{library}: the same on {holders} of {masters} masters, missing on {lacking}, different on {different}"
 falsepositives:
   - "A roll-out that is under way: this rule checks twice."
   - "Replicas get libraries from their master."
@@ -55,7 +55,7 @@ references:
   - "redis/redis#11780"
   - "valkey-io/valkey#2005"
 fix:
-  - { title: load the library where it is missing, risk: safe, procedure: copy-library }
+  - { title: load the function library on the masters that lack it, risk: safe, procedure: copy-library }
   - advice:
       - text: Show the code of the library.
         on: holder

@@ -1,11 +1,11 @@
-title: One slot takes most of the load
+title: One slot receives a large share of the load
 severity: warning
 applies: ">=8.0"
 replaces: [traffic/hot-slot]
 key: [node, slot]
 subjects: [node]
 parameters:
-  percent: { default: 50, unit: "%", meaning: share of one slot from which it counts as hot }
+  percent: { default: 50, unit: "%", meaning: share of the load at which a slot is considered hot }
 sql: |
   WITH top AS MATERIALIZED (
     SELECT s.node AS node, s.slot AS slot, MAX(s.cpu_us) AS cpu_us, s.keys AS keys, TOTAL(s.cpu_us) AS slots_us
@@ -25,22 +25,24 @@ sql: |
   -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its uptime or more.
   WHERE s.cpu_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
 message: >-
-  slot {slot} takes {percent} % of the command time of {node:node} ({keys:plural(key)} in it, {slots_owned} slots in
-  all)
-impact: "the node is limited by that one slot; more nodes or a rebalance do not help, since a slot can't be split"
+  Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the command time on {node:node}, which owns {slots_owned}
+  slots
+impact: >-
+  The hot slot limits the throughput of its node. Adding nodes or rebalancing does not help, because a slot can't be
+  split.
 explain: |
-  Keys with the same hash tag, or one key that everybody asks for, are served by one thread of one node. The others
-  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the processor time for each slot. To find the key behind it,
-  capture some traffic (rcdoctor pcap --include-user-data) or use rcdoctor keys with an LFU policy; never MONITOR
-  on a busy node. Scripts without #!lua count for no slot; rcdoctor keys shows how much time that is.
+  Keys with the same hash tag, or a single popular key, are served by one thread of one node, while the other nodes are
+  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. To find the key behind it, capture
+  some traffic (rcdoctor pcap --include-user-data) or use rcdoctor keys with an LFU policy; never MONITOR on a busy
+  node. Scripts without #!lua are not attributed to a slot; rcdoctor keys shows how much time that is.
 symptom_of: [balance]
 breaks: [balance]
 explains: [clients/cpu-saturated, slots/data-unbalanced]
 evidence:
   - source: "{node:node} CLUSTER SLOT-STATS ORDERBY CPU-USEC"
-    text: "slot {slot}: {percent} % of all commands' time, {keys} keys"
+    text: "slot {slot}: {percent}% of total command time, {keys} keys"
 falsepositives:
-  - "A quiet node: a few commands in one slot are no load."
+  - "A mostly idle node whose few commands use one slot."
   - "A node with a handful of slots."
   - "A short capture of few requests."
   - "Servers outside of clusters, where slots mean nothing."
@@ -57,10 +59,10 @@ cases:
   capture:
     subjects: { slots: slots, node: about }
     parameters:
-      requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
-      percent: { default: 25, unit: "%", meaning: share of one slot from which it counts as hot }
-      rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
-      slots: { default: 20, unit: slots, meaning: "with fewer in use, a large share of one is normal" }
+      requests: { default: 1000, unit: requests, meaning: minimum number of requests in the capture }
+      percent: { default: 25, unit: "%", meaning: share of the load at which a slot is considered hot }
+      rate: { default: 1000, unit: requests/s, meaning: "minimum request rate of a hot slot" }
+      slots: { default: 20, unit: slots, meaning: "minimum number of slots in use" }
     sql: |
       SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.reads + s.writes) AS requests,
         SUM(s.reads + s.writes) * 100 / t.total AS percent
@@ -75,9 +77,9 @@ cases:
       GROUP BY s.slot
       HAVING SUM(s.reads + s.writes) * 100 >= t.total * :percent
         AND SUM(s.reads + s.writes) >= :rate * (SELECT MAX(c.last_s) FROM traffic_command AS c)
-    message: "{percent} % of all requests with a key are for slot {slot} of {node:node}: {requests:plural(request)}"
+    message: "Slot {slot} on {node:node} receives {percent}% of all key requests ({requests:plural(request)})"
     evidence:
-      - { source: "{node:node}", text: "{requests:plural(request)} for slot {slot}, {percent} % of all" }
+      - { source: "{node:node}", text: "{requests:plural(request)} for slot {slot}, {percent}% of the total" }
 tests:
   - name: one slot of many
     given:

@@ -1,4 +1,4 @@
-title: One node gets most of the requests
+title: One node receives a disproportionate share of the requests
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -7,7 +7,7 @@ key: [node]
 subjects: [node]
 confirm: 2s
 parameters:
-  rate: { default: 10000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
+  rate: { default: 10000, unit: requests/s, meaning: "minimum request rate of a hot node" }
 sql: |
   WITH load AS (
     SELECT s.master AS node, s.slot_count AS slots, r.per_second AS rate, SUM(r.per_second) OVER () AS total
@@ -17,8 +17,10 @@ sql: |
     l.slots * 100 / 16384 AS slot_percent
   FROM load AS l
   WHERE l.rate >= :rate AND l.rate > l.total * 0.9 AND l.slots <= 8192
-message: "{node:node} gets {percent} % of all requests with {slot_percent} % of the slots: it has a hot key or hash tag"
-impact: "this node limits the cluster, and more nodes will not help"
+message: >-
+  {node:node} receives {percent}% of all requests but owns only {slot_percent}% of the slots, which indicates a hot key
+  or hash tag
+impact: "The hot node limits the throughput of the cluster. Adding nodes will not help."
 explain: |
   Keys spread evenly over slots, and so do requests, unless most of them ask for the same key or the same hash tag.
   Commands without a key that all clients send to one seed node look the same. So does a node that has more slots than
@@ -28,8 +30,9 @@ evidence:
   - { source: "{node:node} INFO stats", text: "{rate:number} commands per second" }
 falsepositives:
   - "A bulk load or benchmark against one node."
-  - "Nodes that serve little by their nature, such as replicas: the second busiest must have much less, too."
-  - "A capture taken on this node does not see the others' requests: then fewer nodes are seen."
+  - >-
+    Nodes that normally get little traffic, such as replicas. The second busiest node must also have far fewer requests.
+  - "A capture taken on this node, which misses the requests to other nodes."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
@@ -45,8 +48,8 @@ fix:
 cases:
   capture:
     parameters:
-      requests: { default: 1000, unit: requests, meaning: fewer of them say nothing about a share }
-      rate: { default: 1000, unit: requests/s, meaning: "what burdens no node, whatever its share" }
+      requests: { default: 1000, unit: requests, meaning: minimum number of requests in the capture }
+      rate: { default: 1000, unit: requests/s, meaning: "minimum request rate of a hot node" }
     sql: |
       SELECT n.node AS node, n.requests AS requests, n.requests * 100 / t.total AS percent, t.nodes AS nodes
       FROM (SELECT node, SUM(reads + writes) AS requests FROM traffic_slot GROUP BY node) AS n
@@ -59,9 +62,9 @@ cases:
           SELECT 1 FROM traffic_slot AS o
           WHERE o.node <> n.node GROUP BY o.node HAVING SUM(o.reads + o.writes) * 3 > n.requests * 2
         )
-    message: "{node:node} gets {percent} % of the requests with a key, as one of {nodes:plural(node)}"
+    message: "{node:node} receives {percent}% of the key requests sent to {nodes:plural(node)}"
     evidence:
-      - { source: "{node:node}", text: "{requests:plural(request)}, {percent} % of all" }
+      - { source: "{node:node}", text: "{requests:plural(request)}, {percent}% of the total" }
     fix:
       - advice:
           - text: Look for hot keys first, because their load moves with their slots.

@@ -1,4 +1,4 @@
-title: Most connections have been idle for an hour
+title: Most connections to a node have been idle for over an hour
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -20,14 +20,14 @@ sql: |
   LEFT JOIN client_load AS l ON l.node = i.node
   WHERE (i.idle >= 200 OR i.idle * 4 > l.limit_clients) AND i.idle * 2 > i.clients
 message: >-
-  {idle:number} of {clients:number} connections to {node:node} have been idle for an hour, most of them from
+  {idle:number} of {clients:number} connections to {node:node} have been idle for over an hour. The top source is
   {client_host}
-impact: "each costs memory and a file descriptor; a client that leaks connections will hit maxclients"
+impact: "Each idle connection uses memory and a file descriptor. A connection leak will eventually reach maxclients."
 explain: |
   Connections that nobody closes pile up: an application that opens a pool for each request, clients behind a firewall
-  that drops idle flows silently, instances that were killed. The server closes none by itself: timeout is 0 by default.
-  tcp-keepalive (300 seconds) finds dead peers, not forgotten ones.
-  By hand: CLIENT LIST, field idle.
+  that drops idle flows silently, instances that were killed. The server does not close them, because timeout is 0 by
+  default. tcp-keepalive (300 seconds) detects dead peers, but not leaked connections. To check manually, read the idle
+  field in CLIENT LIST.
 evidence:
   - source: "{node:node} CLIENT LIST"
     text: "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}"
@@ -35,7 +35,7 @@ evidence:
   - { node: node, info: maxclients }
 falsepositives:
   - "Pools that are kept warm: fewer than 200 and under a quarter of maxclients, or most of them in use."
-  - "Subscribers and replicas are silent by nature and not counted."
+  - "Subscribers and replicas are normally idle and are not counted."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -1,4 +1,4 @@
-title: There are pauses, and the latency monitor is off
+title: The latency monitor is disabled on a node with latency spikes
 severity: notice
 fix_kind: choice
 applies: ">=3.0"
@@ -12,8 +12,9 @@ sql: |
   GROUP BY c.node
   -- It is off by default, which is not a fault as long as nothing is slow.
   HAVING COUNT(*) >= 5
-message: "{node:node} had {times:plural(pause)} over 100 ms in the last hour, and its latency monitor is off"
-impact: "pauses not caused by commands (fork, fsync, expiry, eviction) are not recorded"
+message: >-
+  {node:node} ran {times:plural(command)} slower than 100 ms in the last hour, and its latency monitor is disabled
+impact: "Latency spikes from fork, fsync, key expiration and eviction are not recorded."
 explain: |
   The latency monitor records events that took longer than latency-monitor-threshold milliseconds, with their kind;
   LATENCY DOCTOR explains them. It is off by default and costs nearly nothing.
@@ -22,11 +23,11 @@ evidence:
   - { node: node, config: latency-monitor-threshold }
   - { source: "{node:node} SLOWLOG GET", text: "{times} entries over 100 ms, the longest {longest_ms} ms" }
 falsepositives:
-  - "Nothing is slow: then this rule is silent."
+  - "The rule does not report nodes without slow commands."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency-monitor/"
 fix:
-  - title: record events of 100 ms or more
+  - title: record latency events of 100 ms or more
     risk: safe
     on: node
     run: [CONFIG, SET, latency-monitor-threshold, "100"]

@@ -32,12 +32,13 @@ sql: |
   WHERE f.ms >= 100 AND f.age_seconds <= 86400
   GROUP BY f.node
 message: >-
-  {node:node} was blocked for up to {longest_ms:number} ms while it freed memory ({what}), which another thread could do
-impact: "nobody is served while a key with millions of elements is freed"
+  {node:node} was blocked for up to {longest_ms:number} ms while freeing memory ({what}) because lazy freeing is
+  disabled
+impact: "The node serves no clients while it frees a large key."
 explain: |
-  Freeing a large key takes time proportional to its size. From 4.0 on a background thread can do it: UNLINK and
-  FLUSHALL ASYNC always do, DEL, expiry, eviction and overwriting only if lazyfree-lazy-* says yes. Valkey 8 has yes by
-  default, Redis has no.
+  Freeing a large key takes time proportional to its size. Since 4.0, a background thread can free it. UNLINK and
+  FLUSHALL ASYNC always use that thread. DEL, expiration, eviction and overwrites use it only if the matching
+  lazyfree-lazy-* setting is yes. The default is yes in Valkey 8 and no in Redis.
 breaks: [speed]
 evidence:
   - { node: node, config: lazyfree-lazy-user-del }
@@ -45,7 +46,7 @@ evidence:
   - { node: node, config: lazyfree-lazy-eviction }
   - { source: "{node:node} SLOWLOG GET, LATENCY LATEST", text: "{what} up to {longest_ms} ms" }
 falsepositives:
-  - "Small keys: then nothing is slow, and this rule is silent."
+  - "Small keys are freed quickly and are not reported."
 references:
   - "https://redis.io/docs/latest/commands/unlink/"
 fix:

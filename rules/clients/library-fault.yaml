@@ -1,4 +1,4 @@
-title: A client library with a known bug is connected
+title: A client uses a library version with a known bug
 severity: warning
 applies: ">=7.2"
 key: [library]
@@ -25,16 +25,19 @@ sql: |
   FROM used AS u
   WHERE u.connections >= u.needed
   GROUP BY u.library
-message: "{library} {what} ({bug}): {connections:plural(connection)}, for example from {host} to {node:node}"
-impact: "the application gets wrong data, or the server runs out of connections; no server can prevent it"
+message: >-
+  {library} {what} ({bug}). This version is used by {connections:plural(connection)}, for example from {host} to
+  {node:node}
+impact: >-
+  The application may receive wrong data, or the server may run out of connections. No server setting prevents this.
 words:
   what:
     wrong_reply: may return the reply to a different request
     leak: leaks connections each time its asyncio cluster client refreshes the slot map
 explain: |
-  Libraries tell the server their name and version (CLIENT SETINFO, since 2023). A few releases have bugs that look like
-  server problems. go-redis reads replies in the wrong order on a connection whose handshake timed out; redis-py before
-  8.0 forgets its open connections.
+  Libraries report their name and version (CLIENT SETINFO, since 2023). A few releases have bugs that look like server
+  problems. go-redis reads replies in the wrong order on a connection whose handshake timed out; redis-py before 8.0
+  leaks its open connections.
 topics: [upgrade]
 evidence:
   - { source: "{node} CLIENT LIST", text: "{library}" }

@@ -15,15 +15,16 @@ sql: |
   -- Three connections for new replicas, operators and this scan.
   WHERE CAST(c.value AS INTEGER) < 2 * (n.known_nodes - 1) + COALESCE(p.replicas, 0) + 3
 message: >-
-  {node:node} allows {max_clients:plural(connection)}; the cluster bus needs {bus_connections} of them, replicas
-  {replicas}
-impact: "once it restarts, or the others do, its clients, its replicas and every operator are locked out permanently"
+  maxclients on {node:node} is only {max_clients:number}. The cluster bus needs {bus_connections} connections, and
+  replicas need {replicas}
+impact: >-
+  After this node or its peers restart, clients, replicas and operators can be locked out of the node permanently.
 explain: |
-  From 6.0 on maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are
-  kept, so a value that is too small shows only later: when connections are opened again, the bus comes first. What is
-  left for clients is maxclients minus 2 × (nodes - 1) minus the replicas. CONFIG SET cannot help then, because nobody
-  can connect.
-  By hand: CONFIG GET maxclients, cluster_connections in INFO clients.
+  Since 6.0, maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are
+  kept, so a value that is too small causes trouble only later: when connections are opened again, the bus links use up
+  the limit first. What is left for clients is maxclients minus 2 × (nodes - 1) minus the replicas. CONFIG SET cannot
+  help then, because nobody can connect. To check manually, compare CONFIG GET maxclients with cluster_connections in
+  INFO clients.
 explains: [clients/maxclients-reached]
 evidence:
   - { node: node, config: maxclients }

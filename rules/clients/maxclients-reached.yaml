@@ -1,4 +1,4 @@
-title: A node accepts no more connections
+title: A node has reached maxclients and rejects new connections
 severity: critical
 client_effect: connections_fail
 applies: ">=3.0"
@@ -34,24 +34,24 @@ sql: |
     OR r.difference > 0 AND COALESCE(l.connected * 10 >= COALESCE(l.limit_clients, CAST(c.value AS INTEGER)) * 9, 1)
     -- A few connections were closed, so this scan got in. Bus links count, too.
     OR a.rejected_connections > 0 AND (l.connected + COALESCE(l.bus_connections, 0)) * 100 >= l.limit_clients * 95
-message: "{node:node} has reached maxclients{difference} and {how}{holder}"
-impact: "existing connections work, new ones are locked out: clients, replicas, operators and tools"
+message: "{node:node} has reached maxclients and {how}{difference}{holder}"
+impact: "Existing connections still work, but new clients, replicas and admin tools can't connect."
 words:
   how:
-    scan: refuses new connections, including this scan
-    now: "refuses clients now ({refused} during this scan)"
-    earlier: has refused clients
+    scan: rejects new connections, including those from rcdoctor
+    now: "rejected {refused} connections during this scan"
+    earlier: has rejected connections
   difference:
-    file_limit: ", which it lowered at startup because its open file limit (ulimit -n) is too low,"
-    lower: ", which is much lower here than on other nodes,"
+    file_limit: ". The server lowered maxclients at startup because its open file limit (ulimit -n) is too low"
+    lower: ". The limit is much lower than on other nodes"
   holder:
-    host: "; {held} of {total} connections belong to {client_host}"
-    program: "; {held} of {total} connections belong to {program} on {client_host}"
+    host: ". Client {client_host} holds {held} of {total} connections"
+    program: ". Process {program} on {client_host} holds {held} of {total} connections"
 explain: |
-  maxclients limits connections of clients and, from 6.0 on, of the cluster bus together. Above it a new connection gets
-  "ERR max number of clients + cluster connections reached" and is closed. The node is healthy and keeps its place in
-  the cluster, so no failover helps; other tools call it unreachable, or its slots uncovered.
-  By hand: connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open
+  maxclients limits the total of client connections and, since 6.0, cluster bus links. Above the limit, a new connection
+  gets "ERR max number of clients + cluster connections reached" and is closed. The node is healthy and remains in the
+  cluster, so no failover occurs. Other tools report the node as unreachable or its slots as uncovered. To check
+  manually, read connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open
   already.
 breaks: [sessions]
 explains: [clients/idle-connection-leak, topology/orphaned-master, topology/no-replica-can-take-over]
@@ -97,11 +97,10 @@ cases:
       FROM traffic_login AS l
       WHERE l.outcome = 'too_many_clients'
       GROUP BY l.node
-    message: >-
-      {node:node} rejected {connections:plural(connection)}: it has reached maxclients, first in frame {first_frame}
+    message: "{node:node} rejected {connections:plural(connection)} because it has reached maxclients"
     evidence:
       - source: "{node:node}"
-        text: "{connections:plural(connection)} of {hosts:plural(host)} refused, first in frame {first_frame}"
+        text: "{connections:plural(connection)} from {hosts:plural(host)} rejected, first in frame {first_frame}"
     fix:
       - advice:
           - text: Find out which clients hold the connections.
@@ -118,7 +117,7 @@ tests:
       client_load: [{ node: "h:9001", connected: 2, limit_clients: 10000 }]
       rate: [{ node: "h:9001", name: rejected_connections, difference: 3 }]
     expect: []
-  - name: a program that leaks connections
+  - name: an application that leaks connections
     given:
       node: [{ node: "h:1", port: 1, state: max_clients }]
       connection_holder: [{ node: "h:1", client_host: 10.0.0.9, program: python3, connections: 196, total: 200 }]

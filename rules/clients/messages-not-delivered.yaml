@@ -1,4 +1,4 @@
-title: Producers and consumers use different places
+title: Consumers wait for messages that can't reach them
 severity: warning
 applies: ">=3.0"
 key: [node, kind]
@@ -17,8 +17,9 @@ sql: |
       FROM command_stat AS s WHERE s.node = w.node) > 100
     AND EXISTS (SELECT 1 FROM client AS p WHERE p.node = w.node AND p.command GLOB '[lr]push' AND p.kind = 'normal'
       AND p.database NOT IN (SELECT o.database FROM waiting AS o WHERE o.node = w.node))
-message: "{host} receives nothing from {node:node}: workers wait in an empty database, while jobs are pushed to another"
-impact: "nothing arrives, and neither side gets an error"
+message: >-
+  Workers on {host} are blocked on an empty database of {node:node}, while jobs are pushed to a different database
+impact: "Consumers receive no messages, and neither producers nor consumers get an error."
 explain: |
   Lists belong to one database, and sharded channels are separate from plain ones of the same name. The rule compares
   what the waiting clients last sent with the command statistics.
@@ -49,16 +50,16 @@ cases:
           REPLACE(c.command, 'subscribe', 'publish'), IIF(c.command = 'subscribe', 'ssubscribe', 'subscribe')))
         FROM command_stat AS s WHERE s.command IN ('publish', 'spublish', 'subscribe', 'ssubscribe'))
     message: >-
-      {host} receives nothing from {node:node}: sharded and plain pub/sub are mixed: SPUBLISH reaches only SSUBSCRIBE,
-      PUBLISH only SUBSCRIBE
+      A subscriber on {host} receives nothing from {node:node} because sharded and regular pub/sub are mixed. SPUBLISH
+      requires SSUBSCRIBE, and PUBLISH requires SUBSCRIBE
   notifications:
     optional: [probe]
     sql: |
       SELECT n.node AS node, 'notifications' AS kind
       FROM node AS n JOIN probe AS p ON p.node = n.node AND p.kind = 'key-events'
     message: >-
-      a subscriber receives nothing from {node:node}: it waits for keyspace notifications, and notify-keyspace-events is
-      empty
+      A client subscribes to keyspace notifications on {node:node} but receives nothing because notify-keyspace-events
+      is empty
     evidence:
       - { source: "{node:node} PUBSUB CHANNELS", text: a __keyspace or __keyevent channel }
     fix:

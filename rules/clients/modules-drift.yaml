@@ -33,18 +33,19 @@ sql: |
       WHERE g.cluster_enabled = 0) < 2
   GROUP BY u.name
 message: >-
-  module {module} {version} is on {holders} of {nodes} nodes; {lacking} lack it, {different} have another version, for
-  example {node:node}
+  Module {module} {version} is loaded on only {holders} of {nodes} nodes (missing on {lacking}, different version on
+  {different}). One affected node is {node:node}
 impact: >-
-  its commands fail on some nodes, and a node that lacks it can't load an RDB or full sync with its data types: it exits
+  The module's commands fail on some nodes. A node without the module exits if an RDB file or full sync contains the
+  module's data types.
 explain: |
-  Modules add commands and data types. A replica without the module of its master can't read what it gets; a master
-  without it refuses commands for its slots. After a failover or a reshard keys land on nodes that can't read them.
-  By hand: MODULE LIST on each node.
+  Modules add commands and data types. A replica without the module of its master can't read the replicated data. A
+  master without the module rejects its commands. After a failover or a reshard keys land on nodes that can't read them.
+  To check manually, run MODULE LIST on each node.
 breaks: [replication, commands]
 evidence:
   - source: MODULE LIST
-    text: "{module} {version} on {holders} of {nodes} nodes, not on {lacking}, another version on {different}"
+    text: "{module} {version} on {holders} of {nodes} nodes, missing on {lacking}, another version on {different}"
 falsepositives:
   - "A rolling upgrade: nodes that have not been restarted yet have the old version."
   - "Redis 8 ships its own modules: only nodes of one version are compared."

@@ -10,25 +10,25 @@ sql: |
   WHERE c.kind = 'monitor' AND COALESCE(c.own, 0) = 0
   GROUP BY c.node
 message: >-
-  {monitors:plural(client runs|clients run)} MONITOR on {node:node}, from {client_host}, connected
-  {age_seconds:duration} ago
+  {monitors:plural(client is|clients are)} running MONITOR on {node:node} (from {client_host}, connected
+  {age_seconds:duration} ago)
 impact: >-
-  every command is sent to each of them: throughput falls by half or more, and what they do not read fills the memory
+  MONITOR can reduce throughput by half or more. Output that the client has not read accumulates in the node's memory.
 explain: |
-  MONITOR shows all commands of all clients, with keys, values and arguments. It is meant to run for a few seconds.
-  Forgotten in a terminal or in an exporter it costs more than the work itself, and exposes user data.
-  By hand: CLIENT LIST, flag O.
+  MONITOR shows all commands of all clients, with keys, values and arguments. It is meant to run for a few seconds. If
+  left running in a terminal or an exporter, it costs more than the commands themselves, and exposes user data. To check
+  manually, look for flag O in CLIENT LIST.
 breaks: [speed]
 evidence:
   - source: "{node:node} CLIENT LIST"
     text: "id={client_id} addr={client_host} flags=O, {waiting_bytes:bytes} pending"
 falsepositives:
-  - "Somebody is looking right now, and will stop."
+  - "A short debugging session that is in progress."
 references:
   - "https://redis.io/docs/latest/commands/monitor/"
 fix:
   - advice:
-      - text: Disconnect the client, and stop its program if it reconnects. Use the slow log or a packet capture instead
+      - text: Disconnect the client, and stop its process if it reconnects. Use the slow log or a packet capture instead
           of MONITOR.
         run: CLIENT KILL ID {client_id}
 tests:

@@ -5,17 +5,18 @@ applies: ">=6.2"
 replaces: [clients/writes-to-replica, traffic/readonly-writes]
 key: [node]
 subjects: [node]
-impact: "these writes fail until the clients learn who the master is"
+impact: "The writes fail until the clients connect to the current master."
 words:
   role: { master: master, replica: replica }
-  how: { stale: they treat it as the master, reverted: "it was promoted by hand, and the Sentinels reverted that" }
-  why: { demoted: "; they worked before, so it was demoted, and the client keeps its old connection or slot map" }
+  how:
+    stale: the clients treat the replica as the master
+    reverted: "the replica was promoted manually, and Sentinel demoted it again"
+  why: { demoted: ". The node was demoted, but the client still uses its old connection or slot map" }
 explain: |
   After a failover the old master comes back as a replica. Clients that have its address in their settings, instead of
-  asking a Sentinel or a name that follows the master, keep writing to it and get READONLY. In a cluster a replica
-  answers with MOVED instead, except on a connection that sent READONLY: there it refuses writes in scripts and
-  transactions.
-  By hand: errorstat_READONLY in INFO errorstats rises; ROLE tells who the master is.
+  asking a Sentinel or using a DNS name that points to the current master, keep writing to it and get READONLY. In a
+  cluster a replica returns MOVED instead, except on a connection that sent READONLY, where it rejects writes in scripts
+  and transactions. To check manually, watch errorstat_READONLY in INFO errorstats. ROLE shows the current master.
 symptom_of: [routing]
 falsepositives:
   - "A few during a failover."
@@ -33,7 +34,7 @@ cases:
       LEFT JOIN rate AS r ON r.node = e.node AND r.name = 'errorstat_READONLY'
       WHERE e.error = 'READONLY' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
     message: >-
-      {node:node} has refused {count:plural(write)} with READONLY in {uptime_seconds:duration} (it is a {role} now)
+      {node:node} (currently a {role}) has rejected {count:plural(write)} with READONLY in {uptime_seconds:duration}
     evidence:
       - { node: node, info: errorstat_READONLY }
     fix:
@@ -64,7 +65,7 @@ cases:
       -- What ended with a failover is over.
       WHERE e.error = 'READONLY' AND r.difference > 0
       GROUP BY e.node
-    message: "clients write to {node:node}, a replica of {master:node}, which has refused {count:plural(write)}"
+    message: "{node:node}, a replica of {master:node}, has rejected {count:plural(write)} from clients"
     cause: "{how}"
     evidence:
       - { source: "{promoted:node} log", text: "{text}, {age_seconds:duration} ago" }
@@ -106,11 +107,9 @@ cases:
           )
         )
       GROUP BY e.client, e.node
-    message: >-
-      {client} writes to the replica {node:node} ({commands}): {count:plural(refusal)} with READONLY, first in frame
-      {first_frame}{why}
+    message: "{client} sent writes ({commands}) to replica {node:node} and received {count:plural(READONLY error)}{why}"
     evidence:
-      - { source: "{client} to {node:node}", text: "{commands} answered -READONLY: first in frame {first_frame}" }
+      - { source: "{client} to {node:node}", text: "{commands} returned -READONLY: first in frame {first_frame}" }
     fix:
       - advice:
           - text: Look up the current master. If this node should be the master, check its config file for an old

@@ -14,7 +14,7 @@ sql: |
   WHERE a.query_limit_disconnections >= 2 AND a.query_limit_disconnections * 600 > n.uptime_seconds
 message: >-
   {node:node} has disconnected clients {times:plural(time)} because a request exceeded client-query-buffer-limit
-impact: "these writes fail, and the client sees only a closed connection"
+impact: "The oversized requests fail, and the client sees only a closed connection."
 explain: |
   A server buffers a request until it is complete. If a large value, a transaction or a pipeline behind a blocking
   command needs more than client-query-buffer-limit (1 GB by default), it closes the connection without an error reply.

@@ -28,7 +28,7 @@ sql: |
       AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user AND u.origin = 'live'
         AND l.reason = 'command' AND ' ' || u.commands LIKE '% +' || l.object)
     GROUP BY l.node, l.user, l.reason
-    -- A person tries a command a few times, a program at every request. Each key has an entry of its own.
+    -- A person tries a command a few times, an application at every request. Each key has an entry of its own.
     HAVING MAX(l.count) >= 20 OR l.reason <> 'command' AND SUM(l.count) >= 20
       -- A cluster client asks once at each start.
       OR n.cluster_enabled = 1
@@ -39,26 +39,26 @@ sql: |
     IIF(r.age_seconds > 60, 'warning', NULL) AS severity,
     CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what
   FROM refused AS r
-message: "{node:node} refused user {user} {refusals:number} times, the last time {age_seconds:duration} ago"
-cause: "it lacks permission for the {what} it uses"
+message: "{node:node} denied {refusals:number} requests from user {user} (most recently {age_seconds:duration} ago)"
+cause: "the user's ACL rules do not allow the requested {what}"
 impact: >-
-  these requests fail (NOPERM){#cluster}; a cluster client that may not run CLUSTER SLOTS can't even start{/cluster}
+  The requests fail with NOPERM.{#cluster} A cluster client can't start without permission to run CLUSTER
+  SLOTS.{/cluster}
 words:
   what: { channels: channels, keys: keys, commands: commands }
 explain: |
-  The user exists and is logged in, but its rules do not allow the command, the key or the channel. From 7.0 on new
-  users have no channels, unless acl-pubsub-default says otherwise: "+@all" is about commands only. Cluster clients need
-  more than the commands of the application: they ask for the slots (CLUSTER SLOTS or SHARDS), send READONLY to replicas
-  and ASKING during a reshard.
-  By hand: ACL LOG names command, user and client of each refusal.
+  The user exists and is authenticated, but its rules do not allow the command, the key or the channel. Since 7.0, new
+  users have no channels, unless acl-pubsub-default grants them. "+@all" covers commands only. Cluster clients need more
+  than the commands of the application: they request the slot map (CLUSTER SLOTS or SHARDS), send READONLY to replicas
+  and ASKING during a reshard. ACL LOG shows the command, user and client of each denied request.
 breaks: [commands]
 explains: [auth/acl-users-drift, clients/client-not-cluster-aware]
 evidence:
   - source: "{node:node} ACL LOG"
     text: "reason={reason}, {command}, user {user} from {client_host}, {refusals:number} times"
 falsepositives:
-  - "This scan's own user: that is tool-user-lacks-rights."
-  - "A user that is meant to be refused, and a client that does not give up."
+  - "The user that rcdoctor itself uses (see tool-user-lacks-rights)."
+  - "A user that is denied on purpose, with a client that keeps retrying."
   - "A replica whose user may not replicate: replica-no-permission covers it."
 references:
   - "https://redis.io/docs/latest/commands/acl-log/"
@@ -125,10 +125,9 @@ cases:
         AND NOT (e.command IN (SELECT p.command FROM preliminary AS p) AND w.client IS NOT NULL
           AND (e.client, e.command) NOT IN (SELECT d.client, d.command FROM ended AS d))
       GROUP BY e.client, e.node, e.user
-    message: >-
-      {client} may not use {commands} on {node:node}: {count:plural(refusal)} with NOPERM, first in frame {first_frame}
+    message: "{client} was denied permission to run {commands} on {node:node} ({count:plural(NOPERM error)})"
     evidence:
-      - { source: "{client} to {node:node}", text: "{commands} answered -NOPERM: frame {first_frame}" }
+      - { source: "{client} to {node:node}", text: "{commands} returned -NOPERM: frame {first_frame}" }
     fix:
       - advice:
           - text: See which commands, keys or channels were refused.

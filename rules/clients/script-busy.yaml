@@ -1,4 +1,4 @@
-title: A script runs for too long, and the node answers BUSY
+title: A long-running script is blocking a node
 severity: critical
 fix_kind: repair
 client_effect: requests_fail
@@ -19,22 +19,21 @@ sql: |
   LEFT JOIN member AS m ON m.node = n.node
   LEFT JOIN shard AS s ON s.master = n.node
   WHERE n.state = 'busy'
-message: "{node:node} is busy with a script and answers BUSY to everything else"
+message: "{node:node} is blocked by a script and rejects other commands with BUSY"
 impact: >-
-  nobody is served, and no replica takes over, as the process is alive. {kill_command} kills the script unless it has
-  written
-  (UNKILLABLE); then wait for it to finish, or use {last_resort}
+  The node serves no clients, and no failover starts. {kill_command} stops the script unless it has written data
+  (UNKILLABLE), in which case let it finish or run {last_resort}.
 words:
   last_resort:
-    failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE here
-    shutdown: SHUTDOWN NOSAVE, which loses what was written since the last save
+    failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE on the blocked node
+    shutdown: SHUTDOWN NOSAVE, which loses all writes since the last save
 explain: |
-  Scripts and functions run in the one thread that serves everybody. After busy-reply-threshold (lua-time-limit before
-  7.0; 5 seconds) the server yields from the script now and then: it answers bus pings, and tells clients "BUSY Redis is
-  busy running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script that has written
-  already can't be killed (UNKILLABLE), since half of its writes would stay; errorstat_UNKILLABLE (6.2+) counts such
-  attempts. A script must bound its work, with several calls instead of one.
-  By hand: any command is answered with BUSY; peers show no fail flag.
+  Scripts and functions run in the one thread that serves all clients. After busy-reply-threshold (lua-time-limit before
+  7.0; 5 seconds) the server yields from the script periodically to respond to bus pings and to reject clients with
+  "BUSY Redis is busy running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script that
+  has already written data can't be killed (UNKILLABLE), since its writes would be only partly applied;
+  errorstat_UNKILLABLE (6.2+) counts such attempts. Split long scripts into several short calls. To check manually,
+  confirm that commands return BUSY and that other nodes show no fail flag.
 breaks: [speed, replication]
 explains: [clients/event-loop-blocked]
 evidence:
@@ -88,14 +87,13 @@ cases:
       FROM traffic_error AS e
       WHERE e.code = 'BUSY'
       GROUP BY e.node
-    message: >-
-      {node:node} is busy with a script: {count:plural(refusal)} for {clients:plural(client)}, first in frame
-      {first_frame}
+    message: "{node:node} was blocked by a script and returned BUSY {count:plural(time)} to {clients:plural(client)}"
     impact: >-
-      nothing else is answered on this node; if it lasts longer than the node timeout, the others may consider it down
+      The node serves no other requests. If the script runs longer than the node timeout, other nodes may mark the node
+      as failed.
     evidence:
       - { source: "{node:node}", text: "-BUSY: first in frame {first_frame}" }
-      - { source: "{culprit} to {node:node}", text: "EVAL or FCALL without an answer, or with a late one" }
+      - { source: "{culprit} to {node:node}", text: "EVAL or FCALL with a late or missing reply" }
     fix:
       - advice:
           - text: Check whether the script is still running, and review the plan that stops it.
@@ -105,7 +103,7 @@ cases:
     breaks: [speed]
     explains: []
   unkillable:
-    title: A script could not be killed because it had already written
+    title: A script could not be killed because it had already written data
     severity: warning
     sql: |
       SELECT e.node AS node, e.count AS count, COALESCE(n.uptime_seconds, 0) AS uptime_seconds
@@ -113,10 +111,10 @@ cases:
       JOIN node AS n ON n.node = e.node
       WHERE e.error = 'UNKILLABLE'
     message: >-
-      {node:node} has refused to kill a script {count} times in {uptime_seconds:duration}, because the script had
-      written
+      {node:node} could not kill a script that had already written data ({count} attempts in {uptime_seconds:duration})
     impact: >-
-      as long as such a script runs, its slots are not served; you can only wait, force a failover or kill the process
+      The node serves no requests while such a script runs. You can only let it finish, force a failover or kill the
+      process.
     evidence:
       - { node: node, info: errorstat_UNKILLABLE }
       - { node: node, config: busy-reply-threshold }
@@ -132,8 +130,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slow-script'
-    message: "a script has blocked {node:node}, and no later line shows that it has ended"
-    impact: "for as long as it runs, all other clients get BUSY, and no replica takes over"
+    message: "A script blocked {node:node}, and the log does not show that the script finished"
+    impact: "While the script runs, all other clients get BUSY and no failover starts."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

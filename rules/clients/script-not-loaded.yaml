@@ -1,4 +1,4 @@
-title: Clients call scripts that the node does not have
+title: Clients call scripts that are not loaded on a node
 severity: error
 client_effect: requests_fail
 applies: ">=6.2"
@@ -14,16 +14,16 @@ sql: |
   LEFT JOIN info AS i ON i.node = r.node AND i.field = 'evicted_scripts'
   WHERE r.name = 'errorstat_NOSCRIPT' AND r.difference >= 2
 message: >-
-  {node:node} answers EVALSHA with NOSCRIPT: {now:number} times within {window_ms:number} ms, {count:number} since
-  startup{why}
-impact: "these calls fail, every time, until somebody loads the script there"
+  EVALSHA failed with NOSCRIPT on {node:node} {now:number} times within {window_ms:number} ms ({count:number} times
+  since startup){why}
+impact: "These calls keep failing until the script is loaded on the node."
 words:
-  why: { evicted: "; it evicts scripts, because clients send more than 500 different ones with EVAL" }
+  why: { evicted: ". The node evicts scripts because clients send more than 500 different scripts with EVAL" }
 explain: |
   EVALSHA calls a script by its hash, which the server must have in its cache. The cache belongs to the node: it is
-  empty after a restart, and a replica that becomes master has only the scripts that it was sent. A client has to answer
-  NOSCRIPT with EVAL or SCRIPT LOAD; one that loads its scripts once, at startup, fails from the next failover on.
-  By hand: errorstat_NOSCRIPT in INFO errorstats keeps rising.
+  empty after a restart, and a replica that becomes master has only the scripts that it was sent. A client must handle
+  NOSCRIPT with EVAL or SCRIPT LOAD. A client that loads its scripts only at startup fails after the next failover. To
+  check manually, watch errorstat_NOSCRIPT in INFO errorstats.
 evidence:
   - { node: node, info: errorstat_NOSCRIPT }
 falsepositives:
@@ -41,7 +41,10 @@ cases:
     key: [client, node]
     subjects: { node: about, client: about }
     parameters:
-      minimum: { default: 5, unit: refusals, meaning: fewer are the moment after a restart or a failover }
+      minimum:
+        default: 5
+        unit: refusals
+        meaning: minimum number of errors; a few are normal after a restart or failover
     sql: |
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame
       FROM traffic_error AS e
@@ -52,12 +55,10 @@ cases:
         )
       GROUP BY e.client, e.node
       HAVING SUM(e.count) >= :minimum
-    message: >-
-      {client} calls scripts that {node:node} does not have: {count:plural(NOSCRIPT error)}, first in frame
-      {first_frame}
+    message: "{client} calls scripts that are not loaded on {node:node} ({count:plural(NOSCRIPT error)})"
     evidence:
       - source: "{client} to {node:node}"
-        text: "EVALSHA answered -NOSCRIPT, no EVAL and no SCRIPT LOAD: first in frame {first_frame}"
+        text: "EVALSHA returned -NOSCRIPT, no EVAL and no SCRIPT LOAD: first in frame {first_frame}"
 tests:
   - name: every call fails
     given:

@@ -6,8 +6,8 @@ replaces: [traffic/map-asked-always]
 key: [node]
 subjects: [node]
 parameters:
-  clients: { default: 20, meaning: clients of one node that have just asked for the map }
-  rate: { default: 50, unit: requests/s, meaning: fewer cost little }
+  clients: { default: 20, meaning: minimum number of clients of one node that have just requested the slot map }
+  rate: { default: 50, unit: requests/s, meaning: minimum rate of slot map requests }
 sql: |
   WITH asked AS (
     SELECT s.node AS node, SUM(s.calls) AS calls
@@ -28,13 +28,13 @@ sql: |
   LEFT JOIN asking AS k ON k.node = a.node
   -- Fifty a second since the start, or twenty clients that have just asked.
   WHERE a.calls > :rate * MAX(10, n.uptime_seconds) OR k.clients >= :clients
-message: "{node:node} has been asked for the slot map {calls:number} times, {per_second} times a second"
-impact: "the reply is large and rebuilt each time, leaving little CPU for requests"
+message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second on average)"
+impact: "The node rebuilds the large reply each time, which leaves less CPU time for other requests."
 explain: |
   A client needs the map at startup, and after a reshard or failover. Thousands of clients that refresh it at each
-  error, or open a new cluster client for each request, keep a node busy with nothing else. It grows with the number of
-  nodes times that of clients.
-  By hand: cmdstat_cluster|slots, |shards and |nodes in INFO commandstats, twice.
+  error, or open a new cluster client for each request, can saturate a node. The cost grows with the number of nodes
+  multiplied by the number of clients. To check manually, watch cmdstat_cluster|slots, |shards and |nodes in INFO
+  commandstats.
 breaks: [balance]
 explains: [clients/cpu-saturated]
 evidence:
@@ -60,7 +60,7 @@ cases:
     subjects: { node: about, client: about }
     topics: ["{client}"]
     parameters:
-      rate: { default: 10, unit: requests/s, meaning: fewer cost little }
+      rate: { default: 10, unit: requests/s, meaning: minimum rate of slot map requests }
     sql: |
       SELECT p.client AS client, MIN(p.node) AS node, SUM(p.map_reads) AS count,
         SUM(p.map_reads) * 100 / SUM(p.commands) AS percent,
@@ -70,10 +70,10 @@ cases:
       GROUP BY p.client
       HAVING SUM(p.map_reads) * 4 >= SUM(p.commands) AND SUM(p.map_reads) >= :rate * MAX(q.seconds, 1)
     message: >-
-      {client} asks for the slot map {per_second} times a second: {percent} % of its requests are CLUSTER SLOTS, SHARDS
-      or NODES
+      {client} requests the slot map {per_second} times per second. CLUSTER SLOTS, SHARDS and NODES make up {percent}%
+      of its requests
     evidence:
-      - { source: "{client} to {node:node} and others", text: "{count:number} requests for the map" }
+      - { source: "{client} to {node:node} and others", text: "{count:number} requests for the slot map" }
     fix:
       - advice:
           - text: Keep one cluster client for the lifetime of the application, and refresh its slot map at most every

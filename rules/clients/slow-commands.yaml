@@ -6,7 +6,7 @@ key: [node, command]
 subjects: [node]
 optional: [pod]
 parameters:
-  milliseconds: { default: 100, unit: ms, meaning: duration from which a command counts as slow }
+  milliseconds: { default: 100, unit: ms, meaning: duration at which a command is considered slow }
 sql: |
   SELECT s.node AS node, s.command AS command, COUNT(*) AS times, MAX(s.duration_us) / 1000 AS longest_ms,
     MIN(s.age_seconds) AS age_seconds, IIF(s.command = 'save', 'save', NULL) AS "case",
@@ -33,32 +33,31 @@ sql: |
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
 message: >-
-  {node:node} took up to {longest_ms:number} ms for {command}{who} ({times:plural(time)} in the slow log of the last
-  hour){why}
-impact: "other clients wait meanwhile: the node serves all clients in one thread"
+  The {command} command{who} took up to {longest_ms:number} ms on {node:node}
+  ({times:plural(slow log entry|slow log entries)} in the last hour){why}
+impact: "A slow command delays all other clients of the node, because commands run in a single thread."
 words:
   who: { one: " from {client_host}" }
-  why: { patterns: "; each message is matched against thousands of PSUBSCRIBE patterns" }
+  why: { patterns: ". Each message is matched against thousands of PSUBSCRIBE patterns" }
 explain: |
   Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE
-  and scripts grow with the data; what was harmless at first becomes slow over time. The slow log keeps commands that
-  ran longer than slowlog-log-slower-than, without the time they waited. In a capture the time is that from the last
-  byte of the request to the first byte of the reply.
-  By hand: SLOWLOG GET 128.
+  and scripts get slower as the data grows. The slow log keeps commands that ran longer than slowlog-log-slower-than,
+  without the time they waited. In a capture the time is measured from the last byte of the request to the first byte of
+  the reply. To check manually, run SLOWLOG GET 128.
 symptom_of: [speed]
 breaks: [speed]
 explains: [host/main-thread-waits]
 evidence:
   - source: "{node:node} SLOWLOG GET"
-    text: "{times} times {command}, the longest {longest_ms} ms, the last {age_seconds:duration} ago"
+    text: "{command}: {times} calls, longest {longest_ms} ms, most recent {age_seconds:duration} ago"
   - { node: node, config: slowlog-log-slower-than }
 falsepositives:
   - "A single slow call, or an administrator's work that is over."
-  - "The machine was overloaded: then all kinds of commands are slow."
+  - "An overloaded host, on which all commands are slow."
   - "Blocking commands (BLPOP, WAIT, XREAD BLOCK), and what is pipelined behind them."
   - "A slow network: the handshake takes as long."
   - "A request that only waited behind another client's slow one."
-  - "A command that can't cost that much, judging by its request and reply: that is traffic/server-stall."
+  - "A command whose request and reply are too small to explain the delay (see traffic/server-stall)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
@@ -107,7 +106,7 @@ cases:
           WHERE o.node = s.node AND o.stream <> s.stream AND o.ms > s.ms
             AND o.began_s <= s.began_s AND o.ended_s + 0.01 >= s.ended_s)
       GROUP BY s.client, s.node, s.command
-    message: "{command} from {client} took {ms} ms on {node:node}: {count:plural(time)}, reply in frame {reply_frame}"
+    message: "{command} from {client} took up to {ms} ms on {node:node} ({count:plural(slow call)})"
     evidence:
       - source: "{client} to {node:node}"
         text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"

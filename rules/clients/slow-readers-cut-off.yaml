@@ -34,16 +34,15 @@ sql: |
   -- There is none by default.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
 message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
-cause: "they read too slowly (client-output-buffer-limit)"
-impact: "these clients lose replies"
+cause: "the clients read too slowly and exceeded client-output-buffer-limit"
+impact: "The disconnected clients lose their pending replies."
 words:
   who: { replica: replica, client: client }
 explain: |
-  What a client has not fetched yet waits in the server's memory. If that is more than client-output-buffer-limit
-  allows, the server closes the connection: for subscribers above 32 MB at once, or above 8 MB for 60 seconds; for
-  replicas above 256 MB, or 64 MB for 60 seconds.
-  By hand: "overcoming of output buffer limits" in the log; client_output_buffer_limit_disconnections in INFO stats
-  (7.0+).
+  The server buffers replies until the client reads them. If the buffer exceeds client-output-buffer-limit, the server
+  closes the connection: for subscribers above 32 MB at once, or above 8 MB for 60 seconds; for replicas above 256 MB,
+  or 64 MB for 60 seconds. To check manually, look for "overcoming of output buffer limits" in the log, or read
+  client_output_buffer_limit_disconnections in INFO stats (7.0+).
 breaks: [sessions]
 explains: [replication/full-sync-loop]
 evidence:
@@ -51,7 +50,7 @@ evidence:
   - { node: node, info: client_output_buffer_limit_disconnections }
   - { node: node, config: client-output-buffer-limit }
 falsepositives:
-  - "One program that was stopped in a debugger."
+  - "A client that was stopped in a debugger."
   - "A client that sends QUIT, or disconnects."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
@@ -62,8 +61,8 @@ fix:
 cases:
   subscribers:
     message: "{node:node} has disconnected subscribers {times:plural(time)} within ten minutes"
-    cause: "they read too slowly (client-output-buffer-limit)"
-    impact: "subscribers lose unread messages"
+    cause: "the subscribers read too slowly and exceeded client-output-buffer-limit"
+    impact: "The disconnected subscribers lose their unread messages."
     fix:
       - advice:
           - text: Make the subscribers read without slow work between messages, or use streams instead of pub/sub.
@@ -72,7 +71,7 @@ cases:
             set: client-output-buffer-limit "pubsub 256mb 64mb 60"
   limited:
     message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
-    cause: "it sets a limit for normal clients, and their replies exceed it (client-output-buffer-limit)"
+    cause: "their replies exceeded the client-output-buffer-limit for normal clients"
     fix:
       - advice:
           - text: Remove the limit for normal clients, which have none by default.
@@ -89,9 +88,9 @@ cases:
       WHERE f.client_zero_windows > 0 AND f.closed_by = 'server' AND f.kind IN ('resp', 'replication')
         AND f.said_quit = 0
       GROUP BY f.client_host, f.server
-    message: >-
-      {server:node} closed the connection of {client} ({who}), which did not read: {count:plural(time)}, frame {frame}
-    impact: "a subscriber loses messages; a replica restarts its sync, and may do so forever"
+    message: "{server:node} disconnected {who} {client} {count:plural(time)} because the {who} had stopped reading"
+    impact: >-
+      A disconnected subscriber loses messages. A disconnected replica restarts its sync, possibly in an endless loop.
     evidence:
       - source: "{server:node} to {client}"
         text: "closed by the server with the client's window at 0: frame {frame}, tcp.stream eq {stream}"
@@ -108,7 +107,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'client-buffer-overflow'
-    message: "{node:node} disconnected a client {count:plural(time)}, because its output buffer grew beyond the limit"
+    message: "{node:node} disconnected a client {count:plural(time)} for exceeding client-output-buffer-limit"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -14,8 +14,8 @@ sql: |
       OR (c.name IN ('slowlog-max-len', 'commandlog-slow-execution-max-len') AND CAST(c.value AS INTEGER) = 0)
     )
   GROUP BY c.node
-message: "{node:node} keeps no slow log ({name} is {value})"
-impact: "after a latency problem nobody can tell which command it was"
+message: "The slow log is disabled on {node:node} ({name} is {value})"
+impact: "Latency problems can't be traced to the commands that caused them."
 explain: |
   The slow log is a list in memory of the last commands that ran longer than slowlog-log-slower-than microseconds. It
   costs next to nothing. A negative threshold switches it off, 0 logs everything, and slowlog-max-len 0 keeps nothing.

@@ -1,7 +1,7 @@
 ask-tryagain-storm:
   title: 客户端在迁移中的槽的两个节点之间来回跳转
   message: "{node:node} 每秒以 ASK 或 TRYAGAIN 应答 {per_second:number} 个请求（有 {open_slots:number} 个槽处于迁移状态）"
-  impact: 每个请求都多一次往返；在槽关闭之前 TRYAGAIN 会一直失败，因为一条命令的键分散在两个节点上
+  impact: 每个请求都多一次往返；在槽关闭之前 TRYAGAIN 会一直失败，因为一条命令的键分散在两个节点上。
   words:
     commands: { unnamed: 命令 }
   explain: "槽在迁移时，它的键一部分在这边，一部分在那边。已经移走的键以 ASK 应答：这一次请去那边。涉及多个键而其中一些已移走的命令得到 TRYAGAIN。正常的 reshard 中，每个槽只持续片刻；如果持续几分钟，\
@@ -11,13 +11,13 @@ ask-tryagain-storm:
     - 如果没有正在运行的 reshard，请完成中断的迁移。先查看修复计划。
   cases:
     capture:
-      message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次，\
-        首次在第 {first_frame} 帧"
-      impact: 在槽迁移完成之前，这些命令会一直失败
+      message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，\
+        因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次"
+      impact: 在槽迁移完成之前，这些命令会一直失败。
 big-key:
   title: 存在非常大的键
   message: "{node:node} 上有非常大的键：{what}，共 {keys} 个，最大的达到或超过 {size:number} {unit}"
-  impact: 读取、删除、过期或迁移这样的键都会使节点停顿；迁移槽时遇到它会超时，而一个槽不能再拆分
+  impact: 读取、删除、过期或迁移这样的键都会使节点停顿；迁移槽时遇到它会超时，而一个槽不能再拆分。
   words:
     unit: { items: 个元素, bytes: 字节 }
     direction: { reply: 应答, request: 请求 }
@@ -33,7 +33,7 @@ big-key:
 client-not-cluster-aware:
   title: 客户端一再访问错误的节点
   message: "{node:node} 的客户端{how}：它每秒用 MOVED 重定向 {per_second:number} 个请求"
-  impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败
+  impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败。
   words:
     how: { replica: "没有发送 READONLY 就使用这个从节点，或把它当成了主节点", master: 不理会槽映射 }
     why: { discards_map: "；它每次都重新获取槽映射，所以是槽计算有误（哈希标签）或丢弃了映射" }
@@ -47,18 +47,18 @@ client-not-cluster-aware:
       +cluster|shards 和 +cluster|nodes 权限。"
   cases:
     never_asks:
-      message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射，首次在第 {first_frame} 帧"
+      message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射"
       fix:
         - "使用客户端库的集群类，例如 RedisCluster 或 JedisCluster。其 ACL 用户需要 +cluster|slots、\
           +cluster|shards 和 +cluster|nodes 权限。"
     capture:
-      message: "{client} 发给 {node:node} 的请求有 {percent}% 属于其他节点：{count:number} 次 MOVED，首次在第 {first_frame} 帧{why}"
+      message: "{client} 发给 {node:node} 的请求有 {percent}% 属于其他节点：{count:number} 次 MOVED{why}"
       fix:
         - 确认客户端库会缓存槽映射并正确处理哈希标签，且客户端与节点之间没有负载均衡器。
 clients-evicted:
   title: 节点因客户端占用内存过多而断开它们
   message: "{node:node} 已断开 {evicted:number} 个客户端：它们合计超过了 maxmemory-clients 的限制"
-  impact: 这些客户端在工作途中失去连接，重连后又被断开
+  impact: 这些客户端在工作途中失去连接，重连后又被断开。
   explain: "maxmemory-clients 限制所有连接的总内存：未读取的应答、未完成的请求、跟踪表。超过后，服务器关闭占用最多的连接。这能防止少数客户端影响数据，但设得太低会影响所有人。手动查看：\
     INFO stats 中的 evicted_clients 在增加；CLIENT LIST 显示每个连接的 tot-mem。"
   fix:
@@ -67,7 +67,7 @@ clients-evicted:
 clients-paused:
   title: 某个节点的客户端被暂停
   message: "{node:node} 的客户端已被暂停：{effect}"
-  impact: 请求会一直挂起，直到暂停结束或客户端放弃{#cluster}；集群总线仍在工作，所以没有节点来接管{/cluster}
+  impact: "请求会一直挂起，直到暂停结束或客户端放弃{#cluster}；集群总线仍在工作，所以没有节点来接管{/cluster}。"
   words:
     effect: { writes: 写入被挂起, all: 一切都被挂起 }
   explain: "CLIENT PAUSE 让服务器搁置请求：全部请求，或（6.2 起）仅写请求。故障转移和迁移工具会使用它，如果工具在解除之前退出，较长的暂停就会留下来。Valkey 8.1 在 INFO clients 中说明；\
@@ -79,25 +79,25 @@ clients-paused:
 clusterdown-errors:
   title: 客户端收到集群已下线的应答
   message: "{nodes:number} 个节点用 CLUSTERDOWN 应答客户端，例如 {node:node}（启动以来 {count:number} 次）"
-  impact: 请求失败；在 cluster-require-full-coverage yes（默认值）下，只要有一个槽不可用，所有的槽都会停止服务
+  impact: 请求失败；在 cluster-require-full-coverage yes（默认值）下，只要有一个槽不可用，所有的槽都会停止服务。
   explain: "节点认为集群已下线时应答 CLUSTERDOWN：某个槽没有主节点，槽的主节点被标记为 fail 而没有被接替（且要求完整覆盖），或者它看到的主节点不到一半。刚启动的节点也会这样应答两秒。计数器证明客户端遇到过它。\
     主节点宕机后，这种状态持续到从节点接管；没有从节点时则一直持续。手动查看：INFO errorstats 中的 errorstat_CLUSTERDOWN，CLUSTER INFO 中的 cluster_state。"
   fix:
     - 先修复有关槽和主节点的问题，此问题会随之消失。查看哪些主节点已宕机。
   cases:
     capture:
-      message: "{node:node} 说集群已下线：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
+      message: "{node:node} 说集群已下线：拒绝了 {clients:number} 个客户端共 {count:number} 次"
       fix:
         - 扫描运行中的集群，查明缺少哪个主节点或槽。
     reported:
       message: "{node:node} 认为集群已下线：{text}"
-      impact: "它对请求应答 CLUSTERDOWN"
+      impact: "它对请求应答 CLUSTERDOWN。"
       fix:
         - 扫描运行中的集群，查明缺少哪个主节点或槽。
 commands-refused:
   title: 客户端不断收到错误应答
   message: "{node:node} 用 {error} 应答 {asked}：{meaning}"
-  impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志
+  impact: 这些客户端想做的事没有发生，而许多程序只是把它记入日志。
   words:
     asked: { clients: 客户端 }
     meaning:
@@ -107,7 +107,7 @@ commands-refused:
       nogroup: 流或它的消费者组不存在（或已不存在）
       noproto: 客户端要求的协议版本服务器不支持
       unblocked: 被阻塞的客户端被强制释放
-      denied: 保护模式拒绝来自其他机器的客户端
+      denied: 保护模式拒绝来自其他主机的客户端
       misconf: 它无法保存数据，因此拒绝写入
       noreplicas: 同步的从节点太少，不能写入
       masterdown: 失去主节点的从节点拒绝读取
@@ -144,18 +144,17 @@ commands-refused:
     - 根据地址、名称和最近执行的命令找出该客户端。
   cases:
     capture:
-      message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次，\
-        首次在第 {first_frame} 帧{lead_up}"
+      message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次{lead_up}"
       fix:
         - 用 Wireshark 查看第 {first_frame} 帧中的完整错误，并检查 {client} 上的应用、数据或脚本当时有何变更。
     wrong_type:
       title: 客户端把键当作别的类型使用
-      message: "{client} 的 {command} 在 {node:node} 上遇到其他类型的键：{count:number} 次 WRONGTYPE，首次在第 {first_frame} 帧"
+      message: "{client} 的 {command} 在 {node:node} 上遇到其他类型的键：{count:number} 次 WRONGTYPE"
       fix:
         - 用 Wireshark 在第 {first_frame} 帧之前的请求中找到键名。让应用为每种数据类型使用不同的键。
     unknown_command:
       title: 客户端发送节点不认识的命令
-      message: "{node:node} 不认识 {client} 请求的命令（{commands}）{why}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
+      message: "{node:node} 不认识 {client} 请求的命令（{commands}）{why}：拒绝 {count:number} 次"
       fix:
         - 使用客户端库的 Sentinel 类，它只向 Sentinel 查询主节点的地址。
         - 让应用不再使用被禁用的命令，或从配置文件中删除相应的 rename-command 行。
@@ -164,8 +163,8 @@ commands-refused:
 connection-churn:
   title: 客户端几乎每条命令都新建连接
   message: "{node:node} 每秒接受 {per_second:number} 个新连接，每个连接只执行很少的命令"
-  impact: 建立连接比执行命令更贵，用 TLS 时要贵上百倍；端口和文件描述符会耗尽
-  explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、登录和关闭连接。\
+  impact: 建立连接比执行命令更贵，用 TLS 时要贵上百倍；端口和文件描述符会耗尽。
+  explain: "客户端应当保持连接。如果每个请求都新建连接（脚本、没有 pconnect 的 PHP、云函数、太小或关闭太快的连接池、过于频繁的健康检查），节点就忙于接受、认证和关闭连接。\
     每个关闭的连接还会占用客户端的一个端口一分钟：每秒超过几百个时，客户端会耗尽端口。手动查看：两次执行 INFO stats，\
     比较 total_connections_received 与 total_commands_processed。"
   fix:
@@ -178,7 +177,7 @@ connection-churn:
     timeouts:
       title: 客户端反复超时并重连
       message: "{client} 等待 {node:node} 超时，重连了 {timeouts:number} 次"
-      impact: 这些请求会失败或被重发，每个新连接都会增加负载
+      impact: 这些请求会失败或被重发，每个新连接都会增加负载。
       fix:
         - 查明应答延迟的原因。
         - 让客户端等待一段时间再重连。
@@ -186,7 +185,7 @@ cpu-saturated:
   title: 节点的主线程已没有空闲时间
   message: "{node:node} 的主线程有 {percent}% 的时间在忙（每秒 {commands_per_second:number} 条命令）"
   cause: "{how}"
-  impact: 所有客户端都在排队{#cluster}；集群总线的 ping 也一样，其他节点可能会怀疑它{/cluster}
+  impact: "所有客户端都在排队{#cluster}；集群总线的 ping 也一样，其他节点可能会怀疑它{/cluster}。"
   words:
     how: { command: "大部分用于 {command}", client: "大部分用于 {command}，来自 {client_host}" }
   explain: "所有命令都在一个线程、一个处理器上执行。它满负荷时，客户端再多也只会等得更久。少量昂贵的命令和大量便宜的命令都会造成这种情况，commands_per_second 能说明是哪一种。I/O 线程只分担读写，\
@@ -196,7 +195,7 @@ cpu-saturated:
 crossslot-errors:
   title: 客户端在一条命令中使用了不同槽的键
   message: "{node:node} 在 {uptime_seconds:duration}内拒绝了 {count:number} 条命令，因为它们的键位于不同的槽"
-  impact: 这些请求每次都会失败：这是应用的问题，不是集群的问题
+  impact: 这些请求每次都会失败：这是应用的问题，不是集群的问题。
   explain: "涉及多个键的命令（MGET、SUNION、RENAME、事务、脚本）在一个节点上执行，所以这些键必须在同一个槽中。如果键中有花括号，只有第一对括号之间的部分（哈希标签）参与哈希，标签相同的键就在一起。\
     为单个服务器编写的应用迁到集群后会遇到它。手动查看：INFO errorstats 中的 errorstat_CROSSSLOT，每个键的 CLUSTER KEYSLOT。"
   fix:
@@ -204,12 +203,13 @@ crossslot-errors:
     - 查看哪些命令有 rejected_calls（6.2 及以上）。
   cases:
     capture:
-      message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT，首次在第 {first_frame} 帧"
+      message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT"
 event-loop-blocked:
-  title: 一条命令使节点停顿过久，集群已经察觉
+  title: 节点阻塞时间过长，可能触发故障转移
   message: "{node:node} 在 {age_seconds:duration}前停顿了 {longest_ms:number} 毫秒：{kind} {what}；\
     cluster-node-timeout 为 {node_timeout_ms:number} 毫秒"
-  impact: "期间没有客户端得到应答{#cluster}；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，这足以让其他节点怀疑它并发起故障转移{/cluster}"
+  impact: "期间没有客户端得到应答{#cluster}；cluster-node-timeout 为 {node_timeout_ms:number} 毫秒时，\
+    这足以让其他节点怀疑它并发起故障转移{/cluster}。"
   words:
     kind: { command: 命令, event: 事件 }
     outcome: { promoted: 从节点已经接管, replaced: Sentinel 已把另一个节点设为主节点, failed: 它被宣布为 FAIL, suspected: 其他节点怀疑了它 }
@@ -231,7 +231,7 @@ event-loop-blocked:
   cases:
     capture:
       message: "{client} 的 {command} 从 {at:time} 起阻塞 {node:node} 达 {ms} 毫秒，因此{outcome}"
-      impact: "在此期间节点不应答任何人，客户端和集群总线都一样：{lost:number} 个请求完全没有应答"
+      impact: "在此期间节点不应答任何人，客户端和集群总线都一样：{lost:number} 个请求完全没有应答。"
       fix:
         - 在慢日志中查看命令的参数和客户端。
         - 在应用中用 SCAN 代替 KEYS。
@@ -245,7 +245,7 @@ event-loop-blocked:
 expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
   message: "{node:node} 在清除键（{what}）时会停顿：{how}"
-  impact: 期间命令只能等待，延迟一阵一阵地升高
+  impact: 期间命令只能等待，延迟一阵一阵地升高。
   words:
     what: { expire_share: 过期处理所占的时间 }
     how: { eviction: "它已满，要淘汰键来腾出空间", expiry: 大量键同时到期 }
@@ -260,7 +260,7 @@ expire-or-evict-spikes:
 fd-limit-too-low:
   title: 打开文件数的上限低于客户端可能的需要
   message: "{node:node} 最多可打开 {file_limit:number} 个文件，已打开 {open_files:number} 个，而允许 {max_clients:number} 个客户端"
-  impact: 即使没有达到 maxclients，新的客户端、从节点和集群总线连接也会被拒绝
+  impact: 即使没有达到 maxclients，新的客户端、从节点和集群总线连接也会被拒绝。
   explain: 每个连接都是一个打开的文件：客户端、从节点，以及集群中每个其他节点的两个连接。服务器启动时会尝试提高限制；如果不允许，它会降低 maxclients，并只在日志中说明。
   fix:
     - 以 root 身份提高运行中进程的打开文件数上限。
@@ -279,9 +279,9 @@ fd-limit-too-low:
         - 在 Kubernetes 节点的容器运行时中调大 nofile 上限。
 functions-drift:
   title: 函数库在各主节点上不一致
-  message: "函数库 {library} 存在于 {masters} 个主节点中的 {holders} 个（{holder:node}）；{lacking} 个没有，{different} 个代码不同，\
-    例如 {node:node}"
-  impact: FCALL 对某些键成功，对另一些键失败，取决于槽
+  message: "函数库 {library} 在 {masters} 个主节点中的 {lacking} 个上缺失，\
+    在 {different} 个上代码不同（例如 {node:node} 与 {holder:node} 相比）"
+  impact: FCALL 对某些键成功，对另一些键失败，取决于槽。
   explain: "函数（7.0 起）像数据一样保存在节点上：FUNCTION LOAD 只到达一个主节点和它的从节点，其他主节点不会知道。每个主节点都需要相同的库。\
     新的主节点只能从 redis-cli --cluster add-node 得到它们。手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
   fix:
@@ -290,9 +290,9 @@ functions-drift:
     - 以该代码作为 LIBRARY_CODE，加载到缺少此函数库的主节点上。
     - 确定哪个版本是正确的，以其代码作为 LIBRARY_CODE 加载到所有主节点上。这会覆盖其他版本。
 hot-key-or-slot:
-  title: 一个槽承担了大部分负载
+  title: 一个槽承担了很大比例的负载
   message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键，该节点共有 {slots_owned} 个槽）"
-  impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分
+  impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分。
   explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，\
     可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 rcdoctor keys；不要在繁忙的节点上使用 MONITOR。\
     不以 #!lua 开头的脚本不计入任何槽；rcdoctor keys 会显示这部分时间。"
@@ -304,7 +304,7 @@ hot-key-or-slot:
 idle-connection-leak:
   title: 大多数连接已空闲一小时
   message: "{node:node} 的 {clients:number} 个连接中有 {idle:number} 个已一小时没有任何请求，其中多数来自 {client_host}"
-  impact: 每个连接都占用内存和一个文件描述符；泄漏连接的客户端最终会撞上 maxclients
+  impact: 每个连接都占用内存和一个文件描述符；泄漏连接的客户端最终会撞上 maxclients。
   explain: "没有人关闭的连接会越积越多：应用为每个请求打开连接池，防火墙悄悄丢弃空闲连接，实例被杀死。服务器不会主动关闭它们：timeout 默认为 0。tcp-keepalive（300 秒）能发现已消失的对端，\
     发现不了被遗忘的连接。手动查看：CLIENT LIST 的 idle 字段。"
   fix:
@@ -313,7 +313,7 @@ idle-connection-leak:
 latency-monitor-off:
   title: 出现停顿，而延迟监控没有打开
   message: "{node:node} 在过去一小时内有 {times:number} 次超过 100 毫秒的停顿，而它的延迟监控没有打开"
-  impact: 不由命令引起的停顿（fork、fsync、过期、淘汰）没有任何记录
+  impact: 不由命令引起的停顿（fork、fsync、过期、淘汰）没有任何记录。
   explain: 延迟监控记录耗时超过 latency-monitor-threshold 毫秒的事件及其类型，LATENCY DOCTOR 会解释它们。它默认关闭，几乎没有开销。
   fix:
     - 记录 100 毫秒以上的事件
@@ -321,7 +321,7 @@ latency-monitor-off:
 lazyfree-off:
   title: 大键在主线程中释放
   message: "{node:node} 释放内存时最长停顿 {longest_ms:number} 毫秒（{what}），这本可由另一个线程完成"
-  impact: 在拆除一个有数百万元素的键期间，没有任何人得到服务
+  impact: 在拆除一个有数百万元素的键期间，没有任何人得到服务。
   explain: "释放大键所需的时间与它的元素数量成正比。从 4.0 起可以由后台线程完成：UNLINK 和 FLUSHALL ASYNC 总是这样，DEL、过期、淘汰和覆盖只在 lazyfree-lazy-* 为 yes 时这样。\
     Valkey 8 默认为 yes，Redis 默认为 no。"
   fix:
@@ -329,7 +329,7 @@ lazyfree-off:
 library-fault:
   title: 连接着有已知缺陷的客户端库
   message: "{library} {what}（{bug}）：{connections:number} 个连接，例如从 {host} 到 {node:node}"
-  impact: 应用会得到错误的数据，或者耗尽服务器的连接；服务器无法防止
+  impact: 应用会得到错误的数据，或者耗尽服务器的连接；服务器无法防止。
   words:
     what: { wrong_reply: 可能把别的请求的应答交给某个请求, leak: 的 asyncio 集群客户端每次刷新槽映射都会泄漏连接 }
   explain: "客户端库会告诉服务器自己的名称和版本（CLIENT SETINFO，2023 年起）。少数版本的缺陷看起来像是服务器的问题。go-redis 在握手超时的连接上会按错误的顺序读取应答；\
@@ -339,7 +339,7 @@ library-fault:
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
   message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，从节点需要 {replicas} 个"
-  impact: 一旦它或其他节点重启，它的客户端、从节点和所有运维人员都将再也进不来
+  impact: 一旦它或其他节点重启，它的客户端、从节点和所有运维人员都将再也进不来。
   explain: "从 6.0 起，maxclients 也包括集群总线的连接：每个其他节点两个。已有的连接会保留，所以太小的值以后才会显现：重新建立连接时，总线优先。\
     留给客户端的是 maxclients 减去 2 ×（节点数 - 1）再减去从节点数。到那时 CONFIG SET 也没有用，因为没有人能连上。手动查看：CONFIG GET maxclients，\
     INFO clients 中的 cluster_connections。"
@@ -349,7 +349,7 @@ maxclients-below-cluster-need:
 maxclients-reached:
   title: 节点不再接受新连接
   message: "{node:node} 已达到 maxclients{difference}，并且 {how}{holder}"
-  impact: 已连上的能得到服务，其余的都被拒之门外：客户端、从节点、运维人员和工具
+  impact: 已连上的能得到服务，其余的都被拒之门外：客户端、从节点、运维人员和工具。
   words:
     how: { scan: "拒绝新连接，包括本次扫描", now: "正在拒绝客户端（本次扫描期间 {refused} 个）", earlier: 已经拒绝过客户端 }
     difference: { file_limit: "（因打开文件数限制 ulimit -n 过低，启动时被调低）", lower: "（这里的值远小于其他节点）" }
@@ -367,14 +367,14 @@ maxclients-reached:
     - 调大容器的 nofile 上限，然后重建容器。
   cases:
     capture:
-      message: "{node:node} 拒绝了 {connections:number} 个连接：已达到 maxclients，首次在第 {first_frame} 帧"
+      message: "{node:node} 拒绝了 {connections:number} 个连接：已达到 maxclients"
       fix:
         - 查明哪些客户端占用了连接。
         - 如果确实需要这些连接，请把上限提高到 NEW_MAXCLIENTS。打开文件数上限必须允许该值。
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
   message: "模块 {module} {version} 存在于 {nodes} 个节点中的 {holders} 个；{lacking} 个没有，{different} 个是其他版本，例如 {node:node}"
-  impact: 它的命令在某些节点上失败；没有该模块的节点无法加载含有其数据类型的 RDB 或全量同步，会自行退出
+  impact: 它的命令在某些节点上失败；没有该模块的节点无法加载含有其数据类型的 RDB 或全量同步，会自行退出。
   explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：\
     在每个节点上执行 MODULE LIST。"
   fix:
@@ -383,13 +383,13 @@ modules-drift:
 monitor-attached:
   title: 有人用 MONITOR 监视节点的每条命令
   message: "{node:node} 上有 {monitors:number} 个客户端在运行 MONITOR，来自 {client_host}，已持续 {age_seconds:duration}"
-  impact: 每条命令都会发给它们：吞吐量下降一半甚至更多，没有被读走的内容会填满内存
+  impact: 每条命令都会发给它们：吞吐量下降一半甚至更多，没有被读走的内容会填满内存。
   explain: MONITOR 显示所有客户端的全部命令，包括键、值和参数。它只适合看几秒钟。如果被遗忘在终端或导出程序中，它的开销会超过实际工作，还会泄露用户数据。手动查看：CLIENT LIST 中的标志 O。
   fix:
     - 断开该客户端；如果它重新连接，请停止相应程序。用慢日志或抓包代替 MONITOR。
 readonly-writes:
   title: 客户端向从节点写入
-  impact: 在客户端得知谁是主节点之前，这些写入都会失败
+  impact: 在客户端得知谁是主节点之前，这些写入都会失败。
   words:
     role: { master: 主节点, replica: 从节点 }
     how: { stale: 它们把它当作主节点, reverted: "有人手动把它变成主节点，而 Sentinel 撤销了这一改变" }
@@ -413,7 +413,7 @@ readonly-writes:
           先查看计划。"
         - 根据地址、名称和最近执行的命令找出该客户端。
     capture:
-      message: "{client} 向从节点 {node:node} 写入（{commands}）：以 READONLY 拒绝 {count:number} 次，首次在第 {first_frame} 帧{why}"
+      message: "{client} 向从节点 {node:node} 写入（{commands}）：以 READONLY 拒绝 {count:number} 次{why}"
       fix:
         - 查看当前的主节点。如果该节点本应是主节点，请检查其配置文件中是否残留 replicaof 行。
         - 让客户端通过库中的 Sentinel 类或集群类发现主节点，不要使用固定地址。
@@ -421,10 +421,10 @@ rights-missing:
   title: 客户端的用户缺少它反复请求的权限
   message: "{node:node} 拒绝了用户 {user} {refusals:number} 次，最近一次在 {age_seconds:duration} 前"
   cause: "它无权使用所用的{what}"
-  impact: 这些请求失败（NOPERM）{#cluster}；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动{/cluster}
+  impact: "这些请求失败（NOPERM）{#cluster}；不能执行 CLUSTER SLOTS 的集群客户端甚至无法启动{/cluster}。"
   words:
     what: { channels: 频道, keys: 键, commands: 命令 }
-  explain: "用户存在并已登录，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。\
+  explain: "用户存在并已认证，但它的规则不允许这个命令、键或频道。从 7.0 起，新用户没有任何频道的权限，除非 acl-pubsub-default 另有规定：“+@all” 只涉及命令。\
     集群客户端需要的权限比应用的命令更多：它们会查询槽（CLUSTER SLOTS 或 SHARDS），向从节点发送 READONLY，在 reshard 期间发送 ASKING。手动查看：ACL LOG 列出每次拒绝的命令、\
     用户和客户端。"
   fix:
@@ -435,7 +435,7 @@ rights-missing:
     - 在所有节点上授权，CHANNEL_PATTERN 应匹配应用需要的频道。
   cases:
     capture:
-      message: "{client} 无权在 {node:node} 上使用 {commands}：以 NOPERM 拒绝 {count:number} 次，首次在第 {first_frame} 帧"
+      message: "{client} 无权在 {node:node} 上使用 {commands}：以 NOPERM 拒绝 {count:number} 次"
       fix:
         - 查看哪些命令、键或频道被拒绝。
         - 下一条命令中的 ACL_USER 是该日志中显示的用户名。
@@ -444,7 +444,8 @@ rights-missing:
 script-busy:
   title: 脚本运行过久，节点应答 BUSY
   message: "{node:node} 正忙于一个脚本，对其他一切应答 BUSY"
-  impact: "没有人得到服务；由于进程还活着，没有从节点接管。{kill_command} 可以结束脚本，除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}"
+  impact: "没有人得到服务；由于进程还活着，没有从节点接管。{kill_command} 可以结束脚本，\
+    除非它已经写入过数据（UNKILLABLE）；那时只能等它自己结束，或者{last_resort}。"
   words:
     last_resort:
       failover: 在从节点上执行 CLUSTER FAILOVER FORCE，再在这里执行 SHUTDOWN NOSAVE
@@ -465,26 +466,27 @@ script-busy:
     reported:
       title: 脚本运行时间过长
       message: "一个脚本阻塞了 {node:node}，之后的日志没有显示它已结束"
-      impact: 只要它还在运行，其他客户端都会得到 BUSY，从节点也不会接管
+      impact: 只要它还在运行，其他客户端都会得到 BUSY，从节点也不会接管。
       fix:
         - 检查脚本是否仍在运行，并查看终止它的计划。
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
     capture:
-      message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次，首次在第 {first_frame} 帧"
-      impact: 这个节点不应答任何其他请求{#cluster}；如果超过 cluster-node-timeout，其他节点可能认为它已失效{/cluster}
+      message: "{node:node} 正忙于执行脚本：拒绝了 {clients:number} 个客户端共 {count:number} 次"
+      impact: "这个节点不应答任何其他请求{#cluster}；如果超过 cluster-node-timeout，\
+        其他节点可能认为它已失效{/cluster}。"
       fix:
         - 检查脚本是否仍在运行，并查看终止它的计划。
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
     unkillable:
       title: 脚本因已写入数据而无法停止
       message: "{node:node} 在 {uptime_seconds:duration}内 {count} 次拒绝终止脚本，因为脚本已经写入过数据"
-      impact: 只要这样的脚本还在运行，它的槽就不可用；只有等它结束、强制故障转移或杀掉进程才有用
+      impact: 只要这样的脚本还在运行，它的槽就不可用；只有等它结束、强制故障转移或杀掉进程才有用。
       fix:
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
 script-not-loaded:
   title: 客户端调用节点上没有的脚本
   message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：{window_ms:number} 毫秒内 {now:number} 次，启动以来 {count:number} 次{why}"
-  impact: 在有人把脚本加载到那里之前，这些调用每次都会失败
+  impact: 在有人把脚本加载到那里之前，这些调用每次都会失败。
   words:
     why: { evicted: "；它在淘汰脚本，因为客户端用 EVAL 发送了超过 500 个不同的脚本" }
   explain: "EVALSHA 用哈希调用脚本，服务器的缓存中必须有它。缓存属于节点：重启后为空，成为主节点的从节点只有发给过它的脚本。客户端应当在收到 NOSCRIPT 时使用 EVAL 或 SCRIPT LOAD；\
@@ -493,11 +495,11 @@ script-not-loaded:
     - 加载应用的每个脚本，SCRIPT_SOURCE 必须与脚本源码完全一致。
     - 让客户端在收到 NOSCRIPT 后改用 EVAL，或改用函数（7.0 及以上），函数在重启和故障转移后仍然保留。
   cases:
-    capture: { message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT，首次在第 {first_frame} 帧" }
+    capture: { message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT" }
 slot-map-storm:
   title: 客户端不停地查询槽映射
   message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次"
-  impact: 应答很大，而且每次都要重新生成，处理请求的 CPU 所剩无几
+  impact: 应答很大，而且每次都要重新生成，处理请求的 CPU 所剩无几。
   explain: "客户端只在启动时，以及重新分片或故障转移之后需要槽映射。成千上万个客户端一出错就刷新，或者每个请求都新建集群客户端，会让节点忙于应付。负担随节点数乘以客户端数增长。手动查看：\
     两次执行 INFO commandstats，看 cmdstat_cluster|slots、|shards 和 |nodes。"
   fix:
@@ -505,14 +507,14 @@ slot-map-storm:
     - 在应用的整个生命周期内复用同一个集群客户端，槽映射最多每隔几秒刷新一次。
   cases:
     capture:
-      message: "{client} 每秒查询槽映射 {per_second} 次：它的请求中有 {percent} % 是 CLUSTER SLOTS、SHARDS 或 NODES"
+      message: "{client} 每秒查询槽映射 {per_second} 次：它的请求中有 {percent}% 是 CLUSTER SLOTS、SHARDS 或 NODES"
       fix:
         - 在应用的整个生命周期内复用同一个集群客户端，槽映射最多每隔几秒刷新一次。
 slow-readers-cut-off:
   title: 客户端因读取太慢而被断开
   message: "{node:node} 在十分钟内断开了 {times:number} 次客户端"
   cause: "它们读取太慢（client-output-buffer-limit）"
-  impact: 这些客户端会丢失应答
+  impact: 这些客户端会丢失应答。
   words:
     who: { replica: 从节点, client: 客户端 }
   explain: "客户端尚未取走的内容留在服务器的内存中。如果超过 client-output-buffer-limit，服务器就关闭连接：对订阅者，超过 32 MB 立即关闭，超过 8 MB 则在 60 秒后关闭；对从节点，\
@@ -524,7 +526,7 @@ slow-readers-cut-off:
     subscribers:
       message: "{node:node} 在十分钟内断开了 {times:number} 次订阅者"
       cause: "它们读取太慢（client-output-buffer-limit）"
-      impact: 订阅者会丢失尚未读取的消息
+      impact: 订阅者会丢失尚未读取的消息。
       fix:
         - 避免订阅者在两条消息之间执行耗时操作，或用流代替发布订阅。
         - 为应对短时突发流量，提高订阅者的缓冲区上限。
@@ -535,8 +537,8 @@ slow-readers-cut-off:
         - 取消普通客户端的上限，它们默认不受限制。
         - 让应用分批读取大集合。
     capture:
-      message: "{server:node} 关闭了 {client}（{who}）的连接，因为它不读取：{count:number} 次，第 {frame} 帧"
-      impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此
+      message: "{server:node} 关闭了 {client}（{who}）的连接，因为它不读取：{count:number} 次"
+      impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此。
       fix:
         - 让 {client} 上的应用加快读取或减少单次获取的数据量。
         - 检查从节点的磁盘和 CPU 负载。提高主节点为从节点设置的缓冲区上限，除非当前值已经更高。
@@ -547,7 +549,7 @@ slow-readers-cut-off:
 slow-commands:
   title: 命令耗时过长
   message: "{node:node} 执行{who} {command} 最长耗时 {longest_ms:number} 毫秒（最近一小时的慢日志中有 {times:number} 次）{why}"
-  impact: 期间其他人都在等：节点在一个线程中服务所有客户端
+  impact: 期间其他人都在等：节点在一个线程中服务所有客户端。
   words:
     who: { one: "来自 {client_host} 的" }
     why: { patterns: "；每条消息都要与成千上万个 PSUBSCRIBE 模式匹配" }
@@ -568,11 +570,11 @@ slow-commands:
     save:
       fix:
         - 在慢日志中找到该客户端，让它用 BGSAVE 代替 SAVE。
-    capture: { message: "{client} 的 {command} 让 {node:node} 花了 {ms} 毫秒：{count:number} 次，应答在第 {reply_frame} 帧" }
+    capture: { message: "{client} 的 {command} 让 {node:node} 花了 {ms} 毫秒：{count:number} 次" }
 slowlog-off:
   title: 慢日志已关闭
   message: "{node:node} 没有慢日志（{name} 为 {value}）"
-  impact: 出现延迟问题之后，就无法知道是哪条命令造成的
+  impact: 出现延迟问题之后，就无法知道是哪条命令造成的。
   explain: 慢日志是内存中的一个列表，记录最近执行超过 slowlog-log-slower-than 微秒的命令，几乎没有开销。负的阈值会关闭它，0 会记录全部命令，slowlog-max-len 0 则不保留任何记录。
   fix:
     - 记录超过 10 毫秒的命令，保留最近 128 条
@@ -581,7 +583,7 @@ slowlog-off:
 user-cannot-start:
   title: 用户无权执行客户端库启动所需的命令
   message: "用户 {user} 在 {nodes:number} 个节点上无权执行 {commands}，{needs}"
-  impact: 客户端在发出第一条命令之前就会失败，错误信息往往不提权限
+  impact: 客户端在发出第一条命令之前就会失败，错误信息往往不提权限。
   explain: "集群客户端在发送任何命令之前先读取槽映射表，有些库还会发送 COMMAND 或 PING。它们都不属于 read 和 write 类别。\
     加上 --as-user NAME 和 --library NAME 后，rcdoctor 会用 ACL DRYRUN 询问每个节点；被拒绝也无妨的命令（如 CLIENT SETINFO）不在其列。"
   words:
@@ -591,7 +593,7 @@ user-cannot-start:
 wait-for-missing-replicas:
   title: 客户端等待的从节点比现有的多
   message: "{node:node} 的 {clients:number} 个客户端卡在 WAIT 中，最长 {seconds:duration}；它有 {replicas:number} 个从节点"
-  impact: 每个客户端都占住自己的连接，超时为 0 时永远如此
+  impact: 每个客户端都占住自己的连接，超时为 0 时永远如此。
   explain: "WAIT 会阻塞客户端，直到指定数量的从节点收到它的写入，或者超时。如果要求的从节点多于已连接的，就只有超时能结束它，而 0 表示没有超时。这常常在从节点故障时出现，\
     或者在为两个从节点编写的代码遇到只有一个从节点的集群时出现。超时后 WAIT 返回从节点的数量而不是错误，所以应用常常察觉不到。手动查看：CLIENT LIST 显示 cmd=wait 和标志 b。"
   fix:
@@ -600,21 +602,21 @@ wait-for-missing-replicas:
   cases:
     capture:
       message: "{client} 的 WAIT 在 {node:node} 上耗时 {ms} 毫秒：它要求的从节点多于已同步的从节点，共 {count:number} 次"
-      impact: 每次这样的写入都要等这么久，而且没有应用以为的那么安全
+      impact: 每次这样的写入都要等这么久，而且没有应用以为的那么安全。
       fix:
         - 对比应用传给 WAIT 的数量与在线的从节点数，然后调小该数量或增加从节点。
 request-too-large:
   title: 客户端因请求过大而被断开
   message: "{node:node} 已 {times:number} 次断开客户端，因为请求超过了 client-query-buffer-limit"
-  impact: 这些写入会失败，客户端只看到连接被关闭
+  impact: 这些写入会失败，客户端只看到连接被关闭。
   explain: 服务器会缓存请求，直到收齐为止。如果大的值、事务或阻塞命令之后的流水线超过 client-query-buffer-limit（默认 1 GB），服务器会直接关闭连接，不返回错误。
   fix:
     - 把上限提高到默认值。
     - 在日志中找到该客户端，让它发送更小的请求。
 hot-node:
-  title: 一个节点承担了大部分请求
+  title: 一个节点收到的请求比例过高
   message: "{node:node} 只有 {slot_percent}% 的槽，却承担 {percent}% 的请求：它有热键或热哈希标签"
-  impact: 这个节点限制了整个集群，增加节点也没有用
+  impact: 这个节点限制了整个集群，增加节点也没有用。
   explain: 键均匀分布在各个槽中，请求也是如此，除非大多数请求访问同一个键或同一个哈希标签。所有客户端都向一个种子节点发送不带键的命令时，看起来也一样。槽比其他节点多的节点也是如此。
   fix:
     - 抓包找出热键。请在 {node} 所在主机上以 root 身份运行。
@@ -629,7 +631,7 @@ hot-node:
 consumer-group-stuck:
   title: 消费者组没有完成它的工作
   message: "{node:node} 上的一个消费者组（流在槽 {slot}）有问题：{why}"
-  impact: 任务得不到处理或内存增长，而客户端收不到任何错误
+  impact: 任务得不到处理或内存增长，而客户端收不到任何错误。
   words:
     why:
       poison: 有一个条目被反复投递，却从未得到确认
@@ -652,14 +654,14 @@ consumer-group-stuck:
   cases:
     never_acknowledged:
       message: "{node:node} 的客户端用 XREADGROUP 读取了 {reads:number} 次流，却从未用 XACK 确认"
-      impact: 每条消息都留在待确认列表中：内存不断增长，重启之后消费者可能会重新得到全部消息
+      impact: 每条消息都留在待确认列表中：内存不断增长，重启之后消费者可能会重新得到全部消息。
       fix:
         - 让消费者处理完条目后发送 XACK；如果允许丢失条目，也可以用 NOACK 读取。
         - 找到该流，然后以其名称作为 STREAM_KEY 查看它的消费者组。
 messages-not-delivered:
   title: 生产者和消费者用的不是同一个地方
   message: "{host} 在 {node:node} 上白白等待：worker 在一个空的数据库中等待，而任务被推入了另一个"
-  impact: 什么也收不到，双方都没有错误
+  impact: 什么也收不到，双方都没有错误。
   explain: 列表只属于一个数据库，分片频道与同名的普通频道互不相通。
   fix:
     - 对比生产者和工作进程的 db 字段，为两者配置同一个数据库。

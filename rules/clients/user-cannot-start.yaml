@@ -1,4 +1,4 @@
-title: A user may not run what its client library needs to start
+title: An ACL user lacks permissions that its client library needs to start
 severity: error
 applies: ">=7.0"
 key: [user]
@@ -12,14 +12,16 @@ sql: |
   FROM user_permission AS p
   WHERE p.allowed = 0
   GROUP BY p.user
-message: "user {user} may not run {commands} on {nodes:plural(node)}, and {needs}"
-impact: "the client fails before its first command, often with a message that does not mention permissions"
+message: "User {user} lacks permission to run {commands} on {nodes:plural(node)}. {needs}"
+impact: "The client fails at startup, often with an error that does not mention permissions."
 words:
-  needs: { named: "{library} does not start without that", unnamed: most cluster clients do not start without that }
+  needs:
+    named: "Without this permission, {library} can't start"
+    unnamed: Without this permission, most cluster clients can't start
 explain: |
-  A cluster client reads the slot map before it sends any command, and some libraries also send COMMAND or PING. None
-  of these is in the categories read and write. With --as-user NAME and --library NAME, rcdoctor asks each node with
-  ACL DRYRUN. It leaves out commands whose refusal the library survives, such as CLIENT SETINFO.
+  A cluster client reads the slot map before it sends any command, and some libraries also send COMMAND or PING. None of
+  these is in the categories read and write. With --as-user NAME and --library NAME, rcdoctor checks each node with ACL
+  DRYRUN. It skips commands that the library can work without, such as CLIENT SETINFO.
 breaks: [commands]
 explains: [clients/rights-missing]
 evidence:

@@ -1,4 +1,4 @@
-title: Clients wait for more replicas than there are
+title: Clients use WAIT with more replicas than are in sync
 severity: error
 client_effect: requests_hang
 applies: ">=3.0"
@@ -14,15 +14,15 @@ sql: |
   WHERE c.command IN ('wait', 'waitaof') AND c.flags GLOB '*b*' AND c.idle_seconds >= 3
   GROUP BY c.node
 message: >-
-  {clients:plural(client hangs|clients hang)} in WAIT on {node:node}, the longest for {seconds:duration}; it has
-  {replicas:plural(replica)}
-impact: "each of them blocks its connection, and with a timeout of 0 forever"
+  {clients:plural(client has|clients have)} been blocked in WAIT on {node:node} for up to {seconds:duration}. The node
+  has {replicas:plural(replica)}
+impact: "WAIT blocks the connection until its timeout, or indefinitely if the timeout is 0."
 explain: |
-  WAIT blocks a client until that many replicas have its writes, or until its timeout. If it asks for more replicas than
-  are connected, nothing can end it but the timeout, and 0 means none. That often begins when a replica fails, or where
-  code written for two replicas runs on a cluster with one. At its timeout WAIT returns the number of replicas, not an
-  error, so applications often miss it.
-  By hand: CLIENT LIST shows cmd=wait and the flag b.
+  WAIT blocks a client until the given number of replicas have acknowledged its writes, or until its timeout. If it asks
+  for more replicas than are connected, it returns only at the timeout, and never if the timeout is 0. That often begins
+  when a replica fails, or where code written for two replicas runs on a cluster with one. At its timeout WAIT returns
+  the number of replicas, not an error, so applications often miss it. To check manually, look for cmd=wait and flag b
+  in CLIENT LIST.
 symptom_of: [redundancy]
 evidence:
   - { source: "{node:node} CLIENT LIST", text: "{clients} with cmd=wait, blocked" }
@@ -48,11 +48,11 @@ cases:
       FROM traffic_command AS c
       WHERE c.command = 'WAIT' AND c.timed >= 3 AND c.p50_us >= 300000
     message: >-
-      WAIT from {client} takes {ms} ms on {node:node}: it asks for more replicas than there are in sync,
-      {count:plural(time)}
-    impact: "each such write takes that long, and is not as safe as the application assumes"
+      WAIT from {client} typically takes {ms} ms on {node:node} ({count:plural(call)}) because it requires more replicas
+      than are in sync
+    impact: "Each write followed by WAIT is delayed, and reaches fewer replicas than the application expects."
     evidence:
-      - { source: "{client} to {node:node}", text: "WAIT: median {ms} ms, from frame {first_frame} on" }
+      - { source: "{client} to {node:node}", text: "WAIT: median {ms} ms, first in frame {first_frame}" }
     fix:
       - advice:
           - text: Compare the number that the application passes to WAIT with the replicas that are online. Lower the

@@ -1,4 +1,4 @@
-title: An aclfile has an invalid line
+title: An ACL file has an invalid line
 severity: error
 blocks_restart: node
 applies: ">=3.0"
@@ -16,11 +16,11 @@ sql: |
       OR EXISTS (SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1)
     )
   GROUP BY p.file, p.line
-message: "{file}:{line} is {text}"
-impact: "the server refuses to start with this file, and ACL LOAD refuses all of it"
+message: "{file}:{line}: {text}"
+impact: "The server will not start with this file, and ACL LOAD rejects the entire file."
 explain: |
   An aclfile holds one user per line, "user NAME RULES", and nothing else: no comments. A server that finds any other
-  line at startup says "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at
+  line at startup logs "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at
   all. The line is not quoted here, since it may hold a password. ACL SAVE of Valkey 9.1.0 adds alldbs to every user;
   older servers refuse such a file, so you can't downgrade with it.
 breaks: [startup]

@@ -19,29 +19,29 @@ sql: |
       JOIN config_port AS y ON y.port = x.port AND y.host = x.host AND y.file = taken.file AND y.use <> 'bus'
       WHERE x.file = bus.file AND x.use <> 'bus'
     ))
-message: "the bus port {bus_port} of {file} is the {use} port of {other_file}"
-impact: "a server that can't open its bus port exits; Redis 3.0 may even start and listen where no other node finds it"
+message: "Cluster bus port {bus_port} of {file} conflicts with the {use} port of {other_file}"
+impact: "A server exits if it can't open its bus port. Redis 3.0 may instead start on a port where other nodes can't
+  find it."
 words:
   use:
     client: client
     tls: TLS
     bus: bus
 explain: |
-  Each node of a cluster listens twice: on its port for clients, and on the cluster bus, where the nodes talk to each
-  other. The bus port does not appear in a typical config file: it is the client port + 10000 (with tls-cluster yes, the
-  TLS port + 10000), or the value of cluster-port, added in Redis 7.0. So 9001 takes 19001 as well, and a second node on
-  port 19001 collides with it. The highest port is 65535, so without cluster-port the highest client port is 55535. The
-  server says "Failed listening on port 19001 (cluster), aborting" or "Redis port number too high", and where it runs as
-  a daemon without a logfile nobody sees that.
+  Each node of a cluster listens on two ports: the client port and the cluster bus port. The bus port does not appear in
+  a typical config file: it is the client port + 10000 (with tls-cluster yes, the TLS port + 10000), or the value of
+  cluster-port, added in Redis 7.0. So 9001 takes 19001 as well, and a second node on port 19001 collides with it. The
+  highest port is 65535, so without cluster-port the highest client port is 55535. The server logs "Failed listening on
+  port 19001 (cluster), aborting" or "Redis port number too high", but a daemon without a logfile discards the message.
 explains: [network/bus-port-out-of-range]
 evidence:
   - { source: "{place}", text: "implies bus port {bus_port}" }
   - { source: "{other_place}", text: "{other} needs that port" }
 falsepositives:
   - >-
-    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
-    apart.
-  - "Two files with the same client port have the same bus port too: config/port-used-twice says so once."
+    The files belong to different hosts. Set cluster-announce-ip or an address in bind so that rcdoctor can distinguish
+    them.
+  - "Two files with the same client port have the same bus port too: config/port-used-twice reports this once."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/cluster.c"]
 fix:
   - advice:
@@ -52,7 +52,7 @@ fix:
         config: cluster-port {FREE_PORT}
 cases:
   too_high:
-    message: "the bus port {bus_port} of {file} is above 65535, the highest valid port"
+    message: "Cluster bus port {bus_port} of {file} is above 65535, the highest valid port"
 tests:
   - name: a client port is another node's port + 10000
     given:
@@ -96,7 +96,7 @@ tests:
         - { node: "h:9001", file: /c/2.conf, host: h, port: 9001, use: client, source: b }
         - { node: "h:9001", file: /c/2.conf, host: h, port: 19001, use: bus, source: b }
     expect: []
-  - name: the tutorial's ports, and one more machine
+  - name: the tutorial's ports, and one more host
     given:
       config_port:
         - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: client, source: a }

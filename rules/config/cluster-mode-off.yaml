@@ -14,24 +14,24 @@ sql: |
   ) AS others ON others.enabled > others.disabled AND others.deployment IS f.deployment
   WHERE f.cluster_enabled = 0 AND f.readable = 1
     AND NOT EXISTS (SELECT 1 FROM config AS r WHERE r.origin = f.file AND r.name = 'replicaof' AND r.value <> '')
-message: "{file} does not set cluster-enabled yes, unlike {enabled:plural(other file)} next to it"
+message: "{file} does not set cluster-enabled yes, unlike {enabled:plural(other file)} in the same deployment"
 impact: >-
-  the server starts standalone: it opens no bus port, can't join the cluster, and answers CLUSTER commands with an error
+  The server starts in standalone mode, so it can't join the cluster and rejects CLUSTER commands.
 explain: |
-  A server is either in cluster mode or not, from startup; CONFIG SET can't change that. Without cluster-enabled yes
-  it has no node id, no nodes.conf and no bus port, and answers CLUSTER MEET with "ERR This instance has cluster support
-  disabled". redis-cli --cluster create stops at this node.
-  The directive is often lost when a file is copied from a single server, sits in an include that is not included, or
-  appears twice: the last one wins.
-evidence: [{ source: "{file}", text: "no cluster-enabled yes" }]
+  Cluster mode is set at startup, and CONFIG SET can't change it. Without cluster-enabled yes the server has no node ID,
+  no nodes.conf and no bus port, and rejects CLUSTER MEET with "ERR This instance has cluster support disabled".
+  redis-cli --cluster create stops at this node.
+  The directive is often lost when a file is copied from a single server, is in a file that is not included, or appears
+  twice: the last one wins.
+evidence: [{ source: "{file}", text: "cluster-enabled yes is missing" }]
 falsepositives:
   - >-
-    A single server or a cache that happens to be configured in the same folder: scan the files of the cluster by name,
-    with --conf.
-  - "A file with replicaof: that is replication without a cluster, and this rule is silent."
+    A single server or a cache that happens to be configured in the same directory: scan the files of the cluster by
+    name, with --conf.
+  - "A file with replicaof: that is replication without a cluster, and nothing is reported."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/server.c"]
 fix:
-  - title: "switch cluster mode on in the file of a stopped node"
+  - title: "enable cluster mode in the config file of the stopped node"
     risk: safe
     procedure: enable-cluster-mode
   - advice:

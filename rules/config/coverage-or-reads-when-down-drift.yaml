@@ -1,4 +1,4 @@
-title: Nodes disagree on what to serve when slots are down
+title: Nodes have different settings for serving requests when slots are down
 severity: notice
 fix_kind: choice
 applies: ">=3.2"
@@ -11,19 +11,19 @@ sql: |
   FROM config_drift AS d
   WHERE d.name IN ('cluster-require-full-coverage', 'cluster-allow-reads-when-down',
     'cluster-allow-pubsubshard-when-down')
-message: "{node:node} has {name} {value}, {nodes_usual} of {nodes} nodes have {usual}"
-impact: "when a shard fails, some nodes keep serving and others refuse everything: clients see half a cluster"
+message: "{name} is {value} on {node:node}, but {usual} on {nodes_usual} of {nodes} nodes"
+impact: "When a shard fails, some nodes keep serving requests while others reject them."
 explain: |
   cluster-require-full-coverage decides whether a node refuses all commands when any slot is down;
-  cluster-allow-reads-when-down and cluster-allow-pubsubshard-when-down soften that for reads and for sharded channels.
-  Each node decides by its own value. While the cluster is healthy the difference is invisible; in an outage the answer
-  to the same command depends on the node that gets it.
+  cluster-allow-reads-when-down and cluster-allow-pubsubshard-when-down relax that for reads and for sharded channels.
+  Each node uses its own value. While the cluster is healthy the difference is invisible; in an outage the reply to the
+  same command depends on the node that gets it.
 breaks: [saved_settings]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives: ["The setting is being changed node by node right now."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
-  - title: "set {node} to the same value as the others"
+  - title: "change the setting on {node} to match the other nodes"
     risk: safe
     on: node
     run: [CONFIG, SET, "{name}", "{usual}"]

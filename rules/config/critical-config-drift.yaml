@@ -39,24 +39,25 @@ sql: |
   JOIN config AS c ON c.name = d.name AND c.origin = 'live' AND c.value = ''
   WHERE d.name = 'notify-keyspace-events'
   GROUP BY c.node
-message: "{node:node} has {name} {value}, {nodes_usual} of {nodes} nodes have {usual}"
-impact: "this node behaves differently under load or in a failure, and after a failover its shard does too"
+message: "{name} is {value} on {node:node}, but {usual} on {nodes_usual} of {nodes} nodes"
+impact: "The node behaves differently from the others under load or during a failure. A failover can change the behavior
+  of its shard."
 explain: |
   Settings are not shared by the cluster: each node has its own, from its own file and from CONFIG SET on that node
   alone. A value that was changed on one node in an emergency, or a file that was copied before a change, stays
-  different until somebody notices. It matters because roles move. A replica with less memory, another eviction policy,
-  no persistence or smaller buffers takes over with exactly these settings, at the worst moment. Settings that belong to
-  one node (ports, addresses, folders, names of files, passwords) are not compared here.
+  different until somebody notices. It matters because roles change. A replica with less memory, another eviction
+  policy, no persistence or smaller buffers keeps these settings when it is promoted. Settings that belong to one node
+  (ports, addresses, directories, names of files, passwords) are not compared here.
 symptom_of: [equal_settings]
 breaks: [saved_settings]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives:
   - "Nodes of different size by design, or persistence on replicas only: mute it with the name of the setting."
   - "The setting is being changed node by node right now."
-  - "Half of the nodes have one value and half the other: no majority says which is meant."
+  - "Half of the nodes have one value and half the other: there is no majority to show which is intended."
 references: ["valkey-io/valkey#1193", "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
-  - title: "set {node} to the same value as the others"
+  - title: "change the setting on {node} to match the other nodes"
     risk: disruptive
     procedure: align-setting
   - advice:

@@ -9,7 +9,7 @@ tests:
         - { node: "h:1", name: daemonize, value: "yes", origin: live }
         - { node: "i:1", name: daemonize, value: "yes", origin: /r.conf }
     expect: []
-  - name: supervised systemd was removed from the file, and only the running server and another machine have it
+  - name: supervised systemd was removed from the file, and only the running server and another host have it
     given:
       config_file: [{ node: "h:1", file: /r.conf }]
       supervisor: [{ source: /s, config: /r.conf, type: notify, daemonize: "yes" }]

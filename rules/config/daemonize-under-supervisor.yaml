@@ -1,4 +1,4 @@
-title: A server detaches from its supervisor
+title: The daemonize setting does not match the systemd service type
 severity: error
 applies: ">=3.0"
 key: [source]
@@ -16,14 +16,14 @@ sql: |
     OR s.type IN ('simple', 'exec', 'notify') AND LOWER(COALESCE(s.daemonize, c.value, 'no')) = 'yes'
       -- Under a supervisor that it knows, a server does not go into the background whatever daemonize says.
       AND NOT (s.type = 'notify' AND LOWER(COALESCE(s.supervised, v.value, 'no')) IN ('systemd', 'auto'))
-message: "{source} (Type={type}) starts {node:node} with daemonize {daemonize}"
+message: "{node:node} is configured with daemonize {daemonize}, which conflicts with Type={type} in {source}"
 impact: >-
-  the service is considered dead or never started: it is repeatedly killed or restarted while the server runs
-  unsupervised
+  The service appears dead or not started to systemd, which repeatedly kills or restarts it. The server may keep running
+  unsupervised.
 explain: |
   With daemonize yes a server goes into the background and the original process exits. A service of Type=simple, exec or
-  notify treats that as the server exiting; one of Type=forking waits for exactly that, and gives up after its timeout
-  if it does not come. Each restart then finds the port and nodes.conf in use.
+  notify treats that as the server exiting; a service of Type=forking expects the process to exit, and times out if it
+  does not. Each restart then finds the port and nodes.conf in use.
 explains: [host/restart-loop]
 evidence: [{ source: "{source}", text: "Type={type}" }, { source: "{file}", text: "daemonize {daemonize}" }]
 falsepositives: ["The unit is not enabled and the server is started by hand."]
@@ -41,7 +41,7 @@ fix:
         config: daemonize no
 cases:
   container:
-    title: The main process of a container goes into the background
+    title: The main process of a container is configured to daemonize
     key: [place]
     sql: |
       SELECT MIN(c.node) AS node, s.file || ':' || s.line AS place
@@ -49,8 +49,8 @@ cases:
       JOIN config AS s ON s.node = c.node AND s.name = 'daemonize' AND LOWER(s.value) = 'yes'
       WHERE c.is_main_process = 1
       GROUP BY s.file, s.line
-    message: "{place}: with daemonize yes, the main process of the container of {node:node} exits at once"
-    impact: "the container stops with exit code 0, and the server with it"
+    message: "{place}: {node:node} sets daemonize yes, so the main process of its container exits immediately"
+    impact: "The container exits with code 0, which stops the server."
     evidence: [{ source: "{place}", text: "daemonize yes" }]
     fix:
       - advice:

@@ -1,5 +1,5 @@
 tests:
-  - name: two nodes name no folder, and two single servers name the one that the files are in
+  - name: two nodes name no directory, and two single servers name the one that the files are in
     given:
       config_file:
         - { file: /c/1, host: h, cluster_enabled: 0, data_folder: /c }

@@ -1,4 +1,4 @@
-title: Two nodes share a data folder
+title: Two nodes share a data directory
 severity: error
 applies: ">=3.0"
 key: [file, other_file]
@@ -11,21 +11,21 @@ sql: |
   JOIN config_file AS g ON g.data_folder = f.data_folder AND g.host = f.host AND g.file > f.file
     AND g.deployment IS f.deployment
   WHERE f.cluster_enabled = 1 AND g.cluster_enabled = 1 AND f.folder_assumed IS NOT 1
-    -- Without dir the folder is that of the shell, and the files alone do not tell it.
+    -- Without dir the directory is that of the shell, and the files alone do not tell it.
     AND EXISTS (SELECT 1 FROM config AS c WHERE c.origin IN (f.file, g.file) AND c.name = 'dir')
-message: "{file} and {other_file} both use {folder} as their data folder"
-impact: "files with the same name are overwritten: nodes.conf, dumps, the AOF folder"
+message: "{file} and {other_file} both use {folder} as their data directory"
+impact: "The nodes overwrite each other's nodes.conf, RDB and AOF files if the file names are the same."
 explain: |
-  A node keeps nodes.conf, its RDB and its AOF in its folder: dir, else the folder in which it is started. Two nodes in
-  one folder can coexist only if every one of those names differs, cluster-config-file, dbfilename, appendfilename and,
-  from 7.0 on, appenddirname; forgetting one costs data. The tutorial's way, a folder for each node, has no such trap.
+  A node keeps nodes.conf, its RDB and its AOF in the directory set by dir, by default its working directory. Two nodes
+  in one directory can coexist only if every one of those names differs: cluster-config-file, dbfilename, appendfilename
+  and, since 7.0, appenddirname. Missing one causes data loss. A separate directory for each node avoids this risk.
 breaks: [startup]
 explains: [topology/nodes-conf-shared]
 evidence: [{ source: "{file}", text: "{folder}" }, { source: "{other_file}", text: "{folder}" }]
 falsepositives:
   - >-
-    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
-    apart.
+    The files belong to different hosts. Set cluster-announce-ip or an address in bind so that rcdoctor can distinguish
+    them.
 references: ["redis/redis#8273"]
 fix:
   - advice:
@@ -41,7 +41,7 @@ tests:
         - { node: "h:2", file: /c/2, host: h, cluster_enabled: 1, data_folder: /d }
       config: [{ node: "h:2", name: dir, origin: /c/2 }]
     expect: [{ node: "h:1", other: "h:2", folder: /d }]
-  - name: a folder for each, and one path on two machines
+  - name: a directory for each, and one path on two hosts
     given:
       config_file:
         - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /d/1 }
@@ -49,7 +49,7 @@ tests:
         - { node: "g:9001", file: /c/3, host: g, cluster_enabled: 1, data_folder: /d/1 }
       config: [{ node: "h:1", name: dir, origin: /c/1 }, { node: "g:9001", name: dir, origin: /c/3 }]
     expect: []
-  - name: files side by side that name no folder
+  - name: files side by side that name no directory
     given:
       config_file:
         - { node: "h:1", file: /c/1, host: h, cluster_enabled: 1, data_folder: /c }

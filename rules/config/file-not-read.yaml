@@ -9,14 +9,14 @@ sql: |
   FROM container AS c
   WHERE c.unread_config IS NOT NULL
   GROUP BY c.deployment, c.workload
-message: "{place}: {path} is mounted into {workload}, but its server is started without it"
-impact: "the settings in that file have no effect, including passwords, limits and persistence"
+message: "{place}: {path} is mounted into {workload}, but the server is not started with this file, so it has no effect"
+impact: "All settings in the file are ignored, including passwords, limits and persistence."
 explain: |
   A server has no default path for its config file. It reads only the one that is its first argument, and the official
   images pass none.
   By hand: config_file in INFO server.
-evidence: [{ source: "{place}", text: "neither the command nor an include names {path}" }]
-falsepositives: ["The file is meant for another program in the container."]
+evidence: [{ source: "{place}", text: "neither the command nor an include refers to {path}" }]
+falsepositives: ["The file is meant for another process in the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:

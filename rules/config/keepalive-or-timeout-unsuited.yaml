@@ -1,4 +1,4 @@
-title: Dead client connections are never noticed, or live ones are closed
+title: A node keeps dead connections open or closes idle ones too early
 severity: notice
 fix_kind: choice
 applies: ">=3.0"
@@ -15,8 +15,8 @@ sql: |
       -- Connection pools keep spare connections for minutes.
       OR (c.name = 'timeout' AND CAST(c.value AS INTEGER) BETWEEN 1 AND 59)
     )
-message: "{node:node} has {name} {value}: connections from dead hosts stay open forever"
-impact: "they pile up to maxclients"
+message: "{name} is {value} on {node:node}, so connections from dead hosts stay open forever"
+impact: "Dead connections accumulate until maxclients is reached."
 explain: |
   tcp-keepalive lets the kernel probe idle connections from time to time; with 0 a client whose host lost power stays
   connected forever and counts against maxclients. The default is 300 seconds.
@@ -24,7 +24,7 @@ explain: |
   the next command on them fails, and the pool keeps reconnecting. 0, the default, never closes them.
 breaks: [equal_settings]
 evidence: [{ node: node, config: "{name}" }]
-falsepositives: ["A load balancer in front closes idle connections anyway, and the value follows it by design."]
+falsepositives: ["A load balancer in front closes idle connections anyway, and the value matches it by design."]
 references: ["https://redis.io/docs/latest/develop/reference/clients/"]
 fix:
   - title: "set {name} to {wanted} on {node}"
@@ -39,8 +39,9 @@ fix:
         set: "{name} {wanted}"
 cases:
   timeout:
-    message: "{node:node} has {name} {value}: it closes idle connections after that many seconds, pooled ones too"
-    impact: "pools lose their idle connections, and the next command on them fails"
+    message: "{node:node} closes connections, including pooled ones, after only {value} s of idle time (the {name}
+      setting)"
+    impact: "Connection pools lose their idle connections, and the next command on each one fails."
 tests:
   - name: keepalive is off
     given: { config: [{ node: "h:1", name: tcp-keepalive, value: "0", origin: live }] }

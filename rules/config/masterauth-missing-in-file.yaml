@@ -1,4 +1,4 @@
-title: A config file has only one of the two passwords
+title: A config file sets only one of requirepass and masterauth
 severity: warning
 fix_kind: repair
 harm: later
@@ -30,26 +30,26 @@ sql: |
     )
 message: "{file} sets {present} but not {absent}"
 impact: >-
-  as soon as this node and its master or replicas disagree about the password, replication stops silently, and the
-  replica goes stale
+  Replication stops silently when a replica's masterauth does not match its master's requirepass, and the replica's data
+  becomes stale.
 explain: |
-  requirepass is the password that a node demands from everybody who connects. masterauth is the password that it sends
-  when it connects to its master as a replica. In a cluster every node can be either: a failover turns a replica into
-  the master, and the old master comes back as its replica. So each file needs both, with one password.
-  With requirepass alone the node is locked out of every master that has the same password: its log repeats "NOAUTH
-  Authentication required". With masterauth alone it is open to everybody, and once it is a master itself, the others
-  send it a password that it does not know, get an error for it and give up.
+  requirepass is the password that a node requires from every client. masterauth is the password that it sends when it
+  connects to its master as a replica. In a cluster every node can be either: a failover turns a replica into the
+  master, and the old master comes back as its replica. So each file needs both, with the same password.
+  With requirepass alone the node can't authenticate to any master that has the same password: its log repeats "NOAUTH
+  Authentication required". With masterauth alone it is open to everybody, and once it is a master itself, the other
+  nodes send it a password that it does not expect, get an error and abort the sync.
   Nothing warns of this at start: CLUSTER NODES and cluster_state look healthy, as the bus uses no password.
 symptom_of: [saved_passwords]
 evidence: [{ source: "{place}", text: "{present} <set>" }, { source: "{file}", text: "no {absent}" }]
 falsepositives:
   - >-
-    Users come from an aclfile, the default user has its password in a user line, or the replica logs in as a
-    masteruser: then this rule is silent.
+    Users come from an aclfile, the default user has its password in a user line, or the replica authenticates as a
+    masteruser. In that case, nothing is reported.
   - "The file could not be read completely: the other password may be in the missing part."
 references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
-  - title: "write the missing password into the file of a stopped node"
+  - title: "add the missing password to the config file of the stopped node"
     risk: safe
     procedure: complete-passwords
   - advice:

@@ -17,13 +17,13 @@ sql: |
     AND n.node NOT IN (SELECT p.node FROM pod AS p)
     AND (n.config_file = '' AND n.cluster_enabled = 1 OR e.kind IS NOT NULL AND w.kind IS NULL)
 message: "{node:node} can't persist its settings: it was started without a config file"
-impact: "runtime changes and repairs, including passwords, are lost at its next restart"
+impact: "Runtime changes and repairs, including passwords, are lost when the node restarts."
 explain: |
   CONFIG REWRITE writes the running settings into the file with which the server was started. Without such a file the
-  answer is "The server is running without a config file", and a file or folder that the server's user may not write
+  reply is "The server is running without a config file", and a file or directory that the server's user can't write to
   gives a system error. A container that starts the server with options alone is the usual case.
 evidence: [{ source: "{node:node} INFO server", text: "config_file:" }, { source: "{log}", text: "{text}" }]
-falsepositives: ["All settings come as options from a unit file, a chart or an image: then change them there."]
+falsepositives: ["All settings come as options from a unit file, a chart or an image. In that case, change them there."]
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice:

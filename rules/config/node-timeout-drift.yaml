@@ -1,4 +1,4 @@
-title: The node timeout differs on one node
+title: A node has a different cluster-node-timeout from the other nodes
 severity: error
 fix_kind: choice
 applies: ">=3.0"
@@ -11,16 +11,17 @@ sql: |
   FROM config_drift AS d
   WHERE d.name = 'cluster-node-timeout'
 message: >-
-  {node:node} waits {timeout_ms:number} ms before it suspects a node, {nodes:plural(node waits|nodes wait)}
+  cluster-node-timeout is {timeout_ms:number} ms on {node:node}, but {nodes:plural(other node uses|other nodes use)}
   {usual_ms:number} ms
-impact: "this node suspects healthy nodes, or fails to report dead ones, and failovers start early or late"
+impact: "The node marks healthy nodes PFAIL or is slow to report failed nodes, so failovers may start too early or too
+  late."
 explain: |
-  cluster-node-timeout is how long a node may stay silent before the others suspect it. A master is marked fail when
-  most masters suspect it within a window of twice that time, and a replica stands for election when its data is not
-  older than a multiple of it. All these windows are counted with each node's own value, so they only fit together if it
-  is the same everywhere. A node with a much smaller value suspects nodes during every pause of theirs. A node with a
-  much larger one withholds its vote, and a shard stays down longer than necessary. The value is not gossiped: each node
-  has its own, from its own file. By hand: CONFIG GET cluster-node-timeout on each.
+  cluster-node-timeout is how long a node may be unresponsive before other nodes mark it PFAIL. A master is marked FAIL
+  when most masters report it within a window of twice that time, and a replica starts an election when its data is not
+  older than a multiple of it. All these windows are counted with each node's own value, so they are consistent only if
+  the value is the same everywhere. A node with a much smaller value marks other nodes PFAIL whenever they pause. A node
+  with a much larger one reports failures late, and a shard stays down longer than necessary. The value is not gossiped:
+  each node has its own, from its own file. By hand: CONFIG GET cluster-node-timeout on each.
 breaks: [saved_settings]
 evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives: ["The value is being changed node by node right now."]
@@ -28,7 +29,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "set {node} to the same timeout as the others"
+  - title: "set cluster-node-timeout on {node} to match the other nodes"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-node-timeout, "{usual_ms}"]

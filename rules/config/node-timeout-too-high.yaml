@@ -1,4 +1,4 @@
-title: The node timeout is longer than a minute
+title: The cluster node timeout is longer than a minute
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -14,16 +14,18 @@ sql: |
     -- The default is 15 s. Above a minute a dead master costs its slots for over two.
     AND CAST(c.value AS INTEGER) > 60000
   GROUP BY CAST(c.value AS INTEGER)
-message: "{nodes:plural(node waits|nodes wait)} {timeout_ms:number} ms before suspecting a silent node"
-impact: "the slots of a dead master stay down for at least that long, and usually twice as long"
+message: "{nodes:plural(node waits|nodes wait)} {timeout_ms:number} ms (cluster-node-timeout) before marking an
+  unresponsive node PFAIL"
+impact: "When a master fails, its slots stay down for at least the node timeout, and usually twice as long."
 explain: |
-  A node is suspected after cluster-node-timeout of silence and marked fail when most masters agree; only then may a
-  replica stand for election. With a timeout of minutes a dead master means minutes of errors for its slots.
-  Very long values are usually left over from a move of big keys or a slow start, during which somebody raised them.
+  A node is marked PFAIL after cluster-node-timeout without a reply, and marked FAIL when most masters agree; only then
+  may a replica start an election. With a timeout of minutes a dead master means minutes of errors for its slots.
+  Very long values are usually left over from a migration of big keys or a slow start, during which somebody raised
+  them.
 breaks: [saved_settings]
 evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives:
-  - "The value is intended: pauses of that length are normal here, and a late failover is the lesser evil."
+  - "The value is intended: pauses of that length are normal here, and a late failover is acceptable."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:

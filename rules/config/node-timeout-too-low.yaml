@@ -1,4 +1,4 @@
-title: The node timeout is shorter than observed pauses
+title: The cluster node timeout is too short for the pauses of a node
 severity: warning
 fix_kind: choice
 applies: ">=3.0"
@@ -30,25 +30,26 @@ sql: |
   WHERE n.state = 'answered'
     -- Suspicion needs one timeout of silence; a pause of half of it leaves no room for the network and the next pause.
     AND w.pause_ms * 2 > n.node_timeout_ms
-message: "{node:node} stalled for {pause_ms:number} ms ({what}), and the node timeout is {timeout_ms:number} ms"
-impact: "the next pause like that can get this node marked fail and replaced, although it is healthy"
+message: "{node:node} stalled for {pause_ms:number} ms ({what}), and cluster-node-timeout is only {timeout_ms:number}
+  ms"
+impact: "A similar pause can get the node marked FAIL and trigger an unnecessary failover."
 explain: |
-  A server works in one thread: while it runs one slow command, forks for a save or waits for the disk, it answers
-  neither clients nor the cluster bus. If the silence reaches cluster-node-timeout, the others mark the node fail and a
-  replica takes over. The old master comes back a moment later, and writes that it accepted meanwhile are lost. The
-  timeout has to be at least twice the longest pause that is normal for this data. Or the pause has to go: a huge key
-  that is deleted at once, KEYS or a long script, a fork of a large process with transparent huge pages.
+  A server runs commands in one thread: while it runs one slow command, forks for a save or waits for the disk, it
+  responds to neither clients nor the cluster bus. If the pause reaches cluster-node-timeout, the other nodes mark the
+  node FAIL and a replica is promoted. The old master comes back a moment later, and writes that it accepted meanwhile
+  are lost. The timeout has to be at least twice the longest pause that is normal for this data. Alternatively, remove
+  the cause of the pause: a huge key that is deleted at once, KEYS or a long script, a fork of a large process with
+  transparent huge pages.
 breaks: [saved_settings]
 evidence:
   - { source: "{node:node} {source}", text: "{what}: {pause_ms:number} ms" }
   - { node: node, config: cluster-node-timeout }
 falsepositives:
   - >-
-    The pause was a single event, say a debugger or a migration of the machine: SLOWLOG RESET and LATENCY RESET clear
-    it.
+    The pause was a single event, such as a debugger or a VM migration: SLOWLOG RESET and LATENCY RESET clear it.
 references: ["redis/redis#2820", "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
-  - title: "tolerate such pauses, on every node"
+  - title: "raise cluster-node-timeout on every node"
     risk: safe
     procedure: raise-node-timeout
   - advice:

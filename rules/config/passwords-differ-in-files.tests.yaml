@@ -13,7 +13,7 @@ tests:
         - { node: "h:3", origin: /3.conf, name: masterauth, is_set: 1, value_no: 2 }
         - { node: "h:4", origin: /4.conf, name: masterauth, is_set: 1, value_no: 2 }
     expect: []
-  - name: two stopped nodes have different passwords, and only a node on another machine has an aclfile
+  - name: two stopped nodes have different passwords, and only a node on another host has an aclfile
     given:
       config_file:
         - { node: "h:1", file: /r.conf, cluster_enabled: 1, complete: 1 }

@@ -1,4 +1,4 @@
-title: Config files have passwords that do not match the other nodes
+title: Passwords differ between the config files of the nodes
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -9,7 +9,7 @@ sql: |
     FROM config_file AS f
     WHERE f.cluster_enabled = 1 AND f.complete = 1
       AND NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
-      -- Users of an aclfile, or one that replicas log in as, have passwords of their own.
+      -- Users of an aclfile, or one that replicas authenticate as, have passwords of their own.
       AND NOT EXISTS (
         SELECT 1 FROM config AS c
         WHERE c.name IN ('masteruser', 'aclfile') AND c.node = f.node AND c.origin = f.file AND c.value <> ''
@@ -41,9 +41,10 @@ sql: |
   WHERE m.targets * 2 > (SELECT COUNT(*) - 1 FROM stopped AS s WHERE s.part IS m.part)
   GROUP BY m.file
 message: >-
-  the {name} of {node:node} in {place} does not match the passwords of {targets:plural(other node)}, for example
-  {target:node}
-impact: "with these files they can't replicate: replicas stay empty or stale, and failover does not work"
+  The {name} of {node:node} ({place}) does not match the password configured for {targets:plural(other node)},
+  such as {target:node}
+impact: "The nodes can't replicate from each other with these files. Replicas stay empty or stale, and failover does not
+  work."
 explain: |
   masterauth is what a node sends to its master, requirepass what the master expects. In a cluster any node may become
   the replica of another, so all files need the same two lines. The cluster bus uses no password: CLUSTER NODES and
@@ -51,8 +52,8 @@ explain: |
   and never stored.
 symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
-evidence: [{ source: "{place}", text: "{name} <set>, different from the others" }]
-falsepositives: ["Files of two clusters in one folder."]
+evidence: [{ source: "{place}", text: "{name} <set>, different from the other nodes" }]
+falsepositives: ["Files of two clusters in one directory."]
 references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice:
@@ -86,7 +87,7 @@ tests:
         - { node: "h:3", origin: /3.conf, name: masterauth, is_set: 1, value_no: 1 }
         - { node: "h:3", origin: /3.conf, file: /3.conf, line: 6, name: requirepass, is_set: 1, value_no: 2 }
     expect: [{ node: "h:3", targets: 2, place: "/3.conf:6", name: requirepass }]
-  - name: replicas log in as a user
+  - name: replicas authenticate as a user
     given:
       config_file:
         - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }

@@ -27,29 +27,29 @@ sql: |
     AND NOT COALESCE(d.value <> e.value AND d.value || e.value NOT GLOB '*[* ]*'
       AND '0.0.0.0' NOT IN (d.value, e.value) AND '::' NOT IN (d.value, e.value), 0)
   GROUP BY a.deployment, a.port, a.host
-message: "{file} and {other_file} both claim port {port}{how}"
-impact: "the server that starts second exits, and the cluster has fewer nodes than planned"
+message: "{file} and {other_file} both use port {port}{how}"
+impact: "The server that starts second exits, and the cluster has fewer nodes than planned."
 words:
   how:
-    overridden: ", as an included file overrides their own"
-    included: ", as an included file sets it"
-    several: ", and so do others"
+    overridden: ", because an included file overrides their port settings"
+    included: ", which is set in an included file"
+    several: ", as do other files"
     two: ""
   kind: { port: host port, address: the address }
 explain: |
-  A port of a machine belongs to one process. The second server that wants it says "Could not create server TCP
-  listening socket: Address already in use" and exits. With daemonize yes and no logfile nobody reads that: the shell
-  shows success, and CLUSTER NODES shows one node too few. Copying a folder and forgetting to change the port is the
-  usual way to get here. A file without a port directive means 6379.
+  Only one process can listen on a port. The second server logs "Could not create server TCP listening socket: Address
+  already in use" and exits. With daemonize yes and no logfile the message is discarded: the shell shows success, and
+  CLUSTER NODES shows one node too few. Copying a directory and forgetting to change the port is the usual cause. A file
+  without a port directive means 6379.
 explains: [config/bus-port-collision, config/data-folder-shared]
 evidence:
   - { source: "{place}", text: "port {port}" }
-  - { source: "{own_place}", text: "another port, ignored: the last line wins" }
+  - { source: "{own_place}", text: "sets a different port, which a later line overrides" }
   - { source: "{other_place}", text: "port {port}" }
 falsepositives:
   - >-
-    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
-    apart.
+    The files belong to different hosts. Set cluster-announce-ip or an address in bind so that rcdoctor can distinguish
+    them.
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/server.c"]
 fix:
   - advice:
@@ -62,7 +62,7 @@ fix:
         read_only: true
 cases:
   compose:
-    title: Two containers claim the same host port or address
+    title: Two containers use the same host port or address
     key: [deployment, claimed]
     sql: |
       SELECT c.deployment AS deployment, c.conflict AS claimed, c.conflict_kind AS kind, MAX(c.node) AS node,
@@ -71,8 +71,8 @@ cases:
       -- Servers that have nothing to do with each other may be alternatives.
       WHERE c.conflict IS NOT NULL AND c.replicated = 1
       GROUP BY c.deployment, c.conflict
-    message: "{place}: {service} and {other} both claim {kind} {claimed}"
-    impact: "the container that starts second fails, and there are fewer nodes than planned"
+    message: "{place}: {service} and {other} both use {kind} {claimed}"
+    impact: "The container that starts second fails, and there are fewer nodes than planned."
     evidence: [{ source: "{place}", text: "{claimed}" }]
     fix:
       - advice:
@@ -98,7 +98,7 @@ tests:
         - { node: "127.0.0.2:7000", name: bind, value: 127.0.0.2, origin: /a }
         - { node: "127.0.0.3:7000", name: bind, value: 0.0.0.0, origin: /b }
     expect: [{ port: 7000 }]
-  - name: both run, on two addresses of one machine
+  - name: both run, on two addresses of one host
     given:
       config_port:
         - { node: "127.0.0.2:7000", file: /a, host: h, port: 7000, use: client, source: "/a:1" }
@@ -119,7 +119,7 @@ tests:
         - { node: "h:9001", file: /c/1.conf, host: h, port: 9001, use: tls, source: a }
         - { node: "h:9001", file: /c/2.conf, host: h, port: 9001, use: client, source: b }
     expect: [{ port: 9001 }]
-  - name: one port on two machines
+  - name: one port on two hosts
     given:
       config_port:
         - { node: "10.0.0.1:7000", file: /c/1.conf, host: 10.0.0.1, port: 7000, use: client, source: a }

@@ -20,32 +20,32 @@ sql: |
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
 message: "{file}:{line}: {text}"
-impact: "the server refuses to start with this file, so the node will be missing after its next restart"
+impact: "The server will not start with this file, so the node will stay down after its next restart."
 words:
   fault:
-    named: "no server knows the directive {text}{hint}"
-    plain_text: "this line is plain text, not a directive; a comment begins with #"
-    no_space: "a directive and its value are separated by a space, not by : or ="
+    named: "unknown directive {text}{hint}"
+    plain_text: "this line is plain text, not a directive. Comments must begin with #"
+    no_space: "a directive and its value must be separated by a space, not by \":\" or \"=\""
     invisible_character: the directive has an invisible character (a byte order mark or a non-breaking space)
-    not_shown: this line does not begin with a known directive (it is not quoted, as it may hold a password)
+    not_shown: this line does not begin with a known directive (not shown, because it may contain a password)
   hint:
     none: ""
-    nearest: ", probably {nearest}"
+    nearest: ", probably a typo for {nearest}"
 explain: |
   A server reads its config file line by line, and exits at the first one that it rejects: an unknown directive, a value
   of the wrong type or out of range, an unknown unit, an unclosed quote, a missing include. Afterwards it exits if lines
-  conflict (replicaof in cluster mode) or a folder or file is missing. A running node is unaffected; the mistake waits
-  for the next restart. Known are the directives of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1, and the values that Redis
-  6.2 to 8.2 or Valkey 8.1 to 9.1 accept. New servers accept old spellings (slave-priority), but old ones not the new. A
-  name that resembles no known one may come from a newer server and is not reported, nor are module directives. A name
-  is shown only if it can hardly be a password on a line of its own.
+  conflict (replicaof in cluster mode) or a directory or file is missing. A running node is unaffected until its next
+  restart. rcdoctor recognizes the directives of Redis 3.0 to 8.2 and Valkey 7.2 to 9.1, and the values that Redis 6.2
+  to 8.2 or Valkey 8.1 to 9.1 accept. New servers accept old spellings (slave-priority), but old servers reject new
+  spellings. A name that resembles no known one may come from a newer server and is not reported, nor are module
+  directives. A name is shown only if it is unlikely to be a password on a line of its own.
 breaks: [startup, saved_passwords, equal_settings]
 explains: [config/node-timeout-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]
 falsepositives:
-  - "A copy of the file without what it includes."
+  - "The file was copied without the files that it includes."
   - "A newer server, a fork or a backport that accepts more."
-  - "The file is meant for another server than the one in the search path: name it with --server."
+  - "The file is meant for a different server binary than the one in PATH. Specify the binary with --server."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/", "src/config.c"]
 fix:
   - advice:
@@ -74,7 +74,7 @@ cases:
     breaks: [startup]
     explains: [topology/failover-stuck]
   newer_directive:
-    title: A config file has a directive that the server here does not know
+    title: A config file uses a directive that this server version does not support
     optional: [runs_from, node, tool]
     sql: |
       WITH server AS (
@@ -92,7 +92,7 @@ cases:
         LEFT JOIN data_file AS d ON d.node = f.node AND d.server_version IS NOT NULL
         LEFT JOIN log_event AS e ON e.node = f.node AND e.kind = 'started'
         WHERE NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
-          -- The programs here say nothing about a file from elsewhere.
+          -- The local binaries say nothing about a file from elsewhere.
           AND f.is_local IS NOT 0 AND f.program IS NULL
           -- Files that Valkey ran with are not meant for a Redis that happens to be installed here.
           AND NOT (t.name = 'redis-server' AND COALESCE(e.text, d.server_version, '') LIKE '%valkey%')
@@ -105,11 +105,11 @@ cases:
       JOIN server AS s ON s.origin = y.origin
       GROUP BY y.node, y.origin, y.file, y.line
       HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
-    message: "{file}:{line}: {server} does not know the directive {name}"
+    message: "{file}:{line}: {server} does not support the directive {name}"
     evidence:
       - { source: "{file}:{line}", text: "{name}" }
-      - { source: "{name}", text: "known from Redis {redis_since} on" }
-      - { source: "{name}", text: "known from Valkey {valkey_since} on" }
+      - { source: "{name}", text: "supported since Redis {redis_since}" }
+      - { source: "{name}", text: "supported since Valkey {valkey_since}" }
     fix:
       - advice:
           - text: Use a server version that supports {name}, or the older name of the setting. Delete the line only if

@@ -1,5 +1,5 @@
 tests:
-  - name: a single server has a relative folder, and a node on another machine with the same file name does not
+  - name: a single server has a relative directory, and a node on another host with the same file name does not
     given:
       config_file:
         - { node: "h:1", file: /r.conf, cluster_enabled: 0 }

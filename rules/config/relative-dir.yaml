@@ -1,4 +1,4 @@
-title: A node's data folder depends on where it is started
+title: A node's data directory depends on where it is started
 severity: notice
 applies: ">=3.0"
 key: [node, file]
@@ -9,25 +9,25 @@ sql: |
   FROM config_file AS f
   JOIN config AS c ON c.origin = f.file AND c.node = f.node AND c.name = 'dir'
   WHERE f.cluster_enabled = 1 AND c.value NOT LIKE '/%' AND c.value NOT IN ('', '.', './')
-message: "{place}: dir {value} is relative to the folder in which the server is started"
+message: "{place}: dir {value} is relative to the directory in which the server is started"
 impact: >-
-  started elsewhere it finds neither its data nor its nodes.conf: it comes up empty, with a new id, unknown to its
-  cluster
+  If the server is started from a different directory, it will not find its data or nodes.conf. It starts empty, outside
+  the cluster, with a new node ID.
 explain: |
-  dir is taken from the current folder of the shell or service that starts the server. After a reboot that often differs
-  from the one used at installation. Then nodes.conf is "missing", a new node id is generated, and the old one stays
-  behind in the cluster as a ghost. An absolute path has no such surprise.
+  A relative dir is resolved against the working directory of the shell or service that starts the server. After a
+  reboot that often differs from the one used at installation. Then nodes.conf is "missing", a new node ID is generated,
+  and the old one remains in the cluster as a stale entry. An absolute path avoids this.
 evidence: [{ source: "{place}", text: "dir {value}" }]
 falsepositives:
-  - "A service always starts it in the same folder (WorkingDirectory)."
-  - "dir ./ or no dir at all, as in the shipped file: this rule is silent then."
+  - "A service always starts it in the same directory (WorkingDirectory)."
+  - "dir ./ or no dir at all, as in the shipped file: nothing is reported then."
 references: ["redis/redis#6391"]
 fix:
   - advice:
       - text: Use an absolute path. Check that it is the directory that holds the node's nodes.conf and data files.
         config: dir {DATA_FOLDER}
 tests:
-  - name: a relative folder
+  - name: a relative directory
     given:
       config_file: [{ node: "h:1", file: /c/redis.conf, cluster_enabled: 1, data_folder: /c/data }]
       config: [{ node: "h:1", name: dir, value: data, origin: /c/redis.conf, file: /c/redis.conf, line: 3 }]

@@ -20,14 +20,13 @@ sql: |
   LEFT JOIN config AS a ON a.node = d.master AND a.name = 'cluster-allow-replica-migration' AND a.origin = 'live'
   WHERE o.live_replicas = 0 AND o.master_alive = 1
     AND (a.value = 'no' OR CAST(b.value AS INTEGER) >= d.replicas)
-message: "{master:node} has no replica, {donor:node} has {replicas}, and replica migration is off or blocked"
-impact: "the spare replica stays where it is not needed, and a failure of {master:node} takes its slots down"
+message: "{master:node} has no replica while {donor:node} has {replicas}, but replica migration is disabled or blocked"
+impact: "No spare replica will move to {master:node}, so its slots will go down if it fails."
 explain: |
-  A cluster can move a replica by itself to a master that lost its last one. It does so only if
-  cluster-allow-replica-migration is yes (6.2+) and the master that gives one keeps at least cluster-migration-barrier
-  replicas. Somebody switched that off or set the barrier very high, which is right while nodes are being removed and
-  wrong afterwards. Replica migration serves only masters that once had a replica: for a master that never had one, move
-  it by hand.
+  A cluster can move a replica automatically to a master that lost its last one. It does so only if
+  cluster-allow-replica-migration is yes (6.2+) and the donor master keeps at least cluster-migration-barrier replicas.
+  Here migration is disabled or the barrier is very high, which is useful only while nodes are being removed. Replica
+  migration applies only to masters that once had a replica: for a master that never had one, move it by hand.
 breaks: [saved_settings]
 evidence: [{ node: donor, config: cluster-migration-barrier }, { node: donor, config: cluster-allow-replica-migration }]
 falsepositives: ["Nodes are being removed right now, and replicas should stay where they are."]

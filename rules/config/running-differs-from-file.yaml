@@ -1,4 +1,4 @@
-title: A node runs with settings that its config file does not have
+title: The running configuration of a node differs from its config file
 severity: notice
 fix_kind: choice
 harm: later
@@ -17,22 +17,22 @@ sql: |
   FROM (SELECT * FROM config_difference AS c WHERE c.secret = 0 ORDER BY c.name) AS d
   JOIN runs_from AS r ON r.node = d.node
   GROUP BY d.node
-message: "{node:node} runs with {settings:plural(setting)} that {file} does not have: {names}"
-impact: "it behaves differently after the next restart, usually at the worst moment"
+message: "The running configuration of {node:node} differs from {file} in {settings:plural(setting)}: {names}"
+impact: "The node will switch to the values in its config file at the next restart."
 words:
   why:
-    unsaved: they were changed at runtime and never saved
-    unsaved_or_edited: they were changed at runtime, or the file was edited since
+    unsaved: changed at runtime and never saved
+    unsaved_or_edited: changed at runtime, or the file was edited after startup
 explain: |
-  CONFIG SET changes a running server and nothing else. A restart, a crash or a supervisor brings back what the file
-  says. The other way round, a line that was edited in the file waits for the next start. The values are compared after
-  units, old names (slave-*) and the word order are normalized; a missing line stands for the default. An unplanned
-  restart is a bad time to find out which of the two was meant.
+  CONFIG SET changes a running server and nothing else. A restart, a crash or a supervisor restores the values in the
+  file. Conversely, an edit to the file takes effect only at the next start. The values are compared after units, old
+  names (slave-*) and the word order are normalized; a missing line stands for the default. An unplanned restart is a
+  bad time to find out which of the two was intended.
 symptom_of: [saved_settings]
 evidence: [{ source: "{node:node} CONFIG GET", text: "{running}" }, { source: "{file}", text: "{written}" }]
 falsepositives:
   - "The server is started with options on its command line, which override the file each time."
-  - "An operator changed a setting temporarily, on purpose."
+  - "An operator changed a setting temporarily, intentionally."
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - title: "persist the running values"

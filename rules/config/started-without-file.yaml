@@ -15,12 +15,14 @@ sql: |
   -- A replica that syncs got its settings as arguments.
   WHERE NOT EXISTS (SELECT 1 FROM replica_link AS l WHERE l.node = n.node AND l.status = 'up')
   GROUP BY n.node
-message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}: {how}"
-impact: "passwords, limits and the data folder differ from the group's; replicas may copy an empty data set"
+message: "{node:node} was started {uptime_seconds:duration} ago without a config file, unlike {other:node}. The server
+  {how}"
+impact: "The server's passwords, limits and data directory differ from those of the other nodes. Its replicas may sync
+  an empty dataset."
 words:
   how:
-    no_password: it has no password and only default settings
-    defaults: it has only default settings
+    no_password: has no password and uses default settings
+    defaults: uses default settings
 explain: |
   A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens on
   the right port, and everything else is the default.
@@ -31,7 +33,7 @@ explains: [auth/password-differs-between-nodes, auth/default-user-open-and-expos
 evidence:
   - { source: "{node:node} INFO server", text: "config_file:" }
   - { source: "{other:node} INFO server", text: "config_file:{path}" }
-falsepositives: ["All settings come as options, and the others have a file by chance."]
+falsepositives: ["All settings come as options, and the other nodes have a file by chance."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:

@@ -1,5 +1,5 @@
 tests:
-  - name: the file was replaced on one of two machines
+  - name: the file was replaced on one of two hosts
     given:
       stopped_server: [{ node: "h:7000", config_file: /r.conf, config_port: 6379 }]
       node: [{ node: "h:7000", port: 7000 }, { node: "i:7000", port: 7000 }]

@@ -11,25 +11,25 @@ sql: |
   JOIN node AS n ON n.node = s.node
   LEFT JOIN config_file AS f ON f.file = s.config_file AND f.node = s.node
   WHERE s.config_port <> n.port
-message: "{node:node} does not run on {machine}: {how}, and {file} starts a server on port {port}{mode}"
-impact: "the node is missing from the cluster, however often its service is started"
+message: "{node:node} is not running on {machine} because {how}. {file} now starts a server on port {port}{mode}"
+impact: "The node stays missing from the cluster even if its service is restarted."
 words:
   how:
     file: its config file was replaced or changed
-    drop_in: a drop-in makes its service start with another config file
+    drop_in: a systemd drop-in selects a different config file
   mode:
     standalone: ", without cluster mode"
     cluster: ""
 explain: |
   When a package is upgraded and the question about changed config files is answered with "install the maintainer's
-  version", the node's file is gone; the same happens with a deployment that reapplies its template. The service runs,
-  and nothing looks wrong on the machine.
+  version", the node's file is overwritten; the same happens with a deployment that reapplies its template. The service
+  runs, and nothing looks wrong on the host.
 breaks: [startup, saved_passwords, equal_settings]
 explains: [config/cluster-mode-off, network/bind-loopback-only, topology/failover-stuck]
 evidence:
   - { source: "{file}", text: "port {port}" }
-  - { source: "CLUSTER NODES of the others", text: "port {node_port}" }
-falsepositives: ["The node was moved to another port on purpose: then the others find it there."]
+  - { source: "CLUSTER NODES of the other nodes", text: "port {node_port}" }
+falsepositives: ["The node was moved to another port intentionally. In that case, the other nodes find it there."]
 references: ["https://www.debian.org/doc/debian-policy/ap-pkg-conffiles.html"]
 fix:
   - advice:

@@ -74,7 +74,7 @@ tests:
         - { node: "h:1", name: loglevel, value: debug, origin: /1.conf }
       config_drift: [{ node: "h:1", name: maxmemory-policy, value: allkeys-lru }]
     expect: []
-  - name: a cluster that was created on 127.0.0.1 is scanned from another machine
+  - name: a cluster that was created on 127.0.0.1 is scanned from another host
     given:
       node: [{ node: "10.0.0.1:7000" }, { node: "127.0.0.1:7001" }]
       address_claim:

@@ -1,4 +1,4 @@
-title: An unusual setting may explain the trouble of a node
+title: An unusual setting is the probable cause of a problem on a node
 severity: warning
 applies: ">=3.0"
 proved_by_files: true
@@ -114,54 +114,54 @@ sql: |
   WHERE (f.harm NOT IN ('sync_wait', 'write_safety', 'defrag') OR m.node IS NOT NULL)
     AND (f.name NOT LIKE 'lfu-%' OR EXISTS (
       SELECT 1 FROM config AS c WHERE c.name = 'maxmemory-policy' AND c.node = f.node AND c.value LIKE '%lfu'))
-message: "{node:node} is in trouble, probably because of {name} {value}: {effect}"
-impact: "the trouble comes back as long as this setting stays"
+message: "{name} is set to {value} on {node:node}, which is probably causing problems: {effect}"
+impact: "The problem will recur until the setting is changed."
 words:
   effect:
-    linear_search: "large keys are searched from end to end"
+    linear_search: "lookups in large keys need a linear scan"
     copies_key: "each write copies the whole key"
-    slow_eviction: "each eviction takes long"
-    background_cpu: "background work takes much CPU time"
+    slow_eviction: "evictions are slow"
+    background_cpu: "background tasks use a lot of CPU time"
     idle_threads: "idle threads compete for the CPU"
     unkillable_script: "a script that loops can't be killed"
-    early_busy: "short scripts already cause BUSY errors"
-    log_in_memory: "this log is kept in memory"
-    unlimited_tracking: "the table of tracked keys has no limit"
-    small_keys: "small keys take several times the memory"
-    wrong_evictions: "it evicts the wrong keys"
+    early_busy: "even short scripts cause BUSY errors"
+    log_in_memory: "a log of this length uses a lot of memory"
+    unlimited_tracking: "the client tracking table can grow without limit"
+    small_keys: "small keys use several times as much memory"
+    wrong_evictions: "frequently used keys may be evicted"
     aof_grows: "the AOF keeps growing"
-    test_delay: "this test setting delays each key"
-    backlog_dropped: "a short break ends in a full sync"
-    sync_delayed: "its replica waits that many seconds for a full sync"
-    long_ban: "a forgotten node stays banned for that many seconds"
-    gives_up: "it gives up too early"
-    replicas_leave: "replicas leave their master without a copy"
-    other_path: "its outgoing connections take another path"
-    values_refused: "larger values are refused"
-    closes_idle: "it closes the idle connections of pools"
-    min_replicas_off: "it turns min-replicas-to-write off"
-    coarse_trimming: "approximate trimming frees only whole nodes of a stream"
-    rare_acks: "replicas acknowledge only once a second"
-    keys_stay: "keys neither expire nor are evicted"
+    test_delay: "this debug setting adds a delay for every key"
+    backlog_dropped: "even a brief replica disconnect causes a full sync"
+    sync_delayed: "replicas wait that many seconds for a full sync to start"
+    long_ban: "a node can't rejoin for that many seconds after CLUSTER FORGET"
+    gives_up: "the operation times out too early"
+    replicas_leave: "replica migration can leave a master without replicas"
+    other_path: "outgoing connections use a different route"
+    values_refused: "values above this size are rejected"
+    closes_idle: "idle pooled connections are closed"
+    min_replicas_off: "this value disables min-replicas-to-write"
+    coarse_trimming: "approximate stream trimming frees only entire macro nodes"
+    rare_acks: "replicas acknowledge only once a second, so they easily exceed this lag"
+    keys_stay: "keys are never expired or evicted"
     no_final_save: "a restart loses all writes since the last save"
     double_memory: "a full sync needs twice the memory"
-    oom_target: "the kernel prefers it when memory runs out"
-    panics: "it exits when a replicated command fails"
+    oom_target: "the OOM killer is more likely to choose this server"
+    panics: "the server exits when a replicated command fails"
     slow_loading: "loading takes several times as long"
-    large_files: "its files are several times as large"
-    one_large_write: "each save ends in one large write"
+    large_files: "data files are several times larger"
+    one_large_write: "each save is flushed to disk in one large burst"
     delayed_writes: "writes reach replicas up to 40 ms later"
-    logs_connections: "it logs every connection"
-    others_evict: "the other nodes evict keys"
+    logs_connections: "every connection is logged"
+    others_evict: "this node does not evict keys, unlike the other nodes"
     open_default_user: "requirepass is ignored, and this file gives the default user no password"
-    loopback_address: "the cluster was created on 127.0.0.1 and sends remote clients there"
-    too_many_threads: "it has more threads than CPUs, and they wait for each other"
+    loopback_address: "the cluster was created on 127.0.0.1 and redirects remote clients to that address"
+    too_many_threads: "the server has more I/O threads than CPUs"
 explain: |
-  A value far from the default may be intended and harmless. It is named only if the node also has the kind of trouble
-  that this setting causes: its counters show that trouble, or it has a finding that nothing else explains.
+  A value far from the default may be intended and harmless. It is reported only if the node shows a symptom that the
+  setting can cause, either in its counters or as a finding that nothing else explains.
 breaks: [equal_settings]
 evidence: [{ source: "CONFIG GET {name}", text: "{value}" }]
-falsepositives: ["A coincidence: the setting is older than the trouble."]
+falsepositives: ["A coincidence: the setting predates the problem."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:

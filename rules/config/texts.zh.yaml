@@ -1,7 +1,7 @@
 bad-acl-file:
   title: aclfile 中有服务器不接受的行
-  message: "{file}:{line} 是 {text}"
-  impact: 服务器会因这个文件而拒绝启动，ACL LOAD 会拒绝整个文件
+  message: "{file}:{line}：{text}"
+  impact: 服务器会因这个文件而拒绝启动，ACL LOAD 会拒绝整个文件。
   explain: "aclfile 中每行定义一个用户，格式为 “user NAME RULES”，不能有其他内容，注释也不行。服务器启动时遇到其他内\
     容，会报 “Aborting startup because of ACL errors” 并退出；在运行中的服务器上执行 ACL LOAD，则什么也不会改变。这里不\
     引用该行的内容，因为其中可能有密码。"
@@ -10,7 +10,7 @@ bad-acl-file:
 bus-port-collision:
   title: 集群总线端口已被占用或不可用
   message: "{file} 的总线端口 {bus_port} 是 {other_file} 的{use}端口"
-  impact: 打不开总线端口的服务器会退出；Redis 3.0 甚至可能启动，并监听在其他节点找不到的端口上
+  impact: 打不开总线端口的服务器会退出；Redis 3.0 甚至可能启动，并监听在其他节点找不到的端口上。
   words:
     use:
       client: 客户端
@@ -30,7 +30,7 @@ bus-port-collision:
 cluster-mode-off:
   title: 集群的配置文件中有一个没有打开集群模式
   message: "{file} 没有写 cluster-enabled yes，与旁边的 {enabled:number} 个文件不同"
-  impact: 服务器会作为单机启动：它不打开总线端口，无法加入集群，对 CLUSTER 命令应答错误
+  impact: 服务器会作为单机启动：它不打开总线端口，无法加入集群，对 CLUSTER 命令应答错误。
   explain: "服务器是否处于集群模式，在启动时就已确定，CONFIG SET 无法更改。没有 cluster-enabled yes，它就没有节点 ID、\
     nodes.conf 和总线端口，对 CLUSTER MEET 应答 “ERR This instance has cluster support disabled”。redis-cli --cluster \
     create 会停在这个节点上。这条指令常常是这样丢失的：文件是从单机服务器复制来的，指令写在没有被 include 的文件里，或\
@@ -41,7 +41,7 @@ cluster-mode-off:
 coverage-or-reads-when-down-drift:
   title: 各节点对槽下线时是否继续服务的设置不一致
   message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
-  impact: 一个分片失效时，有的节点继续服务，有的拒绝一切：客户端看到的是半个集群
+  impact: 一个分片失效时，有的节点继续服务，有的拒绝一切：客户端看到的是半个集群。
   explain: "cluster-require-full-coverage 决定只要有槽下线，节点是否就拒绝所有命令；cluster-allow-reads-when-down 和 \
     cluster-allow-pubsubshard-when-down 则分别对读取和分片频道放宽限制。每个节点只看自己的设置。集群完整时看不出差别；\
     出现故障时，同一条命令的结果取决于由哪个节点应答。"
@@ -51,7 +51,7 @@ coverage-or-reads-when-down-drift:
 critical-config-drift:
   title: 某个节点的配置与其他节点不同
   message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
-  impact: 这个节点在负载高或出故障时表现不同；故障转移之后，它所在的分片也会如此
+  impact: 这个节点在负载高或出故障时表现不同；故障转移之后，它所在的分片也会如此。
   explain: "集群不会同步设置：每个节点的设置都来自它自己的配置文件，以及只对它执行过的 CONFIG SET。紧急情况下只在一个节\
     点上改过的值，或者修改之前就复制走的文件，会一直与其他节点不同，直到有人发现。这很重要，因为角色会变。内存更小、淘\
     汰策略不同、没有持久化或者缓冲区更小的从节点，恰恰会在最糟糕的时刻带着这些设置接管。端口、地址、目录、文件名和密码\
@@ -61,9 +61,9 @@ critical-config-drift:
     - 先检查该节点的内存用量。调低上限或更换策略可能立即导致键被淘汰或写入被拒绝。
     - 把该节点设为其他节点使用的值。如果它自己的值才是想要的，则改为修改其他节点。
 daemonize-under-supervisor:
-  title: 服务器脱离了启动它的管理程序
+  title: daemonize 设置与 systemd 服务类型不匹配
   message: "{source}（Type={type}）启动 {node:node}，而 daemonize 为 {daemonize}"
-  impact: 服务会被当作已停止或从未启动：它会被反复杀死或重启，而旁边运行着一个无人看管的服务器
+  impact: 服务会被当作已停止或从未启动：它会被反复杀死或重启，而旁边运行着一个无人看管的服务器。
   explain: "daemonize 为 yes 时，服务器转入后台，最初启动的进程随即结束。Type=simple、exec 或 notify 的服务会认为服务器\
     已经停止；Type=forking 的服务则正在等待这一刻，等不到就会超时放弃。之后每次重启，都会遇到已被占用的端口和 \
     nodes.conf。"
@@ -74,13 +74,13 @@ daemonize-under-supervisor:
     container:
       title: 容器的主进程转入后台
       message: "{place}：daemonize 为 yes，{node:node} 所在容器的主进程会立即退出"
-      impact: 容器以退出码 0 停止，服务器也随之停止
+      impact: 容器以退出码 0 停止，服务器也随之停止。
       fix:
         - 在 {place} 处把 daemonize 设为 no。
 data-folder-shared:
   title: 两个节点将使用同一个数据目录
   message: "{file} 和 {other_file} 都把 {folder} 设为自己节点的目录"
-  impact: 两者中同名的文件会互相覆盖：nodes.conf、RDB、AOF 目录
+  impact: 两者中同名的文件会互相覆盖：nodes.conf、RDB、AOF 目录。
   explain: "节点把 nodes.conf、RDB 和 AOF 放在自己的目录中：由 dir 指定，否则就是启动时所在的目录。两个节点要共用一个目\
     录，以下名称必须全部不同：cluster-config-file、dbfilename、appendfilename，以及 7.0 起的 appenddirname；漏掉一个就\
     会丢失数据。像教程那样每个节点用一个目录，就没有这种隐患。"
@@ -90,7 +90,7 @@ data-folder-shared:
 keepalive-or-timeout-unsuited:
   title: 失效的客户端连接不会被发现，或者仍在用的连接会被切断
   message: "{node:node} 的 {name} 为 {value}：已消失的主机的连接会一直保留"
-  impact: 这些连接会一直堆到 maxclients
+  impact: 这些连接会一直堆到 maxclients。
   explain: "tcp-keepalive 让内核不时探测空闲的连接；设为 0 时，如果客户端所在的主机断电，它的连接会永远保留，并计入 \
     maxclients。默认值是 300 秒。timeout 会关闭空闲超过这一时间的客户端。小于一分钟的值会切断所有连接池中的备用连接：下\
     一条命令失败，连接池重新连接，如此反复。默认值 0 表示从不切断。"
@@ -101,11 +101,11 @@ keepalive-or-timeout-unsuited:
   cases:
     timeout:
       message: "{node:node} 的 {name} 为 {value}：空闲这么多秒的连接会被关闭，包括连接池中的"
-      impact: 连接池会失去空闲连接，这些连接上的下一条命令会失败
+      impact: 连接池会失去空闲连接，这些连接上的下一条命令会失败。
 masterauth-missing-in-file:
   title: 配置文件中只有两个密码之一
   message: "{file} 设置了 {present}，但没有设置 {absent}"
-  impact: 一旦这个节点与它的主节点或从节点的密码不一致，复制就会悄悄停止，副本越来越旧
+  impact: 一旦这个节点与它的主节点或从节点的密码不一致，复制就会悄悄停止，副本越来越旧。
   explain: "requirepass 是节点要求每个连接者提供的密码。masterauth 是它作为从节点连接主节点时发送的密码。在集群中，每个\
     节点都可能是其中任何一种角色：故障转移会把从节点变成主节点，旧主节点回来时则成为它的从节点。所以每个文件都需要这两\
     项，并使用同一个密码。只有 requirepass 时，使用同一密码的主节点都会拒绝这个节点：它的日志反复出现 “NOAUTH \
@@ -119,7 +119,7 @@ masterauth-missing-in-file:
 file-not-read:
   title: 挂载的配置文件没有被读取
   message: "{place}：{path} 已挂载到 {workload}，但服务器启动时没有使用它"
-  impact: 该文件中的设置都不生效，包括密码、限制和持久化
+  impact: 该文件中的设置都不生效，包括密码、限制和持久化。
   explain: |
     服务器的配置文件没有默认路径。它只读取作为第一个参数的文件，而官方镜像不传入任何文件。
     手动查看：INFO server 中的 config_file。
@@ -130,7 +130,7 @@ file-not-read:
 no-config-file:
   title: 节点无法保存对它所做的设置
   message: "{node:node} 无法把设置写入文件：它启动时没有指定配置文件"
-  impact: 运行期间所做的一切设置和修复（包括密码）在下次重启后都会丢失
+  impact: 运行期间所做的一切设置和修复（包括密码）在下次重启后都会丢失。
   explain: "CONFIG REWRITE 把运行中的设置写入启动服务器时所用的配置文件。如果没有这样的文件，会应答 “The server is \
     running without a config file”；如果服务器的用户对文件或目录没有写权限，则会返回系统错误。最常见的情况是容器只用命\
     令行选项启动服务器。"
@@ -148,7 +148,7 @@ node-timeout-drift:
   title: 某个节点的 cluster-node-timeout 与其他节点不同
   message: "{node:node} 等待 {timeout_ms:number} 毫秒后才怀疑一个节点，而 {nodes:number} 个节点等待 {usual_ms:number} \
     毫秒"
-  impact: 这个节点会误判健康的节点，或者迟迟不认定宕机的节点，使故障转移过早或过晚
+  impact: 这个节点会误判健康的节点，或者迟迟不认定宕机的节点，使故障转移过早或过晚。
   explain: "cluster-node-timeout 是节点沉默多久之后，其他节点才开始怀疑它。如果多数主节点在两倍于此的时间窗口内都怀疑某\
     个主节点，它就被标记为 FAIL；从节点的数据不能比这个超时的若干倍更旧，才能参加选举。每个节点都按自己的值计算这些时\
     间，所以只有各处设置相同，它们才能配合。值小得多的节点，会在其他节点每次停顿时都产生怀疑；值大得多的节点则迟迟不表\
@@ -160,16 +160,16 @@ node-timeout-drift:
 node-timeout-too-high:
   title: cluster-node-timeout 超过一分钟
   message: "{nodes:number} 个节点等待 {timeout_ms:number} 毫秒后才怀疑没有回应的节点"
-  impact: 主节点宕机后，它的槽至少有这么长时间不可用，通常是两倍
+  impact: 主节点宕机后，它的槽至少有这么长时间不可用，通常是两倍。
   explain: "节点沉默超过 cluster-node-timeout 后才会被怀疑，多数主节点都同意后才会被标记为 FAIL；在那之后，从节点才能参\
     加选举。超时长达数分钟，就意味着主节点宕机后，它的槽会有数分钟一直出错。这么长的值，多半是有人在迁移大键或启动缓慢\
     时临时调高，之后忘了改回来。"
   fix:
     - 除非确实需要这么长的超时，否则在每个节点上恢复默认的 15 秒。
 node-timeout-too-low:
-  title: cluster-node-timeout 比已发生的停顿还短
+  title: 节点超时相对于节点的停顿时间过短
   message: "{node:node} 停顿了 {pause_ms:number} 毫秒（{what}），而 cluster-node-timeout 为 {timeout_ms:number} 毫秒"
-  impact: 下一次这样的停顿就可能使这个节点被标记为 FAIL 并被取代，尽管它是健康的
+  impact: 下一次这样的停顿就可能使这个节点被标记为 FAIL 并被取代，尽管它是健康的。
   explain: "服务器用一个线程工作：执行慢命令、为持久化而 fork 或等待磁盘时，它既不应答客户端，也不应答集群总线。如果沉\
     默时间达到 cluster-node-timeout，其他节点就会把它标记为 FAIL，由从节点接管。片刻之后旧主节点恢复，它在此期间接受的\
     写入就会丢失。超时至少应当是这份数据正常情况下最长停顿的两倍。或者就要消除停顿：一次性删除的大键、KEYS 或耗时的脚\
@@ -179,9 +179,9 @@ node-timeout-too-low:
     - 查明节点停顿的原因。
     - 如果这样的停顿属于正常情况，在每个节点上把超时调到最长停顿的两倍以上。故障转移也会相应推迟。
 passwords-differ-in-files:
-  title: 配置文件中的密码无法登录其他节点
+  title: 各节点配置文件中的密码不一致
   message: "{node:node} 在 {place} 中的 {name} 与其他 {targets:number} 个节点的密码不匹配，例如 {target:node}"
-  impact: 这样启动后它们无法互相跟随：副本保持为空或陈旧，故障转移也不起作用
+  impact: 这样启动后它们无法互相跟随：副本保持为空或陈旧，故障转移也不起作用。
   explain: "masterauth 是节点发送给主节点的密码，requirepass 是主节点要求的密码。集群中任何节点都可能成为另一个节点的从\
     节点，所以所有文件都需要相同的这两行。集群总线不使用密码：CLUSTER NODES 和 cluster_state 看起来正常，只有日志反复出\
     现 “Unable to AUTH to MASTER”。这里只比较密码，从不保存。"
@@ -190,7 +190,7 @@ passwords-differ-in-files:
 port-used-twice:
   title: 两个节点将监听同一个端口
   message: "{file} 和 {other_file} 都使用端口 {port}{how}"
-  impact: 后启动的服务器会退出，集群的节点比计划少
+  impact: 后启动的服务器会退出，集群的节点比计划少。
   words:
     how:
       overridden: ，因为它们包含的一个文件覆盖了各自的端口
@@ -198,7 +198,7 @@ port-used-twice:
       several: ，还有其他文件
       two: ""
     kind: { port: 主机端口, address: 地址 }
-  explain: "机器上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening \
+  explain: "主机上的一个端口只能属于一个进程。第二个想使用它的服务器会报 “Could not create server TCP listening \
     socket: Address already in use” 并退出。如果 daemonize 为 yes 又没有 logfile，就没有人看得到这条信息：shell 显示成\
     功，CLUSTER NODES 却少了一个节点。通常是复制了目录，却忘了修改端口。没有 port 指令的文件使用 6379。"
   fix:
@@ -209,13 +209,13 @@ port-used-twice:
     compose:
       title: 两个容器使用同一个主机端口或地址
       message: "{place}：{service} 和 {other} 都使用{kind} {claimed}"
-      impact: 后启动的容器会失败，节点比计划少
+      impact: 后启动的容器会失败，节点比计划少。
       fix:
         - 在 {place} 处修改 {service} 的{kind} {claimed}。如果服务器宣告了这个值，也要一并修改。
 refused-by-server:
   title: 配置文件中有一行会使服务器无法启动
   message: "{file}:{line}：{text}"
-  impact: 服务器会因这个文件而拒绝启动，节点在下次重启后会缺席
+  impact: 服务器会因这个文件而拒绝启动，节点在下次重启后会缺席。
   words:
     fault:
       named: "没有服务器认识指令 {text}{hint}"
@@ -249,15 +249,15 @@ refused-by-server:
 relative-dir:
   title: 节点的数据目录取决于从哪里启动
   message: "{place}：dir {value} 是相对于启动服务器时所在目录的路径"
-  impact: 从别处启动时，它找不到自己的数据和 nodes.conf：启动后没有数据，节点 ID 也是新的，集群不认识它
-  explain: "相对路径的 dir 以启动服务器的 shell 或服务的当前目录为准。机器重启之后，当前目录常常与安装那天不同。于是 \
+  impact: 从别处启动时，它找不到自己的数据和 nodes.conf：启动后没有数据，节点 ID 也是新的，集群不认识它。
+  explain: "相对路径的 dir 以启动服务器的 shell 或服务的当前目录为准。主机重启之后，当前目录常常与安装那天不同。于是 \
     nodes.conf “不见了”，节点生成新的 ID，旧的 ID 则作为幽灵节点留在集群中。使用绝对路径就不会有这种意外。"
   fix:
     - 使用绝对路径。请确认它就是存放该节点 nodes.conf 和数据文件的目录。
 replica-migration-ineffective:
   title: 一个分片没有从节点，而其他分片也无法调一个过来
   message: "{master:node} 没有从节点，{donor:node} 有 {replicas} 个，而从节点迁移被关闭或受限"
-  impact: 多余的从节点留在不需要它的地方，{master:node} 一旦失效，它的槽就会下线
+  impact: 多余的从节点留在不需要它的地方，{master:node} 一旦失效，它的槽就会下线。
   explain: "主节点失去最后一个从节点时，集群可以自动给它移来一个。条件是 cluster-allow-replica-migration 为 yes（6.2 \
     起），并且让出从节点的主节点至少还保留 cluster-migration-barrier 个从节点。有人关闭了它，或者把 barrier 设得很高：\
     移除节点期间这样做是对的，之后就不对了。从节点迁移只照顾曾经有过从节点的主节点；从未有过的，需要手动移动一个过去。"
@@ -267,7 +267,7 @@ replica-migration-ineffective:
 running-differs-from-file:
   title: 节点运行时的设置与配置文件不同
   message: "{node:node} 运行时有 {settings:number} 项设置不在 {file} 中：{names}"
-  impact: 下次重启后它的行为会与现在不同，而且多半发生在最糟糕的时刻
+  impact: 下次重启后它的行为会与现在不同，而且多半发生在最糟糕的时刻。
   words:
     why:
       unsaved: 它们是在运行中修改的，从未写入文件
@@ -279,13 +279,13 @@ running-differs-from-file:
     - 把运行中的值写入文件
     - 如果运行中的值是正确的，把它们写入配置文件。否则跳过这条命令，在服务器上恢复文件中的值。
 wrong-unit:
-  title: 某个设置用错了单位
-  message: "{nodes:number} 个节点（例如 {node:node}）以 {name} {value} 运行，它的单位是{unit}"
+  title: 某项设置的单位可能有误
+  message: "{name} 为 {value} {unit}。有 {nodes:number} 个节点使用该值，包括 {node:node}"
   words:
     unit:
-      milliseconds: 毫秒，不是秒
-      bytes: 字节，因为没有写 mb 之类的单位
-      seconds: 秒，不是毫秒
+      milliseconds: 毫秒，但本意可能是秒
+      bytes: 字节（不足 1 MB），可能漏写或写错了单位
+      seconds: 秒，但本意可能是毫秒
   explain: "每个设置都有自己的单位，没有单位的数字按原样理解：cluster-node-timeout 是毫秒（15000），repl-timeout 是秒（\
     60），maxmemory 是字节，除非以 kb、mb 或 gb 结尾。手动查看：CONFIG GET 显示原始数字。"
   fix:
@@ -293,15 +293,15 @@ wrong-unit:
     - 设置 MEMORY_LIMIT，即带单位的预期上限，例如 4gb。对于已停止的节点，改为修改配置文件。
   cases:
     milliseconds:
-      impact: 健康的节点不断被标记为失败，主节点无故被取代
+      impact: 健康的节点不断被标记为失败，主节点无故被取代。
     bytes:
-      impact: 每次写入都被拒绝，或每个键都立即被淘汰
+      impact: 每次写入都被拒绝，或每个键都立即被淘汰。
     seconds:
-      impact: 停住的复制连接要几小时后才会被发现
+      impact: 停住的复制连接要几小时后才会被发现。
 started-without-file:
   title: 服务器启动时没有使用它的配置文件
   message: "{node:node} 在 {uptime_seconds:duration}前启动时没有配置文件，与 {other:node} 不同：{how}"
-  impact: 它的密码、上限和数据目录与同组的其他服务器不同；从节点可能会复制空的数据
+  impact: 它的密码、上限和数据目录与同组的其他服务器不同；从节点可能会复制空的数据。
   words:
     how:
       no_password: 它没有密码，只有默认设置
@@ -315,7 +315,7 @@ started-without-file:
 starts-another-server:
   title: 节点的配置文件现在启动的是另一个服务器
   message: "{node:node} 没有在 {machine} 上运行：{how}，{file} 启动的服务器使用端口 {port}{mode}"
-  impact: 无论启动多少次它的服务，集群都缺少这个节点
+  impact: 无论启动多少次它的服务，集群都缺少这个节点。
   words:
     how:
       file: 它的配置文件被替换或修改过
@@ -324,7 +324,7 @@ starts-another-server:
       standalone: ，而且不是集群模式
       cluster: ""
   explain: "升级软件包时，如果对配置文件的提问选择了“安装维护者的版本”，节点原来的文件就没有了；部署工具重新写入模板时\
-    也一样。服务在运行，在那台机器上看不出任何问题。"
+    也一样。服务在运行，在那台主机上看不出任何问题。"
   fix:
     - 恢复原来的配置文件。包管理器会把它以 .dpkg-old 或 .rpmsave 为后缀保存在新文件旁边。
     - 以 root 身份让 drop-in 文件 {drop_in} 指向该节点自己的配置文件，或者删除该 drop-in。然后重新加载 systemd。
@@ -332,7 +332,7 @@ starts-another-server:
 suspect-setting:
   title: 一项不寻常的设置与节点的故障相符
   message: "{node:node} 出现问题，可能是因为 {name} {value}：{effect}"
-  impact: "只要这项设置不变，问题就会再次出现"
+  impact: "只要这项设置不变，问题就会再次出现。"
   words:
     effect:
       linear_search: "大键要从头到尾查找"
@@ -383,7 +383,7 @@ suspect-setting:
 variable-ignored:
   title: 镜像不会读取为它设置的变量
   message: "{place}：{workload} 设置了 {variable}，但官方镜像不会读取它"
-  impact: 服务器启动时不会使用该变量指定的密码或主节点
+  impact: 服务器启动时不会使用该变量指定的密码或主节点。
   explain: |
     Bitnami 的镜像会把 REDIS_PASSWORD 之类的变量转换为配置。Redis 和 Valkey 的官方镜像不会：
     它们只从参数和配置文件读取配置。
@@ -393,12 +393,12 @@ variable-ignored:
     unexpanded:
       title: 配置文件引用了环境变量
       message: "{place}：{directive} 引用了变量，但服务器不会展开配置文件中的变量"
-      impact: 服务器会把变量名当作值，或者拒绝启动
+      impact: 服务器会把变量名当作值，或者拒绝启动。
       fix:
         - 删除 {place} 这一行，改在容器的命令中传入 --{directive}。
     undefined:
       title: 参数引用了 Pod 没有定义的变量
       message: "{place}：这个容器没有定义 $({variable})，除非 Pod 启动之前有别的东西添加它"
-      impact: Kubernetes 会把这个引用原样传给服务器，而不是传入它的值
+      impact: Kubernetes 会把这个引用原样传给服务器，而不是传入它的值。
       fix:
         - 把 {variable} 加入容器的 env，或者更正 {place} 处的名称。

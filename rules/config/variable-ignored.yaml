@@ -1,4 +1,4 @@
-title: The image does not read a variable that is set for it
+title: A container image ignores an environment variable
 severity: warning
 applies: ">=3.0"
 key: [deployment, workload]
@@ -10,7 +10,7 @@ sql: |
   WHERE c.ignored_variable IS NOT NULL
   GROUP BY c.deployment, c.workload
 message: "{place}: {workload} sets {variable}, which the official image does not read"
-impact: "the server starts without the password or the master that the variable names"
+impact: "The server starts without the password or master address set in the variable."
 explain: |
   Bitnami's images turn variables such as REDIS_PASSWORD into settings. The official images of Redis and Valkey do not:
   they take settings only from arguments and from a config file.
@@ -30,8 +30,8 @@ cases:
       FROM config_problem AS p
       WHERE p.kind = 'undefined-variable'
       GROUP BY p.file, p.line, p.text
-    message: "{place}: $({variable}) is not defined for this container, unless something adds it before the pod starts"
-    impact: "Kubernetes passes the reference to the server as it is written, in place of a value"
+    message: "{place}: $({variable}) is not defined for this container, unless it is injected before the pod starts"
+    impact: "Kubernetes passes the unexpanded reference to the server as a literal value."
     evidence: [{ source: "{place}", text: "neither env nor envFrom has {variable}" }]
     fix:
       - advice:
@@ -45,7 +45,7 @@ cases:
       WHERE p.kind = 'unexpanded-variable'
       GROUP BY p.file, p.line
     message: "{place}: {directive} refers to a variable, but the server does not expand variables in a config file"
-    impact: "the server uses the name of the variable as the value, or refuses to start"
+    impact: "The server uses the name of the variable as the value, or refuses to start."
     evidence: [{ source: "{place}", text: "{directive}" }]
     fix:
       - advice:

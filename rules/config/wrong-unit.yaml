@@ -1,4 +1,4 @@
-title: A setting was given in the wrong unit
+title: A setting appears to use the wrong unit
 severity: error
 applies: ">=3.0"
 key: [name, value]
@@ -20,22 +20,22 @@ sql: |
   JOIN implausible AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
   WHERE c.shadowed IS NULL AND c.value NOT GLOB '*[^0-9]*'
   GROUP BY c.name, c.value
-message: "{nodes:plural(node runs|nodes run)} with {name} {value}, which is in {unit}; for example {node:node}"
+message: "{name} on {node:node} is {value} {unit} ({nodes:plural(node)} affected)"
 words:
   unit:
-    milliseconds: "milliseconds, not seconds"
-    bytes: "bytes, as it has no unit such as mb"
-    seconds: "seconds, not milliseconds"
+    milliseconds: "milliseconds, but was probably meant as seconds"
+    bytes: "bytes (less than 1 MB), so the unit is probably missing or wrong"
+    seconds: "seconds, but was probably meant as milliseconds"
 explain: |
-  Each setting has its own unit, and a number without one is taken as it is: cluster-node-timeout is in milliseconds
-  (15000), repl-timeout in seconds (60), maxmemory in bytes unless it ends in kb, mb or gb.
+  Each setting has its own unit: cluster-node-timeout is in milliseconds (15000), repl-timeout in seconds (60),
+  maxmemory in bytes unless it ends in kb, mb or gb.
   By hand: CONFIG GET shows the plain number.
 breaks: [memory, bus, saved_settings, equal_settings]
 explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller,
   topology/failover-stuck, network/partition, replication/link-flapping, config/node-timeout-too-low,
   config/node-timeout-drift]
 evidence: [{ source: "{place}", text: "{name} {value}" }]
-falsepositives: ["A test that wants failovers within a tenth of a second."]
+falsepositives: ["A test that needs failovers within a tenth of a second."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:
@@ -50,11 +50,11 @@ fix:
         set: maxmemory {MEMORY_LIMIT}
 cases:
   milliseconds:
-    impact: "healthy nodes are marked failed all the time, and masters are replaced for no reason"
+    impact: "Healthy nodes are frequently marked FAIL, which causes unnecessary failovers."
   bytes:
-    impact: "every write is refused, or every key is evicted at once"
+    impact: "Every write is refused, or every key is evicted immediately."
   seconds:
-    impact: "a hung replication link is noticed hours later"
+    impact: "A hung replication link can go undetected for hours."
 tests:
   - name: seconds were meant
     given:

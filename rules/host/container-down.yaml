@@ -1,4 +1,4 @@
-title: The container of a server does not run
+title: A server's container is not running
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -13,21 +13,21 @@ sql: |
   -- A server that has come up since the containers were listed is fine.
   LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
   WHERE p.state <> 'running' AND n.node IS NULL
-message: "{pod} is stopped: it ended with exit code {exit_code}, and nothing starts it again"
-impact: "its clients get no answer, and its copy of the data is out of use"
+message: "{pod} exited with code {exit_code} and is not being restarted"
+impact: "The server and its dataset are unavailable to clients."
 explain: |
-  Kubernetes and Docker know why a container does not run: it can't be scheduled, its image or a Secret is missing, a
-  volume can't be mounted, or its server ends soon after each start. In the last case the reason is in the log of that
-  run, which rcdoctor reads, too.
+  Kubernetes and Docker report why a container is not running: it can't be scheduled, its image or a Secret is missing,
+  a volume can't be mounted, or its server exits soon after each start. In the last case the reason is in the log of
+  that run, which rcdoctor reads, too.
 symptom_of: [startup, process]
 breaks: [process]
 explains: [topology/failover-stuck]
 evidence:
-  - { source: "the state of {pod}", text: "{state}, {restarts:plural(restart)}" }
-  - { source: "the state of {pod}", text: "{waiting}" }
-  - { source: "the state of {pod}", text: "it last ended {age_seconds:duration} ago, with exit code {exit_code}" }
+  - { source: "status of {pod}", text: "{state}, {restarts:plural(restart)}" }
+  - { source: "status of {pod}", text: "{waiting}" }
+  - { source: "status of {pod}", text: "last exited {age_seconds:duration} ago with code {exit_code}" }
 falsepositives:
-  - "Somebody has stopped it on purpose."
+  - "The container was stopped intentionally."
 references:
   - "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/"
 fix:
@@ -38,14 +38,14 @@ fix:
         server: start
 cases:
   keeps_ending:
-    title: The container of a server ends after each start
-    message: "{pod} keeps ending: {restarts:plural(restart)}, the last exit code is {exit_code}"
+    title: A server's container exits after every start
+    message: "{pod} exits repeatedly ({restarts:plural(restart)}, last exit code {exit_code})"
     fix:
       - advice:
           - text: Read the log of the last run, and correct the error that it reports.
             server: previous_log
   not_started:
-    title: The container of a server can't be started
+    title: A server's container can't be started
     message: "{pod} can't be started ({waiting})"
     cause: "{detail}"
     symptom_of: []
@@ -61,7 +61,7 @@ cases:
           - text: If the container does not start soon, check its status for the reason.
             server: status
   paused:
-    title: The container of a server is paused
+    title: A server's container is paused
     message: "{pod} is paused"
     symptom_of: []
     breaks: [responses]

@@ -20,21 +20,21 @@ sql: |
     m.node IN (SELECT t.node FROM stopped_server AS t) AS stopped
   FROM missing AS m
   GROUP BY m.node
-message: "{node:node} runs as {user} and may not {permission} {path}"
+message: "{node:node} runs as user {user}, which has no permission to {permission} {path}"
 impact: >-
-  a server that can't open its log, its data or nodes.conf exits at once; a running one can't save and exits at the next
-  cluster change
+  A server exits on startup if it can't open its log, data files or nodes.conf. A running node can't save, and exits at
+  the next cluster change.
 words:
   permission: { read: read, write: write }
 explain: |
-  A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its dumps and
-  AOF go into the same folder. Usually the server was started once as root, or the folder was restored from a backup,
-  and now belongs to another user.
+  A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its RDB file
+  and AOF go into the same directory. Usually the server was started once as root, or the directory was restored from a
+  backup, and now belongs to another user.
 breaks: [startup, disk]
 explains: [topology/failover-stuck, config/no-config-file, persistence/dump-not-loaded]
 evidence:
-  - { source: "{path}", text: "{user} may not {permission} it" }
-  - { source: "{path}", text: "belongs to {owner}" }
+  - { source: "{path}", text: "{user} has no {permission} permission" }
+  - { source: "{path}", text: "owned by {owner}" }
 falsepositives:
   - "File system ACLs may allow what owner, group and mode do not."
 references:
@@ -61,7 +61,7 @@ tests:
       stopped_server: [{ node: "h:9001", machine: m, user: redis }]
       missing_permission: [{ node: "h:9001", user: redis, path: /var/log/redis.log, permission: write, owner: root }]
     expect: [{ node: "h:9001", path: /var/log/redis.log, permission: write }]
-  - name: the folder belongs to root
+  - name: the directory belongs to root
     given: { disk: [{ node: "h:9001", path: /data, writable: 0 }], host_process: [{ node: "h:9001", user: redis }] }
     expect: [{ node: "h:9001", user: redis }]
   - name: it may write, or nobody knows

@@ -1,5 +1,5 @@
 tests:
-  - name: errors of last week, of another machine's disk, and a hung task are not errors of this disk
+  - name: errors of last week, of another host's disk, and a hung task are not errors of this disk
     given:
       disk: [{ node: "h:1", device: /dev/sda1, read_only: 0 }]
       host_process: [{ node: "h:1", machine: h, started_seconds: 900000 }]
@@ -9,7 +9,7 @@ tests:
         - { machine: h, kind: hung-task, device: sda, age_seconds: 60 }
         - { machine: i, kind: disk, device: sda, age_seconds: 60 }
     expect: []
-  - name: a folder was read-only before the last start, or days ago; only the stopped server still suffers
+  - name: a directory was read-only before the last start, or days ago; only the stopped server still suffers
     given:
       disk: [{ node: "h:1", read_only: 0 }, { node: "h:2", read_only: 0 }, { node: "i:1", read_only: 0 }]
       host_process: [{ node: "h:1", machine: h }, { node: "h:2", machine: h }]

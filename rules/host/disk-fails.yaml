@@ -16,7 +16,7 @@ sql: |
     AND k.age_seconds < 86400 AND (d.device GLOB '*/' || k.device || '*' OR k.device GLOB 'dm-*')
     -- If the server was started later on a writable disk, the disk has been repaired.
     AND (d.read_only = 1 OR k.age_seconds <= COALESCE(p.started_seconds, s.silent_seconds + 60, 86400))
-  -- ProtectSystem= and containers make a folder read-only for one service, whoever owns it.
+  -- ProtectSystem= and containers make a directory read-only for one service, whoever owns it.
   LEFT JOIN log_event AS e ON e.node = d.node AND e.since_start = 1 AND e.text LIKE '%read-only file system%'
     -- Config, ACL and log files may be elsewhere, as on a ConfigMap.
     AND (e.kind IN ('save-failed', 'aof-write-failed', 'aof-rewrite-failed', 'sync-failed', 'nodes-conf-unwritable')
@@ -25,11 +25,11 @@ sql: |
   WHERE d.unmounted IS NOT NULL OR d.read_only = 1 OR k.kind IS NOT NULL OR e.kind IS NOT NULL
   GROUP BY d.node
 impact: >-
-  nothing is saved; a node that can't write its nodes.conf exits at the next cluster change, and one on an empty folder
-  has lost its data and its id
+  The node can't save to that disk, and exits at the next cluster change if it can't write nodes.conf. A node that
+  started in an empty directory has lost its data and node ID.
 explain: |
   A file system with errors is made read-only by the kernel, so that it is not damaged further. A disk that is missing
-  in /etc/fstab, or fails there at boot, leaves an empty folder on which the server starts like a new one.
+  in /etc/fstab, or fails there at boot, leaves an empty directory in which the server starts as a new node.
 breaks: [startup, disk]
 explains: [host/data-folder-unwritable, persistence/data-file-gone, persistence/disk-full, persistence/data-lost,
   topology/node-identity-lost]
@@ -55,9 +55,9 @@ fix:
         rcdoctor: fix {all.seed} --drain {node}
 cases:
   errors:
-    message: "the data disk of {node:node} ({path} on {machine}) has errors"
+    message: "The data disk of {node:node} ({path} on {machine}) has errors"
   unmounted:
-    message: "the data disk of {node:node} ({path} on {machine}) is not mounted"
+    message: "The data disk of {node:node} ({path} on {machine}) is not mounted"
     evidence: [{ source: "{machine} /proc/mounts", text: "/etc/fstab expects a disk on {mount_point}" }]
     fix:
       - advice:
@@ -70,7 +70,7 @@ cases:
             if: not stopped
             rcdoctor: ok-to-stop {all.seed} {node}
   read_only:
-    message: "the data disk of {node:node} ({path} on {machine}) is mounted read-only"
+    message: "The data disk of {node:node} ({path} on {machine}) is mounted read-only"
     evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]
     fix:
       - advice:
@@ -81,7 +81,7 @@ cases:
             where: host
           - text: "{node.volume_advice}"
   sandboxed:
-    message: "the data disk of {node:node} ({path} on {machine}) is read-only for its service alone"
+    message: "The data disk of {node:node} ({path} on {machine}) is read-only inside the sandbox of its service"
     fix:
       - advice:
           - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, reload systemd, and
@@ -108,7 +108,7 @@ tests:
         - { machine: j, kind: disk, device: sdb, age_seconds: 60, text: "I/O error, dev sdb" }
         - { machine: h, kind: disk, device: sdz, age_seconds: 60, text: x }
     expect: [{ node: "h:1", case: read_only }, { node: "i:1", case: unmounted }, { node: "j:1", case: errors }]
-  - name: a unit with ProtectSystem=full, whose folder was moved
+  - name: a unit with ProtectSystem=full, whose directory was moved
     given:
       disk: [{ node: "h:1", path: /usr/data, device: /dev/sda1, read_only: 0 }]
       stopped_server: [{ node: "h:1", machine: h, unit: redis.service }]

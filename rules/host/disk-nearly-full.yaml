@@ -16,17 +16,20 @@ sql: |
   WHERE d.kind <> 'tmpfs'
     -- A rewrite needs the new file beside the old one, at worst each as large as the data.
     AND d.free_bytes < 2 * m.used_bytes AND (d.free_bytes < m.used_bytes OR d.free_bytes * 2 < d.total_bytes)
-message: "{node:node} has {free_bytes:bytes} left in {path} and {used_bytes:bytes} of data{used_by}"
-impact: "the next save or AOF rewrite may fail; with stop-writes-on-bgsave-error the node then refuses all writes"
+message: "{node:node} holds {used_bytes:bytes} of data, but has only {free_bytes:bytes} of free disk space in
+  {path}{used_by}"
+impact: "The next save or AOF rewrite may fail. With stop-writes-on-bgsave-error, a failed save makes the node refuse
+  all writes."
 words:
   used_by:
-    deleted_file: ", used by {largest_file}, which was deleted and is still held open by {holder}"
-    large_file: ", used by {largest_file}"
+    deleted_file: ". The deleted file {largest_file} still uses space because {holder} has it open"
+    large_file: ". The largest file is {largest_file}"
     unknown: ""
 explain: |
   A save writes a new file next to the old one and swaps them when it is complete; an AOF rewrite does the same. So the
   disk needs room for about twice the data. When it fills up, saves fail, and from then on the server refuses writes
-  (MISCONF) or, with an AOF, stops altogether. A node that can't write is not failed over, because it answers its peers.
+  (MISCONF) or, with an AOF, stops altogether. A node that can't write is not failed over, because it still responds to
+  its peers.
 breaks: [disk]
 evidence:
   - { source: "statvfs {path}", text: "{free_bytes:bytes} of {total_bytes:bytes} free" }

@@ -1,4 +1,4 @@
-title: A machine's kernel reports problems
+title: A host's kernel reports problems
 severity: warning
 applies: ">=3.0"
 key: [machine, kind]
@@ -15,26 +15,26 @@ sql: |
   WHERE k.age_seconds < 3600 AND (k.kind IN ('conntrack-full', 'neighbours-full', 'hung-task', 'lockup', 'file-max')
     OR k.kind = 'denied' AND (k.text LIKE '%redis%' OR k.text LIKE '%valkey%'))
   GROUP BY k.machine, k.kind
-message: "the kernel of {machine} reports that {kind}, the last time {age_seconds:duration} ago"
-impact: "it may be the cause of other findings on this machine"
+message: "The kernel on {machine} logged that {kind} (most recently {age_seconds:duration} ago)"
+impact: "The kernel problem may be the cause of other findings on this host."
 words:
   kind:
-    conntrack-full: its firewall drops packets, because it tracks too many connections
-    neighbours-full: its neighbour table is full, and packets to others are lost
-    hung-task: processes wait for a disk for minutes
-    denied: AppArmor or SELinux denies a server access
-    lockup: its CPUs stalled
-    file-max: it has too many open files
+    conntrack-full: the conntrack table is full and packets are being dropped
+    neighbours-full: the neighbour (ARP) table is full and packets are being dropped
+    hung-task: processes were blocked on disk I/O for minutes
+    denied: AppArmor or SELinux denied access to a server
+    lockup: a CPU locked up
+    file-max: the system-wide limit on open files was reached
 explain: |
-  The kernel's log has what a server can't know: packets that were dropped, disks that don't answer, files that a
-  security module forbids.
+  The kernel log records events that a server can't see: packets that were dropped, disks that don't respond, and file
+  access that a security module denies.
   By hand: dmesg -T, or journalctl -k.
 breaks: [speed, network]
 explains: [persistence/aof-fsync-stall, persistence/rdb-save-failing, host/server-ends-at-start]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
-  - "It happened once and is over."
+  - "It was a one-time event."
 references:
   - "https://docs.kernel.org/admin-guide/index.html"
 fix:
@@ -62,7 +62,7 @@ tests:
         - { machine: m, kind: denied, age_seconds: 60, source: dmesg, text: 'apparmor="DENIED" comm="redis-server"' }
       stopped_server: [{ node: "h:1", machine: m }]
     expect: [{ node: "h:1", kind: denied }]
-  - name: long ago, about another program, or on a machine without nodes
+  - name: long ago, about another process, or on a host without nodes
     given:
       kernel_trouble:
         - { machine: m, kind: lockup, age_seconds: 90000, source: dmesg, text: x }

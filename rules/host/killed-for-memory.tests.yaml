@@ -1,5 +1,5 @@
 tests:
-  - name: a restart on a machine without kills, while another machine had one
+  - name: a restart on a host without kills, while another host had one
     given:
       host: [{ machine: m, oom_kills: 0, uptime_seconds: 900000 }, { machine: n, oom_kills: 1, uptime_seconds: 900000 }]
       host_process:

@@ -1,4 +1,4 @@
-title: The kernel ran out of memory and killed a server
+title: The OOM killer terminated a server
 severity: critical
 fix_kind: repair
 applies: ">=3.0"
@@ -17,22 +17,22 @@ sql: |
       'stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
-message: "the kernel of {machine} killed {node:node}"
+message: "The OOM killer on {machine} killed {node:node}"
 cause: "{why}"
-impact: "the node is down until it is started, and will be killed again if nothing else changes"
+impact: "The node is down until it is restarted, and will be killed again unless the memory shortage is fixed."
 words:
-  bound: { limit: "its container reached its limit of {limit_bytes:bytes}", none: "" }
+  bound: { limit: "the container reached its memory limit of {limit_bytes:bytes}", none: "" }
   why:
-    cgroup: its unit or container (cgroup) reached its memory limit
-    machine: the machine ran out of memory
+    cgroup: its systemd unit or container (cgroup) reached its memory limit
+    machine: the host ran out of memory
   place:
     cgroup: in its cgroup
-    machine: on this machine, and the node was started later than its neighbours
+    machine: on its host, where another node has been up much longer
 explain: |
-  When memory runs out on the machine or in the server's cgroup, the kernel kills a process, usually the largest, and
-  often during a save. The server's log ends abruptly; only the kernel logs the reason. If a supervisor restarts the
-  server at once, all that remains is a short uptime. maxmemory must leave room below the limit for buffers,
-  fragmentation and the copies made during a save.
+  When memory runs out on the host or in the server's cgroup, the kernel kills a process, usually the largest, and often
+  during a save. The server's log ends abruptly; only the kernel logs the reason. If a supervisor restarts the server at
+  once, all that remains is a short uptime. maxmemory must leave room below the limit for buffers, fragmentation and the
+  copy-on-write pages during a save.
 breaks: [process]
 explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop]
 evidence:
@@ -40,12 +40,12 @@ evidence:
   - { node: node, config: maxmemory }
 falsepositives:
   - "The server was started again since, and exited for another reason."
-  - "If the server is running, the kernel may have killed another program in its cgroup or on its machine."
+  - "If the server is running, the kernel may have killed another process in its cgroup or on its host."
 references:
   - "https://docs.kernel.org/admin-guide/mm/concepts.html"
   - "redis/redis#11902"
 fix:
-  - title: "start it the same way as before"
+  - title: "start the server the same way as before"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -58,7 +58,7 @@ fix:
         server: start
 cases:
   restarted:
-    title: The kernel ran out of memory and killed processes
+    title: The OOM killer has terminated processes on a node's host
     severity: error
     sql: |
       WITH process AS (
@@ -74,14 +74,16 @@ cases:
             AND m.limit_bytes NOT BETWEEN 1 AND p.cgroup_limit_bytes * 6 / 10) AS new_maxmemory
       FROM process AS p
       LEFT JOIN host AS h ON h.machine = p.machine
-      -- The restart was probably unplanned if another server on the machine has run for an hour longer.
+      -- The restart was probably unplanned if another server on the host has run for an hour longer.
       WHERE p.in_cgroup OR h.oom_kills > 0 AND p.oldest_seconds - p.started_seconds > 3600
-    message: "{node:node} has run for {started_seconds:duration}; the kernel has killed {kills:plural(process)} {place}"
+    message: "{node:node} started {started_seconds:duration} ago, possibly after an OOM kill. The OOM killer has killed
+      {kills:plural(process)} {place}"
     impact: >-
-      a killed server loses its unsaved writes; without persistence it comes back empty, and empties its replicas
+      A killed server loses its unsaved writes. Without persistence it restarts empty, and its replicas lose their data
+      too.
     evidence:
       - { source: "{machine} memory.events or /proc/vmstat", text: "oom_kill {kills}" }
-      - { source: "limit of its cgroup", text: "{limit_bytes:bytes}" }
+      - { source: "cgroup memory limit", text: "{limit_bytes:bytes}" }
       - { node: node, info: uptime_in_seconds }
     fix:
       - advice:
@@ -106,12 +108,12 @@ cases:
             AND m.limit_bytes NOT BETWEEN 1 AND p.memory_limit * 6 / 10) AS new_maxmemory
       FROM pod AS p
       WHERE p.reason = 'OOMKilled' AND (p.state <> 'running' OR COALESCE(p.age_seconds, 0) < 86400)
-    message: "the server in {pod} was killed for lack of memory"
+    message: "The server in {pod} was OOM-killed"
     cause: "{bound}"
-    impact: "it loses what it has not saved, and will be killed again if nothing else changes"
+    impact: "The server lost its unsaved writes, and will be killed again unless the memory shortage is fixed."
     evidence:
-      - { source: "the state of {pod}", text: "OOMKilled, {restarts:plural(restart)}" }
-      - { source: "the state of {pod}", text: "it last ended {age_seconds:duration} ago" }
+      - { source: "status of {pod}", text: "OOMKilled, {restarts:plural(restart)}" }
+      - { source: "status of {pod}", text: "last exited {age_seconds:duration} ago" }
       - { node: node, config: maxmemory }
     breaks: [startup, process]
     explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop, host/recent-restarts]
@@ -165,7 +167,7 @@ tests:
         - { node: "h:9001", machine: m, cgroup_oom_kills: 0, cgroup_limit_bytes: 1000000000 }
         - { node: "h:9002", machine: m, cgroup_oom_kills: 3 }
     expect: []
-  - name: killed on a machine without limits, and started again
+  - name: killed on a host without limits, and started again
     given:
       host: [{ machine: m, oom_kills: 1, uptime_seconds: 900000 }]
       host_process:

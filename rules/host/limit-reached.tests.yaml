@@ -6,7 +6,7 @@ tests:
         - { node: "h:1", kind: save-failed, age_seconds: 5, text: "Background saving terminated by signal 25" }
         - { node: "h:2", kind: fork-failed, age_seconds: 5, text: "fork: Cannot allocate memory" }
     expect: [{ case: file_size, amount: 4096 }, { case: address_space, amount: 8192 }]
-  - name: two machines have no free ports, one of them because a client leaks connections
+  - name: two hosts have no free ports, one of them because a client leaks connections
     given:
       host: [{ machine: a, local_ports: 3 }, { machine: b, local_ports: 3 }]
       host_process: [{ node: "a:1", machine: a }, { node: "b:1", machine: b }]
@@ -24,7 +24,7 @@ tests:
         - { node: "h:2", kind: fork-failed, since_start: 1, age_seconds: 90000, text: Resource temporarily unavailable }
         - { node: "h:3", kind: fork-failed, since_start: 1, age_seconds: 60, text: Resource temporarily unavailable }
     expect: []
-  - name: a quota of two CPUs throttles only saves, and the full conntrack table is on a machine without nodes
+  - name: a quota of two CPUs throttles only saves, and the full conntrack table is on a host without nodes
     given:
       host_process: [{ node: "h:1", machine: m, processor_limit: 200, throttled_percent: 20 }]
       node: [{ node: "h:1", uptime_seconds: 100 }]

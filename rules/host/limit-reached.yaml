@@ -31,17 +31,17 @@ sql: |
   JOIN host_process AS p ON p.node = f.node
   WHERE amount IS NOT NULL
   GROUP BY p.node, f.resource
-message: "{machine} allows {node:node} only {amount:number} {resource}"
-impact: "the affected operations keep failing or waiting"
+message: "{node:node} on {machine} is limited to {amount:number} {resource}"
+impact: "The affected operations will keep failing or stalling at this limit."
 words:
   resource:
-    tasks: "tasks in its cgroup (TasksMax, pids.max): it can't fork, so it can't save"
-    processes: "processes of its user (ulimit -u): it can't fork, so it can't save"
-    file_size: "bytes in one file (ulimit -f): its saves fail at that size"
-    address_space: "bytes of address space (ulimit -v): it can't allocate memory for a save"
-    cpu: "percent of one CPU (CPUQuota, cpu.max): it is repeatedly throttled until its next time slice"
-    conntrack: "connections tracked by its firewall (nf_conntrack_max): packets of new ones are dropped"
-    ports: "ports for outgoing connections (ip_local_port_range): it can't connect to others"
+    tasks: "tasks in its cgroup (TasksMax, pids.max), so it can't fork to save"
+    processes: "processes per user (ulimit -u), so it can't fork to save"
+    file_size: "bytes per file (ulimit -f), so saves fail at that size"
+    address_space: "bytes of address space (ulimit -v), so it can't allocate memory for a save"
+    cpu: "percent of one CPU (CPUQuota, cpu.max) and is being throttled"
+    conntrack: "tracked connections (nf_conntrack_max), so new connections are dropped"
+    ports: "ports for outgoing connections (ip_local_port_range), so it can't connect to other nodes"
 explain: |
   A server that exceeds a system limit gets an error, which it logs without explanation: "fork: Resource temporarily
   unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
@@ -51,7 +51,7 @@ explains: [clients/commands-refused, host/machine-differs, network/large-packets
 evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:
-  - "The limit was raised since, and nobody has saved yet."
+  - "The limit has been raised, but no save has run since."
 references:
   - "https://man7.org/linux/man-pages/man2/getrlimit.2.html"
 fix:
@@ -146,8 +146,8 @@ cases:
     optional: [command_stat, rate, client, info]
     evidence: &throttling
       - source: cpu.stat of its cgroup
-        text: "it was throttled in {percent} % of the periods, not counting probes and scans"
-      - { source: "{node:node} INFO cpu", text: "it uses {used} % of its limit now" }
+        text: "throttled in {percent}% of CPU periods, excluding probes and scans"
+      - { source: "{node:node} INFO cpu", text: "currently using {used}% of the CPU limit" }
     fix: &raise
       - advice:
           - text: Raise CPUQuota in the server's systemd unit to at least 100%, and reload systemd.
@@ -161,8 +161,8 @@ cases:
     fix: *raise
   cpu_earlier:
     severity: warning
-    message: "{machine} allows {node:node} only {amount:number} percent of one CPU, and it was throttled under load"
-    impact: "no client waits now; under the same load they will again"
+    message: "{node:node} on {machine} is limited to {amount:number}% of one CPU and was throttled under earlier load"
+    impact: "Clients are not affected now, but the same load will delay requests again."
     breaks: [speed]
     explains: []
     evidence: *throttling
@@ -214,8 +214,8 @@ cases:
             read_only: true
   ports_leaked:
     message: >-
-      {machine} allows {node:node} only {amount:number} ports for outgoing connections (ip_local_port_range): a client
-      there leaks connections and has used them up (ss -tnp names it)
+      {node:node} can't open connections, because a client on {machine} leaks connections and has used all
+      {amount:number} local ports (ip_local_port_range). Use ss -tnp to find the client
     fix:
       - advice:
           - text: As root, find the client that holds the connections. Restart that client, and make it close or reuse

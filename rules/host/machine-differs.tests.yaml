@@ -1,5 +1,5 @@
 tests:
-  - name: one machine lost its address; a node with a host name and one behind NAT need none
+  - name: one host lost its address; a node with a host name and one behind NAT need none
     given:
       host_setting: &three
         - { node: "a:1", kind: netmask, text: /24 }
@@ -22,7 +22,7 @@ tests:
       host_process: [{ node: "b:1", machine: b }]
       broken_connection: *lost
     expect: []
-  - name: every machine has NAT rules of its own, as with Docker
+  - name: every host has NAT rules of its own, as with Docker
     given:
       host_setting:
         - { node: "a:1", kind: nat, text: DNAT to 172.17.0.2 }
@@ -33,7 +33,7 @@ tests:
       host_process: [{ node: "b:1" }]
       broken_connection: *lost
     expect: []
-  - name: a machine with a route of its own fails to log in to one peer, and can't reach a peer that is down
+  - name: a host with a route of its own fails to authenticate to one peer, and can't reach a peer that is down
     given:
       host_setting: &route
         - { node: "a:1", kind: route, text: blackhole 10.9.0.0/16 }

@@ -1,4 +1,4 @@
-title: The machine of a node in trouble differs from the others
+title: The host of an unhealthy node differs from the other hosts
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -30,10 +30,10 @@ sql: |
     FROM node AS n JOIN host_process AS p ON p.node = n.node JOIN host AS h ON h.machine = p.machine
     WHERE n.state <> 'answered' AND n.host NOT GLOB '*[^0-9.]*'
       AND ' ' || h.addresses || ' ' NOT LIKE '% ' || n.host || ' %'
-      -- Behind NAT no machine has the address of its node.
+      -- Behind NAT no host has the address of its node.
       AND EXISTS (SELECT 1 FROM node AS o JOIN host AS m ON INSTR(m.addresses, ' ' || o.host || ' '))
   ),
-  -- If many machines differ in one respect, that is by design.
+  -- If many hosts differ in one respect, that is by design.
   odd AS (SELECT r.kind AS kind FROM rare AS r JOIN seen AS s GROUP BY 1 HAVING COUNT(DISTINCT r.node) * 3 <= s.nodes),
   lost AS (
     SELECT c.origin AS origin, c.target AS target, n.state AS state,
@@ -61,40 +61,40 @@ sql: |
   -- Its own firewall is the better explanation.
   WHERE r.node NOT IN (SELECT c.filter_node FROM broken_connection AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
-message: "{node:node} {how}, probably because {what}, unlike on the other machines: {text}"
-impact: "clients, replicas or other nodes wait for this node, or cannot reach it"
+message: "{node:node} {how}, probably because {what}. Its host differs from the others in this respect: {text}"
+impact: "The node is slow or unreachable for clients, replicas or other nodes."
 words:
   how:
     slow: is slow
     dead: went down
-    cut_off: has connections that fail
-    filtered: has connections that a firewall drops
-    unresolved: has connections that fail at name resolution
+    cut_off: has connection failures
+    filtered: has its connections dropped by a firewall
+    unresolved: has DNS lookup failures
   what:
-    address: its address is missing from the machine
-    start-error: its program can't be started
+    address: its IP address is not configured on the host
+    start-error: its binary can't be started
     nat: a NAT rule rewrites or diverts its traffic
     netmask: its netmask is different
     route: a routing rule diverts its packets
-    resolver: it asks another DNS server
+    resolver: it uses a different DNS server
     io-limit: its disk I/O is throttled
     memory-high: its cgroup throttles it above a memory limit
-    cpu-hog: another program takes the CPU
-    disk-wait: the server waits for its disk
+    cpu-hog: another process is using the CPU
+    disk-wait: it is blocked on disk I/O
     sysctl: a kernel setting is different
     unit-limit: it runs with a resource limit
 explain: |
-  The machines of a cluster are normally set up alike. With --ssh, rcdoctor compares their NAT rules, routing rules,
-  netmasks, kernel settings, I/O limits and busy programs. A difference is reported only for a node that has the kind of
-  trouble it can cause.
+  The hosts of a cluster are normally set up alike. With --ssh, rcdoctor compares their NAT rules, routing rules,
+  netmasks, kernel settings, I/O limits and busy processes. A difference is reported only for a node that shows symptoms
+  that the difference can cause.
 breaks: [speed, network]
 explains: [network/sent-elsewhere, topology/replica-node-down, persistence/aof-fsync-stall,
   persistence/appendfsync-always, clients/event-loop-blocked, host/server-not-started, host/server-crashed,
   host/somaxconn-low, network/address-lost, topology/endpoint-collision]
 evidence:
-  - { source: "machine of {node:node}, {kind}", text: "{text}" }
+  - { source: "host of {node:node}, {kind}", text: "{text}" }
 falsepositives:
-  - "The difference is intended, and the trouble has another cause."
+  - "The difference is intended, and the problem has another cause."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
@@ -102,7 +102,7 @@ fix:
       - text: Compare the hosts. Unless the difference is intended, configure this host like the others.
         rcdoctor: query "SELECT * FROM host_setting WHERE kind = '{kind}'"
 tests:
-  - name: a stale DNAT rule on the machine that nobody reaches
+  - name: a stale DNAT rule on the host that nobody reaches
     given:
       host_setting: &settings
         - { node: "a:1", kind: netmask, text: /24 }

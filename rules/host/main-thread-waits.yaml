@@ -1,4 +1,4 @@
-title: The main thread spends most of its time waiting
+title: The main thread of a server is blocked most of the time
 severity: error
 client_effect: slow
 applies: ">=7.2"
@@ -25,15 +25,15 @@ sql: |
   -- The first sample is too short to tell; a high mean since startup triggers a second one.
   WHERE l.now > 0.15 AND l.now * 1000 > l.window_ms * 0.8
     OR COALESCE(l.window_ms, 0) < 1000 AND l.ever > 2 AND l.ever * 5 > l.uptime_seconds
-message: "the main thread of {node:node} waits most of the time, {what}"
-impact: "all its clients wait too, although no command is slow"
+message: "The main thread of {node:node} spends most of its time waiting {what}"
+impact: "All requests to the node are delayed, although no command is slow."
 words:
   what:
-    fsync: for a slow disk, with appendfsync always
-    unknown: for a CPU that others use, for its disk, or for swap
+    fsync: for fsync on a slow disk (appendfsync always)
+    unknown: for CPU time, disk I/O or swap
 explain: |
-  A server counts the time that its event loop is at work, and the kernel counts the CPU time of that thread. The
-  difference is time in which the server had work and could not do it. The slow log does not show it.
+  A server measures how long its event loop is busy, and the kernel counts the CPU time of that thread. The difference
+  is time in which the server was blocked. The slow log does not show it.
 symptom_of: [speed]
 breaks: [speed]
 explains: [persistence/appendfsync-always, replication/replica-lagging]

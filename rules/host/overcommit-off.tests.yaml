@@ -1,5 +1,5 @@
 tests:
-  - name: the machine that is short of memory runs only a small server
+  - name: the host that is short of memory runs only a small server
     given:
       host: [{ machine: m, overcommit_memory: 0, memory_available_bytes: 1000000000 }]
       host_process:

@@ -1,4 +1,4 @@
-title: A fork may be refused over memory that it never uses
+title: Background saves may fail because vm.overcommit_memory is not 1
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -14,9 +14,9 @@ sql: |
   -- The heuristic refuses a fork only if the process is larger than what could be had.
   HAVING MAX(p.rss_bytes) > h.memory_available_bytes
 message: >-
-  on {machine} the largest server has {largest_bytes:bytes}, {available_bytes:bytes} are available, and
-  overcommit_memory is {overcommit}
-impact: "BGSAVE, BGREWRITEAOF and full syncs fail with \"Can't save in background: fork: Cannot allocate memory\""
+  vm.overcommit_memory is {overcommit} on {machine}, so a fork may fail. The largest server uses {largest_bytes:bytes}
+  of memory, and {available_bytes:bytes} is available
+impact: "BGSAVE, BGREWRITEAOF and full syncs may fail with \"Can't save in background: fork: Cannot allocate memory\"."
 explain: |
   To save, a server forks. The child shares its parent's memory, so a fork needs little, but the kernel counts as if all
   of it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that much is not available,
@@ -25,7 +25,7 @@ evidence:
   - { source: "{machine} /proc/sys/vm/overcommit_memory", text: "{overcommit}" }
   - { source: "{machine} /proc/meminfo", text: "{available_bytes:bytes} available" }
 falsepositives:
-  - "Small servers on a large machine: the fork is never refused."
+  - "Small servers on a large host: the fork is never refused."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
@@ -43,7 +43,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'overcommit-warning'
-    message: "{node:node} warned at its start that vm.overcommit_memory is not 1"
+    message: "{node:node} logged a startup warning that vm.overcommit_memory is not 1"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice: *steps

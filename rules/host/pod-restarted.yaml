@@ -1,4 +1,4 @@
-title: The container of a server was restarted
+title: A server's container was restarted
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -9,20 +9,20 @@ sql: |
   FROM pod AS p
   WHERE p.restarts > 0 AND p.reason NOT IN ('Completed', 'OOMKilled') AND COALESCE(p.age_seconds, 0) < 86400
     AND COALESCE(p.state, 'running') = 'running'
-message: "the server in {pod} was restarted {restarts:plural(time)}"
-cause: "{reason}"
-impact: "its connections were interrupted, and only what it had written to its disk is left"
+message: "The server in {pod} was restarted {restarts:plural(time)}"
+cause: "the last termination reason was {reason}"
+impact: "Clients were disconnected, and the server lost any data that it had not saved to disk."
 explain: |
-  Kubernetes and Docker restart a container when it exits, and remember only the last reason. Error: the server exited
-  by itself or was killed, and the log of that run says more.
+  Kubernetes and Docker restart a container when it exits, and keep only the last reason. Error: the server exited by
+  itself or was killed, and the log of that run has the details.
 symptom_of: [startup]
 breaks: [process]
 evidence:
-  - { source: "the state of {pod}", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
-  - { source: "the state of {pod}", text: "exit code {exit_code}" }
-  - { source: "the state of {pod}", text: "it last ended {age_seconds:duration} ago" }
+  - { source: "status of {pod}", text: "{pod}: {restarts:plural(restart)}, last {reason}" }
+  - { source: "status of {pod}", text: "exit code {exit_code}" }
+  - { source: "status of {pod}", text: "last exited {age_seconds:duration} ago" }
 falsepositives:
-  - "Somebody stopped the server on purpose, and it exited with a nonzero code."
+  - "Somebody stopped the server intentionally, and it exited with a nonzero code."
 references:
   - "https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/"
 fix:

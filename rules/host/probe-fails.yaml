@@ -1,10 +1,11 @@
-title: A failing probe gets a server killed
+title: A server is killed because its container probe fails
 severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  within: { default: 600, unit: seconds, meaning: "a probe that last failed longer ago is taken to pass now" }
+  within: { default: 600, unit: seconds, meaning: "a probe whose last failure is older than this is considered passing"
+    }
 sql: |
   SELECT p.node AS node, p.pod AS pod, p.probe AS probe, p.probe_text AS text, p.probe_kills AS kills,
     p.probe_age_seconds AS age_seconds,
@@ -17,16 +18,16 @@ sql: |
     AND IIF(p.probe IN ('readiness', 'health'), p.ready = 0 AND n.state = 'answered', p.probe_kills > 0)
 message: "{pod} was killed {kills:plural(time)} because its {probe} probe fails"
 cause: "{why}"
-impact: "it is restarted again and again, and loses its connections each time"
+impact: "The server is restarted repeatedly, which disconnects its clients each time."
 words:
   why:
     loading: "the probe does not wait until the server has loaded its data"
-    password: "the probe lacks the server's password"
+    password: "the probe does not authenticate with the server's password"
     other: ""
 explain: |
   Kubernetes restarts a container whose liveness or startup probe fails, and takes a pod whose readiness probe fails out
-  of its Services. A server that loads a large data set answers LOADING for minutes; a probe that wants PONG then kills
-  it before it ever gets ready.
+  of its Services. A server that loads a large dataset replies with LOADING for minutes; a probe that expects PONG then
+  kills it before it becomes ready.
 breaks: [startup, process]
 explains: [host/restart-loop, persistence/loading-long, topology/failover-stuck]
 evidence:
@@ -46,10 +47,10 @@ fix:
         server: status
 cases:
   not_ready:
-    title: A server answers, but its probe fails
+    title: A server responds, but its container probe fails
     severity: warning
-    message: "{pod} counts as not ready, because its {probe} probe fails"
-    impact: "Services send it no clients, and whatever waits for it keeps waiting"
+    message: "{pod} is marked not ready because its {probe} probe fails"
+    impact: "Services route no clients to the pod, and anything that depends on its readiness is blocked."
     symptom_of: [service, replication]
     breaks: []
     explains: []

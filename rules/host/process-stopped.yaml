@@ -1,4 +1,4 @@
-title: A server's process was stopped and not resumed
+title: A server process is suspended
 severity: error
 client_effect: requests_hang
 applies: ">=3.0"
@@ -29,20 +29,21 @@ sql: |
   -- A traced process stops at each system call, and still answers.
   WHERE p.stopped = 1 AND n.state IS NOT 'answered' OR p.frozen = 1 OR k.how IS NOT NULL
 message: "{node:node} is frozen"
-cause: "its process {pid} on {machine} was stopped {how}, and never resumed"
-impact: "clients hang on it; the others mark it as failed, and replace it if it is a master with an eligible replica"
+cause: "process {pid} on {machine} is {how}"
+impact: "Requests to the node hang, and the other nodes mark it as failed. A master is failed over if it has an eligible
+  replica."
 words:
   how:
-    signal: by a signal or a debugger
-    cgroup: with its container or service
-    fsfreeze: by a frozen file system (fsfreeze)
-    log_pipe: by its log, a pipe that nobody reads
-    syslog: by a syslog daemon that does not read
-    fanotify: by a virus scanner that does not answer (fanotify)
-    remote_mount: by a network or FUSE file system that does not answer
+    signal: stopped by a signal or a debugger
+    cgroup: paused together with its container or service
+    fsfreeze: blocked by a frozen file system (fsfreeze)
+    log_pipe: blocked writing its log to a pipe that no process reads
+    syslog: blocked by an unresponsive syslog daemon
+    fanotify: blocked by an unresponsive virus scanner (fanotify)
+    remote_mount: blocked by an unresponsive network or FUSE file system
 explain: |
-  A process that got SIGSTOP keeps its connections and its port and does nothing. Scripts that take snapshots of disks
-  or machines do that on purpose, and leave it stopped when they fail before their SIGCONT. A debugger or gcore left
+  A process that receives SIGSTOP keeps its connections and its port and does nothing. Scripts that take snapshots of
+  disks or VMs do that intentionally, and leave it stopped when they fail before their SIGCONT. A debugger or gcore left
   attached, and docker pause, have the same effect.
 breaks: [speed, responses, slot_owners]
 explains: [topology/failover-stuck, topology/shard-down, network/bus-port-blocked, host/machine-differs]

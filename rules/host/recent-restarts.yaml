@@ -1,4 +1,4 @@
-title: A node was restarted recently, the others were not
+title: A node restarted more recently than the other nodes
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -17,19 +17,20 @@ sql: |
   -- Many short uptimes mean a rolling restart or an upgrade.
   WHERE l.seconds < 3600 AND t.seconds > 86400
     AND (SELECT COUNT(*) FROM life AS o WHERE o.seconds < 3600) * 4 <= t.nodes
-message: "{node:node} was started {uptime_seconds:duration} ago, most others {typical_seconds:duration} ago"
-impact: "if nobody restarted it on purpose, it crashed or was killed, and it will recur"
+message: "{node:node} started {uptime_seconds:duration} ago, while most other nodes have been up for
+  {typical_seconds:duration}"
+impact: "If the restart was not planned, the server crashed or was killed, and this may happen again."
 explain: |
-  A supervisor restarts a server within seconds after a crash, and all that anybody sees is a small uptime and perhaps a
-  failover. The log ends without "User requested shutdown" then: with a crash report of the server, or abruptly, when
-  the kernel killed it.
+  A supervisor restarts a server within seconds after a crash, and the only signs are a short uptime and perhaps a
+  failover. The log then lacks "User requested shutdown". It ends with a crash report, or abruptly if the kernel killed
+  the server.
   By hand: uptime_in_seconds in INFO server, the log of the node, journalctl -k for "Out of memory".
 symptom_of: [process]
 evidence:
   - { node: node, info: uptime_in_seconds }
   - { node: node, info: run_id }
 falsepositives:
-  - "A planned restart, also a rolling one of all nodes."
+  - "A planned restart, including a rolling restart of all nodes."
   - "A new cluster: all nodes started recently."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/debugging/"

@@ -1,4 +1,4 @@
-title: Something keeps restarting a server
+title: A server is restarted repeatedly
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -26,15 +26,15 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM log_event AS o WHERE o.file = e.file AND o.first_at = e.first_at AND o.node <> e.node)
   GROUP BY e.node
 message: >-
-  {node:node} was {how} and restarted, {times} starts in ten minutes: a health check or supervisor is the usual
-  cause{stage}
-impact: "its clients lose their connections each time, and its shard keeps syncing"
+  {node:node} was repeatedly {how} and restarted ({times} starts in ten minutes), probably by a health check or
+  supervisor{stage}
+impact: "Each restart disconnects the clients and forces a resync in the shard."
 words:
-  how: { shut_down: told to shut down, killed: killed }
-  stage: { while_loading: "; it is not given the time to load its data", when_ready: "" }
+  how: { shut_down: shut down, killed: killed }
+  stage: { while_loading: ". The server is stopped before it finishes loading its data", when_ready: "" }
 explain: |
-  The server starts well and does not crash, so something else stops it. A liveness probe without the password does
-  that, and so does a systemd unit whose Type does not fit daemonize and supervised.
+  The server starts normally and does not crash, so something else stops it. A liveness probe without the password does
+  that, and so does a systemd unit whose Type does not match daemonize and supervised.
 breaks: [process]
 explains: [network/bus-port-blocked, host/server-not-started, replication/full-sync-loop, persistence/loading-long]
 evidence:
@@ -58,13 +58,13 @@ fix:
       - text: Make sure that the health check authenticates, and accepts the reply LOADING.
 cases:
   reported:
-    title: A server starts again and again, and never gets ready
+    title: A server restarts repeatedly without becoming ready
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'unfinished-start'
-    message: "{node:node} keeps being ended before it is ready, and logs no reason"
-    cause: "it is killed for lack of memory, or by a health check or start timeout that is shorter than its loading"
-    impact: "it serves no client"
+    message: "{node:node} is repeatedly killed during startup and logs no reason"
+    cause: "either it runs out of memory, or a health check or start timeout expires while it loads its data"
+    impact: "The server can't serve clients."
     evidence: [{ source: "{source}", text: "{text}" }]
 tests:
   - name: a health check

@@ -16,18 +16,18 @@ sql: |
   JOIN workload AS w ON w.spare > 0
   WHERE m.node NOT IN (SELECT p.node FROM pod AS p) AND members > (SELECT SUM(o.wanted) FROM workload AS o)
   GROUP BY m.node
-message: "no pod has the address of {node:node}"
-cause: "the StatefulSet {workload} wants only {wanted:plural(pod)}, and the cluster has {members} members"
-impact: "what only the removed pods held is not served; their volumes are still there"
+message: "Cluster member {node:node} has no pod"
+cause: "the StatefulSet {workload} is scaled to {wanted:plural(pod)}, but the cluster has {members} members"
+impact: "Data that was stored only on the removed pods is unavailable. Their volumes still exist."
 explain: |
-  Kubernetes removes the pods with the highest numbers, whatever their roles are, and the cluster is not told. Their
+  Kubernetes removes the pods with the highest numbers, whatever their roles are, and the cluster is not notified. Their
   volume claims stay, so the same nodes return with their data when the StatefulSet is scaled up again.
 breaks: [process]
 explains: [topology/failover-stuck, topology/master-majority-lost]
 evidence:
-  - { source: "the StatefulSet {workload}", text: "replicas: {wanted}; {spare:plural(claim)} of further pods" }
+  - { source: "the StatefulSet {workload}", text: "replicas: {wanted}; {spare:plural(claim)} left by removed pods" }
 falsepositives:
-  - "The pods were removed on purpose, and the cluster only has to forget them."
+  - "The pods were removed intentionally, and only CLUSTER FORGET remains to be run."
 references:
   - "https://kubernetes.io/docs/tasks/run-application/scale-stateful-set/"
 fix:

@@ -26,11 +26,11 @@ sql: |
   LEFT JOIN known AS k ON a.text GLOB k.pattern
   WHERE n.state = 'answered' AND c.age_seconds < 86400 OR n.state IN ('answered', 'refused') AND c.since_start = 1
   GROUP BY n.node
-message: "{node:node} {state}, {times:plural(time)}, the last time {age_seconds:duration} ago: {text}"
+message: "{node:node} {state} {times:plural(time)}, most recently {age_seconds:duration} ago: {text}"
 impact: >-
-  each time its clients lose their connections, and what was not saved or replicated is gone; it will happen again
+  Each crash disconnects the clients and loses writes that were not saved or replicated. The crash is likely to recur.
 words:
-  state: { answered: crashed, refused: crashed and is down }
+  state: { answered: crashed, refused: is down after crashing }
 explain: |
   A supervisor restarts a server within seconds, and all that is left is a crash report in its log: the check that
   failed ("==> file:line … is not true") or the signal, and the command that ran.
@@ -39,7 +39,7 @@ evidence:
   - { source: "{file}", text: "{text}" }
   - { node: node, info: uptime_in_seconds }
 falsepositives:
-  - "Somebody has upgraded it since."
+  - "The server has been upgraded since the crash."
 references:
   - "valkey-io/valkey#1832"
   - "valkey-io/valkey#1912"
@@ -97,7 +97,7 @@ cases:
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'crash'
     message: "{node:node} crashed {count:plural(time)}: {text}"
-    impact: "its clients lost their connections, and it lost the writes that were not saved or replicated"
+    impact: "Clients were disconnected, and writes that were not saved or replicated were lost."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

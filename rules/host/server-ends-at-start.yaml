@@ -44,20 +44,20 @@ sql: |
     AND (NOT e.ran OR e.kind = 'last-word')
     -- Pasted logs have the case `reported`, unless the reason has advice of its own.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
-message: "{node:node} is not running on {machine}: it exits on startup; its last message: {text}"
-impact: "the node is missing until that is fixed, however often it is started"
+message: "{node:node} is not running on {machine} because it exits on startup. Last log message: {text}"
+impact: "The server will fail on every start until the cause is fixed."
 words:
-  machine: { not_known: its machine }
+  machine: { not_known: its host }
 explain: |
-  A server that can't get its port, its files or its memory says why in its log, and exits. If systemd starts it, output
-  from before it opened its log is in the journal of its unit.
+  A server that can't bind its port, open its files or allocate memory logs the reason and exits. If systemd starts it,
+  output from before it opened its log is in the journal of its unit.
 symptom_of: [startup]
 breaks: [process]
 explains: [host/server-not-started, topology/failover-stuck, host/server-crashed]
 evidence:
   - { source: "{machine} {file}", text: "{text}" }
 falsepositives:
-  - "It has been fixed, and nobody has started the server since."
+  - "The cause has been fixed, but the server has not been started since."
 references:
   - "src/server.c (initServer)"
 fix:
@@ -69,7 +69,7 @@ fix:
 cases:
   port_used:
     message: "{node:node} is not running on {machine}"
-    cause: "another program uses its port: {program}, process {pid}, port {port}"
+    cause: "port {port} is already in use by {program} (PID {pid})"
     fix:
       - advice:
           - text: Stop the process that uses the port, or give that process another port.
@@ -80,7 +80,7 @@ cases:
             server: start
   port_used_by_connection:
     message: "{node:node} is not running on {machine}"
-    cause: "an outgoing connection of another program uses its port: {program}, process {pid}, port {port}"
+    cause: "port {port} is already in use by an outgoing connection of {program} (PID {pid})"
     fix:
       - advice:
           - text: As root, reserve the server's ports so that outgoing connections don't use them. Add the setting to
@@ -94,7 +94,7 @@ cases:
             server: start
   address_missing:
     message: "{node:node} is not running on {machine}"
-    cause: "a bind address was missing from the machine at startup; its last message: {text}"
+    cause: "a bind address did not exist on the host at startup. The server logged \"{text}\""
     fix:
       - advice:
           - text: Check that the host has the bind address now. To wait for the address at boot, add
@@ -110,7 +110,7 @@ cases:
             server: start
   unixsocket:
     message: "{node:node} is not running on {machine}"
-    cause: "it can't create its unixsocket; its last message: {text}"
+    cause: "it can't create its Unix socket. The server logged \"{text}\""
     fix:
       - advice:
           - text: Create the directory of the socket, owned by the server's user. A directory in /run also needs
@@ -124,18 +124,18 @@ cases:
             server: start
   file_permissions:
     message: "{node:node} is not running on {machine}"
-    cause: "its data file has the wrong owner or mode; its last message: {text}"
+    cause: "its data file has the wrong owner or permissions. The server logged \"{text}\""
   while_running:
-    message: "{node:node} is not running on {machine}: it exited while running; its last message: {text}"
+    message: "{node:node} on {machine} started successfully but exited later. Last log message: {text}"
     fix:
-      - { title: "start it again, once nothing prevents that", risk: disruptive, procedure: recover-nodes }
+      - { title: "start the server again after the cause is fixed", risk: disruptive, procedure: recover-nodes }
       - advice: *steps
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text,
         IIF(r.text LIKE '%Background Jobs%', 'no_threads', 'reported') AS "case"
       FROM reported_fault AS r WHERE r.kind = 'exits'
-    message: "{node:node} exited by itself; its last message: {text}"
+    message: "{node:node} exited with this log message: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -144,7 +144,7 @@ cases:
           - text: Then start the server.
             server: start
   no_threads:
-    message: "{node:node} exited by itself, since it could not start a thread"
+    message: "{node:node} exited because it could not create a thread"
     evidence: [{ source: "{node:node} log", text: "{text}" }]
     fix:
       - advice:

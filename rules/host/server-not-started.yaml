@@ -1,4 +1,4 @@
-title: A server has stopped, and nothing restarts it
+title: A server has stopped and has not been restarted
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -27,18 +27,17 @@ sql: |
     )
 message: "{node:node} is not running on {machine}"
 cause: "{what}"
-impact: "its clients get no answer, and its data has one copy fewer"
+impact: "The server is unavailable to clients, and one fewer node holds its data."
 words:
   what:
-    booted: "it has not been started since the machine booted, {seconds:duration} ago"
+    booted: "it has not been started since the host booted {seconds:duration} ago"
     shut_down: "it was shut down {seconds:duration} ago"
     # A server may log nothing for days, so the last line is not the time of its death.
-    killed: "it was killed at some time after its last log line, which is {seconds:duration} old"
+    killed: "it was killed (its last log entry was {seconds:duration} ago)"
 explain: |
-  A server that shuts down cleanly says so in its log ("Redis is now ready to exit, bye bye"), and a machine that was
-  booted has run for a shorter time than the log has been silent. One that is killed (kill -9, or the OOM killer) logs
-  nothing. Usually the service is not enabled, so the system does not start it, or somebody stopped it for maintenance
-  and forgot it.
+  A server that shuts down cleanly logs "Redis is now ready to exit, bye bye". A server that is killed (kill -9, or the
+  OOM killer) logs nothing. If the last log entry is older than the host's uptime, the server has not run since the
+  boot. Usually the service is not enabled, or it was stopped for maintenance and never started again.
 symptom_of: [startup]
 breaks: [process]
 evidence:
@@ -46,12 +45,13 @@ evidence:
   - { source: "{machine} {log_file}", text: "last written {silent_seconds:duration} ago" }
   - { source: "{machine} {log_file}", text: "{text}" }
 falsepositives:
-  - "Somebody is working on the machine right now."
-  - "A start was attempted, but the server exited before it opened its log: then its config file says why."
+  - "Somebody is working on the host right now."
+  - "A start was attempted, but the server exited before it opened its log. In that case, its config file shows the
+    reason."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/install/install-stack/linux/"
 fix:
-  - title: "start it the same way as before"
+  - title: "start the server the same way as before"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -62,7 +62,7 @@ fix:
         shell: systemctl enable {disabled_unit}
         where: host
 tests:
-  - name: not started since the machine was booted
+  - name: not started since the host was booted
     given:
       stopped_server: [{ node: "h:9001", machine: m, log_file: /l, silent_seconds: 900, unit: redis.service }]
       host: [{ machine: m, uptime_seconds: 600 }]

@@ -1,4 +1,4 @@
-title: The machine's clock is slow to read
+title: A host uses a slow clock source
 severity: notice
 applies: ">=3.0"
 key: [machine]
@@ -12,14 +12,14 @@ sql: |
   WHERE h.clocksource IN ('xen', 'hpet', 'acpi_pm', 'jiffies')
   GROUP BY h.machine, h.clocksource, h.clocksources
 message: "{machine} uses clocksource {clocksource}, which costs a system call per clock read"
-impact: "every command reads the clock several times: throughput drops by a tenth or more"
+impact: "Every command reads the clock several times, so throughput drops by 10% or more."
 explain: |
   A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter that is a few
   instructions; with xen, hpet and acpi_pm it is a call into the kernel or a slow device.
 evidence:
   - { source: "{machine} current_clocksource", text: "{clocksource}, available: {clocksources}" }
 falsepositives:
-  - "The hardware has no better one."
+  - "The hardware has no faster clock source."
 references:
   - "src/syscheck.c"
 fix:
@@ -30,7 +30,7 @@ fix:
       - text: Move the servers to a host or instance type that offers the clock source tsc or kvm-clock.
         if: not faster
 tests:
-  - name: an old virtual machine
+  - name: an old VM
     given:
       host: [{ machine: m, clocksource: xen, clocksources: xen tsc hpet }]
       host_process: [{ node: "h:9001", machine: m }]

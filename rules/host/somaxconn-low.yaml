@@ -10,12 +10,12 @@ sql: |
   JOIN config AS c ON c.node = p.node AND c.name = 'tcp-backlog' AND c.origin = 'live'
   WHERE CAST(c.value AS INTEGER) > h.somaxconn
   GROUP BY h.machine, h.somaxconn
-message: "servers on {machine} request a backlog of {backlog} connections but get {somaxconn}"
-impact: "when many clients connect at once, as after a failover, some get timeouts although the server has capacity"
+message: "Servers on {machine} set tcp-backlog to {backlog}, but net.core.somaxconn limits it to {somaxconn}"
+impact: "When many clients connect at once, as after a failover, some get timeouts although the server has capacity."
 explain: |
-  A new connection waits in a queue until the server accepts it. tcp-backlog says how long that queue may be, but the
+  A new connection waits in a queue until the server accepts it. tcp-backlog sets the length of that queue, but the
   kernel never allows more than net.core.somaxconn. After a failover or a restart all clients of an application connect
-  in the same second, and what does not fit is dropped and retried a second later.
+  in the same second, and excess connections are dropped and retried a second later.
 evidence:
   - { source: "{machine} /proc/sys/net/core/somaxconn", text: "{somaxconn}" }
   - { node: node, config: tcp-backlog }
@@ -40,7 +40,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'backlog-warning'
-    message: "{node:node} warned at its start that net.core.somaxconn is below tcp-backlog"
+    message: "{node:node} logged a startup warning that net.core.somaxconn is below tcp-backlog"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -60,7 +60,7 @@ tests:
       host_process: [{ node: "h:9001", machine: m }]
       config: [{ node: "h:9001", name: tcp-backlog, value: "511", origin: live }]
     expect: [{ machine: m, somaxconn: 128, backlog: 511 }]
-  - name: a new kernel, another machine, a value in a file
+  - name: a new kernel, another host, a value in a file
     given:
       host: [{ machine: m, somaxconn: 4096 }, { machine: n, somaxconn: 128 }]
       host_process: [{ node: "h:9001", machine: m }, { node: "h:9002", machine: n }]

@@ -1,4 +1,4 @@
-title: The system refuses a file operation or a fork
+title: The operating system rejects a server's file operation or fork
 severity: error
 applies: ">=3.0"
 suspect: true
@@ -28,18 +28,18 @@ sql: |
     'save-failed', 'fork-failed', 'aof-write-failed', 'aof-rewrite-failed', 'disk-full', 'nodes-conf-unwritable')
   GROUP BY e.node
 message: "{node:node} can't write its files, probably because {why}"
-impact: "every further attempt fails in the same way"
+impact: "Writing these files will keep failing until the cause is fixed."
 words:
   why:
     seccomp: a system call filter (seccomp) forbids fork
-    immutable: a file or folder is immutable, or belongs to another user in a sticky folder
+    immutable: a file or directory is immutable, or belongs to another user in a directory with the sticky bit
     mount_point: the file itself is a mount point, so it can't be replaced
     cross_device: the file and its temporary copy are on different file systems
-    directory: a folder has the name of the file
+    directory: a directory exists at the path of the file
     volume_lost: its volume has lost the connection to its storage
-    unsupported: its file system lacks locks, fsync or rename
-    child_killed: its child process is killed, usually by the kernel for lack of memory
-    quota: its disk quota is used up
+    unsupported: its file system does not support locks, fsync or rename
+    child_killed: its child process is being killed (usually by the OOM killer)
+    quota: its disk quota is exceeded
 explain: |
   A server logs the error that the system gave it. Most of these errors have only one or two causes. This rule names the
   cause, but only while another finding shows that the node still fails.

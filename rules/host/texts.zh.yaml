@@ -1,7 +1,7 @@
 data-folder-unwritable:
   title: 服务器没有访问自己文件的权限
   message: "{node:node} 以用户 {user} 运行，不能{permission} {path}"
-  impact: 打不开日志、数据或 nodes.conf 的服务器会立即退出；正在运行的则无法保存，并在集群下次变化时退出
+  impact: 打不开日志、数据或 nodes.conf 的服务器会立即退出；正在运行的则无法保存，并在集群下次变化时退出。
   words:
     permission: { read: 读取, write: 写入 }
   explain: "角色、地址或纪元变化时，集群节点都会写入 nodes.conf，写不了就退出。转储和 AOF 也在同一个目录。通常是因为服务器曾经以 root 启动，或目录是从备份恢复的，现在属于别的用户。"
@@ -12,7 +12,7 @@ data-folder-unwritable:
 disk-nearly-full:
   title: 磁盘剩余空间不足以进行下一次保存
   message: "{node:node} 在 {path} 上剩余 {free_bytes:bytes}，数据有 {used_bytes:bytes}{used_by}"
-  impact: 下一次保存或 AOF 重写可能失败；在 stop-writes-on-bgsave-error 下，节点随后会拒绝所有写入
+  impact: 下一次保存或 AOF 重写可能失败；在 stop-writes-on-bgsave-error 下，节点随后会拒绝所有写入。
   words:
     used_by:
       deleted_file: "，空间被 {largest_file} 占用，它已被删除，但仍被 {holder} 打开着"
@@ -26,9 +26,9 @@ disk-nearly-full:
     - 删除旧的备份、日志和临时文件，或扩容文件系统。切勿删除当前的 RDB 或 AOF。
     - "{node.volume_advice}"
 overcommit-off:
-  title: fork 可能因并不真正需要的内存而被拒绝
+  title: vm.overcommit_memory 不是 1，后台保存可能失败
   message: "{machine} 上最大的服务器占用 {largest_bytes:bytes}，可用内存 {available_bytes:bytes}，overcommit_memory 为 {overcommit}"
-  impact: BGSAVE、BGREWRITEAOF 和全量同步会失败，报 Can't save in background
+  impact: BGSAVE、BGREWRITEAOF 和全量同步会失败，报 Can't save in background。
   explain: "服务器保存时会 fork。子进程共享父进程的内存，所以 fork 只需要很少内存，但内核按需要全部内存来计算。\
     vm.overcommit_memory 为 0 或 2 时，如果没有这么多内存，内核就拒绝 fork，尽管这些内存永远不会用到。为 1 时不计算。"
   fix:
@@ -41,7 +41,7 @@ overcommit-off:
 recent-restarts:
   title: 某个节点最近重启过，其他节点没有
   message: "{node:node} 在 {uptime_seconds:duration}前启动，其他多数节点在 {typical_seconds:duration}前启动"
-  impact: 如果不是有人特意重启，那就是它崩溃或被杀死了，而且还会再次发生
+  impact: 如果不是有人特意重启，那就是它崩溃或被杀死了，而且还会再次发生。
   explain: "崩溃之后，进程管理程序在几秒内重启服务器，人们只看到很短的运行时间，也许还有一次故障转移。\
     日志的结尾没有 “User requested shutdown”：要么是服务器的崩溃报告，要么在中间停止（被内核杀死）。手动查看：\
     INFO server 中的 uptime_in_seconds，节点的日志，journalctl -k 中的 “Out of memory”。"
@@ -50,9 +50,9 @@ recent-restarts:
     - 查看上一次运行的日志，了解服务器退出的原因。
     - 以 root 身份检查内核是否因内存不足杀死了服务器。
 slow-clocksource:
-  title: 机器的时钟读取很慢
+  title: 主机的时钟读取很慢
   message: "{machine} 使用时钟源 {clocksource}，每次读取时钟都要一次系统调用"
-  impact: 每条命令都要读几次时钟：吞吐量会下降十分之一或更多
+  impact: 每条命令都要读几次时钟：吞吐量会下降十分之一或更多。
   explain: "服务器为每个命令读取时钟。时钟源为 tsc、kvm-clock 和 arch_sys_counter 时只需几条指令；为 xen、hpet 和 acpi_pm 时需要调用内核或访问慢速设备。"
   fix:
     - 以 root 身份切换到 {faster}。要永久生效，请在内核命令行中加入 clocksource={faster}。
@@ -60,7 +60,7 @@ slow-clocksource:
 somaxconn-low:
   title: 内核截短了服务器的新连接队列
   message: "{machine} 上的服务器要求长度为 {backlog} 的新连接队列，实际只有 {somaxconn}"
-  impact: 大量客户端同时连接时（例如故障转移之后），即使服务器还有余力，也会有人超时
+  impact: 大量客户端同时连接时（例如故障转移之后），即使服务器还有余力，也会有人超时。
   explain: "新连接在队列中等待，直到服务器接受它。tcp-backlog 决定队列长度，但内核不允许超过 net.core.somaxconn。故障转移或重启之后，应用的所有客户端在同一秒连接，装不下的会被丢弃，一秒后重试。"
   fix:
     - 以 root 身份调高内核的上限。
@@ -76,7 +76,7 @@ somaxconn-low:
 thp-enabled:
   title: 服务器的内存位于透明大页中
   message: "{machine} 上 {node:node} 有 {huge_bytes:bytes} 位于透明大页（THP）中"
-  impact: 每次 fork 之后，一次写入会复制 2 MB 而不是 4 kB：保存要占用多得多的内存，并带来延迟尖峰
+  impact: 每次 fork 之后，一次写入会复制 2 MB 而不是 4 kB：保存要占用多得多的内存，并带来延迟尖峰。
   explain: "服务器保存时会 fork，父子进程共享全部内存，直到其中一个写入某一页。使用透明大页时，一页是 2 MB，\
     所以 fork 之后的第一次写入要复制 512 倍的内容。每次保存期间延迟都会突增，内存占用可能翻倍。从 6.2 起，\
     服务器会为自己关闭大页（disable-thp yes），这里会识别：只计算确实在大页中的内存。"
@@ -86,33 +86,34 @@ thp-enabled:
   cases:
     reported:
       message: "{node:node} 启动时警告透明大页已开启"
-      impact: "保存和全量同步需要更多内存，期间请求变慢"
+      impact: "保存和全量同步需要更多内存，期间请求变慢。"
       fix:
         - 以 root 身份限制透明大页。要永久生效，请在内核命令行中加入 transparent_hugepage=madvise。
         - 逐个重启服务器（先重启从节点），使更改生效。
 too-many-nodes-per-host:
-  title: 一台机器上的服务器比处理器还多
-  message: "{machine} 上运行着 {nodes} 个服务器，只有 {cpus:number} 个处理器"
-  impact: 负载高时服务器互相争抢时间，保存时最甚；一个服务器的停顿在其他节点看来就像故障
-  explain: "服务器用一个处理器执行命令，保存时再用一个。如果服务器比处理器多，它们会互相等待，延迟增加，停顿可能达到节点超时。"
+  title: 一台主机上的服务器比 CPU 还多
+  message: "{machine} 上运行着 {nodes} 个服务器，只有 {cpus:number} 个 CPU"
+  impact: 负载高时服务器互相争抢时间，保存时最甚；一个服务器的停顿在其他节点看来就像故障。
+  explain: "服务器用一个 CPU 执行命令，保存时再用一个。如果服务器比 CPU 多，它们会互相等待，延迟增加，停顿可能达到节点\
+    超时。"
   fix:
     - 增加 CPU 或把部分服务器迁到其他主机，使每个服务器至少有一个 CPU。
 killed-for-memory:
   title: 内核因内存不足杀死了服务器
   message: "{machine} 的内核杀死了 {node:node}"
   cause: "{why}"
-  impact: 在重新启动之前该节点不可用；如果没有其他改变，它还会再次被杀死
+  impact: 在重新启动之前该节点不可用；如果没有其他改变，它还会再次被杀死。
   words:
     bound: { limit: "它的容器达到了 {limit_bytes:bytes} 的限制", none: "" }
     why:
       cgroup: 它的 unit 或容器（cgroup）达到了内存上限
-      machine: 机器内存不足
+      machine: 主机内存不足
     place:
       cgroup: 在它的控制组中
-      machine: 在这台机器上，而且该节点比其他节点启动得晚
-  explain: "机器、容器或服务的内存用尽时，内核会杀死一个进程，通常是最大的，也就是服务器，而且多半在保存期间，\
-    因为 fork 需要额外内存。进程管理程序会立即重启它，所以人们只看到短暂的中断，以及很短的运行时间。\
-    maxmemory 必须低于限制，为缓冲区、碎片和保存时的复制留出空间。"
+      machine: 在这台主机上，而且该节点比其他节点启动得晚
+  explain: "主机、容器或服务的内存用尽时，内核会杀死一个进程，通常是最大的，也就是服务器，而且多半在保存期间，因为 \
+    fork 需要额外内存。进程管理程序会立即重启它，所以人们只看到短暂的中断，以及很短的运行时间。maxmemory 必须低于限制，\
+    为缓冲区、碎片和保存时的复制留出空间。"
   fix:
     - 按原来的方式启动它
     - 调高服务器所在单元或容器的内存限制。
@@ -122,7 +123,7 @@ killed-for-memory:
     restarted:
       title: 内核因内存不足杀死过进程
       message: "{node:node} 已运行 {started_seconds:duration}；内核杀死过 {kills:number} 个进程（{place}）"
-      impact: 被杀死的服务器会丢失尚未写盘的内容；没有持久化时，它启动后是空的，它的从节点也随之变空
+      impact: 被杀死的服务器会丢失尚未写盘的内容；没有持久化时，它启动后是空的，它的从节点也随之变空。
       fix:
         - 以 root 身份查看内核杀死了哪个进程。
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
@@ -131,7 +132,7 @@ killed-for-memory:
       title: 容器内存耗尽，服务器被杀死
       message: "{pod} 中的服务器因内存不足被杀死"
       cause: "{bound}"
-      impact: 没有保存的数据会丢失；如果不做改变，它还会被杀死
+      impact: 没有保存的数据会丢失；如果不做改变，它还会被杀死。
       fix:
         - 给容器增加内存，使数据集和 maxmemory 都不超过其限制的 60%。
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
@@ -139,15 +140,14 @@ server-not-started:
   title: 服务器停止后没有人再启动它
   message: "{node:node} 没有在 {machine} 上运行"
   cause: "{what}"
-  impact: 它的客户端得不到应答，数据少了一份副本
+  impact: 它的客户端得不到应答，数据少了一份副本。
   words:
     what:
-      booted: "机器在 {seconds:duration}前重启，此后它没有再启动"
+      booted: "主机在 {seconds:duration}前重启，此后它没有再启动"
       shut_down: "它在 {seconds:duration}前被关闭"
       killed: "它在写下最后一行日志（{seconds:duration}前）之后的某个时刻被杀死"
-  explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是机器重启过，\
-    机器的运行时间会比日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护机器而停止了它，\
-    之后忘了启动。"
+  explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是主机重启过，主机的运行时间会比\
+    日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护主机而停止了它，之后忘了启动。"
   fix:
     - 按原来的方式启动它
     - 启动服务器。
@@ -155,9 +155,9 @@ server-not-started:
 server-ends-at-start:
   title: 服务器一启动就退出
   message: "{node:node} 没有在 {machine} 上运行：它一启动就退出；最后的输出是：{text}"
-  impact: 在问题解决之前，无论启动多少次，该节点都不可用
+  impact: 在问题解决之前，无论启动多少次，该节点都不可用。
   words:
-    machine: { not_known: 它的机器 }
+    machine: { not_known: 它的主机 }
   explain: "服务器得不到所需的端口、文件或内存时，会在日志中写明原因，然后退出。由 systemd 启动时，它在打开日志之前输出的内容保存在该单元的 journal 中。"
   fix:
     - 查看日志的末尾，并排除其中报告的错误。
@@ -178,7 +178,7 @@ server-ends-at-start:
         - 重启持有该连接的进程，然后启动服务器。
     address_missing:
       message: "{node:node} 没有在 {machine} 上运行"
-      cause: "启动时，bind 中的某个地址还不在这台机器上；最后的输出是：{text}"
+      cause: "启动时，bind 中的某个地址还不在这台主机上；最后的输出是：{text}"
       fix:
         - "确认主机现在已有 bind 指定的地址。要在开机时等待该地址，\
           请把 network-online.target 加入服务器 systemd 单元的 After= 和 Wants=。"
@@ -214,15 +214,15 @@ server-ends-at-start:
 pod-restarted:
   title: 服务器的容器被重启过
   message: "{pod} 中的服务器被重启了 {restarts:number} 次"
-  cause: "{reason}"
-  impact: 它的客户端被断开，重启后只有写入磁盘的数据
+  cause: "上次终止的原因是 {reason}"
+  impact: 它的客户端被断开，重启后只有写入磁盘的数据。
   explain: "容器结束后，Kubernetes 和 Docker 会重新启动它，并且只记得最后一次的原因。Error：服务器自己结束或被杀死，那次运行的日志里有更多信息。"
   fix:
     - 查看上一次运行的日志，了解服务器退出的原因。
 server-crashed:
   title: 服务器崩溃后又被启动
   message: "{node:node} {state}，共 {times:number} 次，最近一次在 {age_seconds:duration} 前：{text}"
-  impact: 每次客户端的连接都会断开，没有保存或复制的数据会丢失；还会再次发生
+  impact: 每次客户端的连接都会断开，没有保存或复制的数据会丢失；还会再次发生。
   words:
     state: { answered: 崩溃了, refused: 崩溃后未再运行 }
   explain: 进程管理器会在几秒内重新启动服务器，留下的只有日志中的崩溃报告：不成立的检查（“==> 文件:行 … is not true”）或信号，以及当时执行的命令。
@@ -250,7 +250,7 @@ server-crashed:
     reported:
       title: 服务器崩溃
       message: "{node:node} 崩溃了 {count:number} 次：{text}"
-      impact: "客户端连接中断，尚未保存或复制的写入丢失"
+      impact: "客户端连接中断，尚未保存或复制的写入丢失。"
       fix:
         - 如果是内存耗尽，请增加内存，并让 maxmemory 明显低于主机或容器的内存。
         - 否则请升级到最新的补丁版本。保留完整的崩溃报告，再次崩溃时提交给上游。
@@ -258,7 +258,7 @@ process-stopped:
   title: 服务器的进程被停住，没有人让它继续
   message: "{node:node} 停住了"
   cause: "它在 {machine} 上的进程 {pid} {how}，之后没有人让它继续"
-  impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代
+  impact: 客户端会一直等待；其他节点把它标记为失败，如果它是主节点并有合适的从节点，就会被取代。
   words:
     how:
       signal: 被信号或调试器停住
@@ -268,8 +268,8 @@ process-stopped:
       syslog: 被不再读取的 syslog 服务停住
       fanotify: 被没有响应的病毒扫描程序（fanotify）停住
       remote_mount: 被没有响应的网络或 FUSE 文件系统停住
-  explain: "收到 SIGSTOP 的进程保留连接和端口，但什么也不做。为磁盘或机器做快照的脚本会有意这样做，\
-    如果在发送 SIGCONT 之前失败，进程就会一直停着。没有退出的调试器或 gcore，以及 docker pause，效果相同。"
+  explain: "收到 SIGSTOP 的进程保留连接和端口，但什么也不做。为磁盘或主机做快照的脚本会有意这样做，如果在发送 SIGCONT \
+    之前失败，进程就会一直停着。没有退出的调试器或 gcore，以及 docker pause，效果相同。"
   fix:
     - 如果快照已不在进行，请以 root 身份解冻文件系统。
     - 恢复容器运行。在此期间已被取代的主节点会成为从节点。
@@ -290,14 +290,14 @@ process-stopped:
 limit-reached:
   title: 系统的某项限制使服务器无法工作
   message: "{machine} 只允许 {node:node} 使用 {amount:number} {resource}"
-  impact: "受影响的操作会一再失败或等待"
+  impact: "受影响的操作会一再失败或等待。"
   words:
     resource:
       tasks: 个控制组任务（TasksMax、pids.max）：它无法 fork，所以无法保存
       processes: 个该用户的进程（ulimit -u）：它无法 fork，所以无法保存
       file_size: 字节的单个文件（ulimit -f）：保存到这个大小就会失败
       address_space: 字节的地址空间（ulimit -v）：它得不到保存所需的内存
-      cpu: "% 的单个处理器时间（CPUQuota、cpu.max）：它一再停住，直到得到下一份时间"
+      cpu: "% 的单个 CPU 时间（CPUQuota、cpu.max）：它一再停住，直到得到下一份时间"
       conntrack: 条由防火墙跟踪的连接（nf_conntrack_max）：更多连接的数据包会被丢弃
       ports: 个对外连接的端口（ip_local_port_range）：它无法连接其他节点
   explain: "服务器想要的超过允许的数量时，系统会返回错误；服务器只是把它写进日志，并不明白其中的含义：\
@@ -331,8 +331,8 @@ limit-reached:
     cpu_now:
       fix: *raise
     cpu_earlier:
-      message: "{machine} 只允许 {node:node} 使用 {amount:number}% 的单个处理器时间，它曾在负载下被限流"
-      impact: 目前没有客户端在等待；同样的负载再出现时，它们又会等待
+      message: "{machine} 只允许 {node:node} 使用 {amount:number}% 的单个 CPU 时间，它曾在负载下被限流"
+      impact: 目前没有客户端在等待；同样的负载再出现时，它们又会等待。
       fix: *raise
     conntrack:
       fix:
@@ -349,7 +349,7 @@ limit-reached:
         - 以 root 身份找出占用这些连接的客户端。重启该客户端，并让它关闭或复用连接。
 disk-fails:
   title: 存放服务器数据的磁盘不在，或不能写入
-  impact: 什么都保存不了；写不了 nodes.conf 的节点会在集群下次变化时退出，在空目录上启动的节点则丢失了数据和 ID
+  impact: 什么都保存不了；写不了 nodes.conf 的节点会在集群下次变化时退出，在空目录上启动的节点则丢失了数据和 ID。
   explain: "文件系统出错时，内核会把它改为只读，以免继续损坏。/etc/fstab 中缺少的磁盘，或开机时挂载失败的磁盘，会留下一个空目录，服务器在上面像新的一样启动。"
   fix:
     - 先把数据备份到另一块磁盘，再以 root 身份检查内核日志和磁盘的健康状况。
@@ -374,16 +374,16 @@ disk-fails:
         - 在 {path} 挂载一个可写的卷。
         - 最新的数据只在内存中，因此请先检查现在能否停止服务器。
 kernel-complains:
-  title: 某台机器的内核报告了问题
+  title: 某台主机的内核报告了问题
   message: "{machine} 的内核报告：{kind}，最近一次在 {age_seconds:duration} 前"
-  impact: 关于这台机器的其他问题都可能由此而来
+  impact: 关于这台主机的其他问题都可能由此而来。
   words:
     kind:
       conntrack-full: 防火墙跟踪的连接过多，因而丢弃数据包
-      neighbours-full: 邻居表已满，发往其他机器的数据包丢失
+      neighbours-full: 邻居表已满，发往其他主机的数据包丢失
       hung-task: 有进程等待磁盘长达数分钟
       denied: AppArmor 或 SELinux 禁止了服务器的某个操作
-      lockup: 处理器曾经停住
+      lockup: CPU 曾经停住
       file-max: 打开的文件过多
   explain: "内核的日志里有服务器无从知道的事：被丢弃的数据包、没有应答的磁盘、被安全模块禁止的文件。手动查看：dmesg -T 或 journalctl -k。"
   fix:
@@ -395,9 +395,9 @@ kernel-complains:
     - 检查虚拟机管理程序为什么没有给该主机分配 CPU 时间。
     - 以 root 身份在内核日志中查看详情。
 machine-differs:
-  title: 出问题的节点所在的机器与其他机器不同
-  message: "{node:node} {how}，很可能是因为{what}，而其他机器并非如此：{text}"
-  impact: "客户端、从节点或其他节点在等待该节点，或者连不上它"
+  title: 出问题的节点所在的主机与其他主机不同
+  message: "{node:node} {how}，很可能是因为{what}，而其他主机并非如此：{text}"
+  impact: "客户端、从节点或其他节点在等待该节点，或者连不上它。"
   words:
     how:
       slow: 很慢
@@ -406,7 +406,7 @@ machine-differs:
       filtered: 有连接被防火墙丢弃
       unresolved: 有连接因名字解析而失败
     what:
-      address: 机器上没有它的地址
+      address: 主机上没有它的地址
       start-error: 它的程序无法启动
       nat: " NAT 规则改写了它的流量"
       netmask: 它的子网掩码不同
@@ -418,13 +418,14 @@ machine-differs:
       disk-wait: 服务器在等待磁盘
       sysctl: 某个内核参数不同
       unit-limit: 它运行时带有资源限制
-  explain: "集群中的机器通常配置相同。使用 --ssh 时，rcdoctor 会比较它们的 NAT 规则、路由规则、子网掩码、内核参数、I/O 限制和繁忙的程序。只有当节点出现该差异可能引起的问题时才会报告。"
+  explain: "集群中的主机通常配置相同。使用 --ssh 时，rcdoctor 会比较它们的 NAT 规则、路由规则、子网掩码、内核参数、I/O \
+    限制和繁忙的程序。只有当节点出现该差异可能引起的问题时才会报告。"
   fix:
     - 比较各台主机。如果这个差异不是有意的，请把该主机配置得与其他主机一致。
 main-thread-waits:
   title: 主线程大部分时间都在等待
   message: "{node:node} 的主线程大部分时间都在等待{what}"
-  impact: "它的所有客户端也在等待，尽管没有慢命令"
+  impact: "它的所有客户端也在等待，尽管没有慢命令。"
   words:
     what:
       fsync: 缓慢的磁盘（appendfsync always）
@@ -437,7 +438,7 @@ main-thread-waits:
 restart-loop:
   title: 有程序在不断重启服务器
   message: "{node:node} {how}后又被重启，十分钟内启动了 {times} 次：通常是健康检查或进程管理器所为{stage}"
-  impact: "每次它的客户端都会断开，它的分片不断重新同步"
+  impact: "每次它的客户端都会断开，它的分片不断重新同步。"
   words:
     how: { shut_down: 被要求关闭, killed: 被杀死 }
     stage: { while_loading: ；它来不及加载数据, when_ready: "" }
@@ -451,11 +452,11 @@ restart-loop:
       title: 服务器反复启动，却始终未能就绪
       message: "{node:node} 总是在就绪之前被结束，且没有记录原因"
       cause: 它因内存不足被杀死，或者健康检查、启动超时比它的加载时间短
-      impact: 它不为任何客户端提供服务
+      impact: 它不为任何客户端提供服务。
 system-refuses:
   title: 系统拒绝了文件操作或 fork
   message: "{node:node} 无法写入它的文件，可能是因为{why}"
-  impact: "之后的每次尝试都会同样失败"
+  impact: "之后的每次尝试都会同样失败。"
   words:
     why:
       seccomp: 系统调用过滤器（seccomp）禁止了 fork
@@ -483,7 +484,7 @@ system-refuses:
 container-down:
   title: 服务器的容器没有运行
   message: "{pod} 已停止：它以退出码 {exit_code} 结束，而且不会被再次启动"
-  impact: 它的客户端得不到应答，它的那份数据无法使用
+  impact: 它的客户端得不到应答，它的那份数据无法使用。
   explain: "Kubernetes 和 Docker 知道容器为什么没有运行：无法调度、缺少镜像或 Secret、卷无法挂载，或者服务器每次启动后很快就退出。最后一种情况的原因写在那次运行的日志里，rcdoctor 也会读取它。"
   fix:
     - 查看容器最后的输出。
@@ -513,7 +514,7 @@ probe-fails:
   title: 探针失败导致服务器被杀死
   message: "{pod} 因为 {probe} 探针失败而被杀死了 {kills:number} 次"
   cause: "{why}"
-  impact: 它被反复重启，每次都会断开所有连接
+  impact: 它被反复重启，每次都会断开所有连接。
   words:
     why:
       loading: 探针没有等服务器加载完数据
@@ -528,12 +529,12 @@ probe-fails:
     not_ready:
       title: 服务器有应答，但它的探针失败
       message: "{pod} 被视为未就绪，因为它的 {probe} 探针失败"
-      impact: Service 不会把客户端发给它，等待它的组件会一直等下去
+      impact: Service 不会把客户端发给它，等待它的组件会一直等下去。
 scaled-down:
   title: StatefulSet 被缩容到小于集群的规模
   message: "没有 Pod 拥有 {node:node} 的地址"
   cause: "StatefulSet {workload} 只需要 {wanted:number} 个 Pod，而集群有 {members} 个成员"
-  impact: 只存在于被删除 Pod 上的数据无法访问；它们的卷还在
+  impact: 只存在于被删除 Pod 上的数据无法访问；它们的卷还在。
   explain: "Kubernetes 会删除编号最大的 Pod，不管它们的角色是什么，也不会通知集群。它们的卷声明会保留，所以再次扩容后，同样的节点会带着数据回来。"
   fix:
     - 把 StatefulSet 重新扩容。缩容之前，应先迁走编号最大的几个 Pod 上的槽，并把这些节点移出集群。

@@ -1,4 +1,4 @@
-title: A server's memory is in transparent huge pages
+title: A server uses transparent huge pages
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -10,9 +10,9 @@ sql: |
   -- Little memory forks quickly in any case, and some of jemalloc's own is always huge where the kernel may choose.
   WHERE p.huge_bytes > 256 * 1024 * 1024
     AND p.huge_pages_off IS NOT 1
-message: "{huge_bytes:bytes} of {node:node} are in transparent huge pages on {machine}"
+message: "{node:node} on {machine} has {huge_bytes:bytes} of memory in transparent huge pages"
 impact: >-
-  after each fork a single write copies 2 MB instead of 4 kB: saves cost far more memory, and latency spikes follow
+  After a fork, copy-on-write copies 2 MB per page instead of 4 kB. Saves use much more memory and cause latency spikes.
 explain: |
   When a server saves, it forks, and parent and child share all memory until one of them writes to a page. With
   transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency jumps for
@@ -39,8 +39,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'huge-pages-warning'
-    message: "{node:node} warned at its start that transparent huge pages are on"
-    impact: "saves and full syncs need more memory, and requests are slower meanwhile"
+    message: "{node:node} logged a startup warning that transparent huge pages are enabled"
+    impact: "Saves and full syncs use more memory and slow down requests."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice: *steps

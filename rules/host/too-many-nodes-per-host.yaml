@@ -1,4 +1,4 @@
-title: A machine runs more servers than it has processors
+title: A host runs more servers than it has CPUs
 severity: notice
 harm: later
 applies: ">=3.0"
@@ -13,16 +13,16 @@ sql: |
   GROUP BY h.machine, h.nodes, h.cpus
   -- A cluster on loopback is a test setup.
   HAVING MIN(l.loopback) = 0
-message: "{machine} runs {nodes} servers on {cpus:plural(processor)}"
+message: "{machine} runs {nodes} servers on {cpus:plural(CPU)}"
 impact: >-
-  under load the servers compete for CPU, especially during saves, and a pause of one looks like a failure to the others
+  The servers compete for CPU under load, especially during saves. A stalled node may be considered down.
 explain: |
-  A server uses one processor for commands and another one while it saves. With more servers than processors they wait
-  for each other, latency grows, and pauses can reach the node timeout.
+  A server uses one CPU for commands and another one while it saves. With more servers than CPUs they wait for each
+  other, latency grows, and pauses can reach the node timeout.
 evidence:
-  - { source: "{machine}", text: "{nodes} servers of this cluster, {cpus:plural(processor)}" }
+  - { source: "{machine}", text: "{nodes} servers of this cluster, {cpus:plural(CPU)}" }
 falsepositives:
-  - "A lab on loopback."
+  - "A test cluster on loopback addresses."
   - "Servers that are nearly idle."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
@@ -30,13 +30,13 @@ fix:
   - advice:
       - text: Add CPUs or move servers to other hosts, so that each server has at least one CPU.
 tests:
-  - name: six on two processors
+  - name: six on two CPUs
     given:
       host: [{ machine: m, nodes: 6, cpus: 2 }]
       host_process: [{ node: "10.0.0.1:1", machine: m }]
       placement: [{ node: "10.0.0.1:1", loopback: 0 }]
     expect: [{ machine: m, nodes: 6, cpus: 2 }]
-  - name: a test setup on loopback; a large machine
+  - name: a test setup on loopback; a large host
     given:
       host: [{ machine: m, nodes: 6, cpus: 2 }, { machine: n, nodes: 6, cpus: 16 }]
       host_process: [{ node: "127.0.0.1:1", machine: m }, { node: "10.0.0.2:1", machine: n }]

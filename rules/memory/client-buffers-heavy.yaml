@@ -1,4 +1,4 @@
-title: Client buffers use much of the memory
+title: Client buffers use a large share of a node's memory
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -32,22 +32,25 @@ sql: |
   LEFT JOIN held AS h ON h.node = m.node
   WHERE buffer_bytes > IIF(m.limit_bytes BETWEEN 1 AND 134217728, 8388608, 33554432)
     AND (buffer_bytes * 4 > m.used_bytes OR m.limit_bytes > 0 AND buffer_bytes * 10 > m.limit_bytes)
-message: "{node:node} holds {buffer_bytes:bytes} in client buffers, of {used_bytes:bytes} in all"
+message: "Client buffers take {buffer_bytes:bytes} of the {used_bytes:bytes} that {node:node} uses"
 cause: "{how}"
-impact: "buffers count against maxmemory: keys are evicted or writes refused"
+impact: "Client buffers count toward maxmemory, so the node may evict keys or reject writes."
 words:
   how:
-    many: spread over many
-    multi: one queues commands after MULTI and sends no EXEC
-    input: one sends more than the server has executed
-    monitor: one runs MONITOR and does not read
-    pubsub: one subscriber does not read
-    normal: one does not read its replies
+    many: "{master_link}"
+    multi: one client queues commands after MULTI without sending EXEC
+    input: one client has sent a large amount of input that has not been executed yet
+    monitor: one client runs MONITOR and does not read the output
+    pubsub: one subscriber does not read its messages
+    normal: one client does not read its replies
+  master_link:
+    "0": no single client was found to hold most of the buffer memory
+    "1": the replication link from its master holds most of the buffer memory
 explain: |
   Replies that a client does not read wait in the server's memory. Normal clients have no limit by default
   (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a
   subscriber that hangs can fill a node. Thousands of connections with a big query buffer each do the same.
-  By hand: CLIENT LIST, fields omem, tot-mem and qbuf; mem_clients_normal in INFO memory.
+  To check manually: CLIENT LIST, fields omem, tot-mem and qbuf; mem_clients_normal in INFO memory.
 breaks: [memory]
 explains: [clients/monitor-attached, topology/node-slow, memory/overhead-eats-budget]
 evidence:
@@ -57,7 +60,7 @@ evidence:
       text: "id={client_id}, a client from {client_host}, has {biggest_bytes:bytes} pending" }
 falsepositives:
   - "Small buffers: less than 32 MB is ignored, or 8 MB where maxmemory is below 128 MB."
-  - "Replicas' buffers are another matter."
+  - "The output buffers of replicas are not counted."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

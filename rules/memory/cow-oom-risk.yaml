@@ -20,23 +20,25 @@ sql: |
   LEFT JOIN host AS m ON m.machine = h.machine
   WHERE c.bytes > 67108864
     AND (c.bytes > m.memory_available_bytes OR c.bytes > h.cgroup_limit_bytes - h.cgroup_used_bytes)
-message: "the last save of {node:node} copied {copied_bytes:bytes}, and {free_bytes:bytes} are free on {machine}"
-impact: "the next save may end with the kernel killing the server or its child"
+message: >-
+  The last background save on {node:node} needed {copied_bytes:bytes} for copy-on-write, but only {free_bytes:bytes} of
+  memory is free on {machine}
+impact: "The kernel may kill the server or its child process during the next save."
 explain: |
   A save is made by a child process that shares the memory with its parent. Each page that the parent writes to
-  meanwhile is copied (copy on write): with many writes up to the whole data set, with transparent huge pages even
-  faster. The server reports how much it was the last time. If that is more than what is free now, the next save hits
+  meanwhile is copied (copy on write): with many writes up to the whole dataset, with transparent huge pages even
+  faster. The server reports how much the last save copied. If that is more than what is free now, the next save hits
   the limit.
-  By hand: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of the
-  container.
+  To check manually: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of
+  the container.
 explains: [persistence/rdb-save-failing, persistence/aof-rewrite-failing]
 evidence:
   - { node: node, info: rdb_last_cow_size }
   - { node: node, info: aof_last_cow_size }
   - { source: "{machine}", text: "{free_bytes:bytes} available" }
 falsepositives:
-  - "A save is running now: then its copies are in use already."
-  - "Small copies, below 64 MB."
+  - "A save is running, so its copy-on-write memory is already in use."
+  - "Less than 64 MB was copied."
 references:
   - "redis/redis#11902"
 fix:
@@ -54,7 +56,7 @@ tests:
       host: [{ machine: m, memory_available_bytes: 20000000000 }]
       persistence: [{ node: "h:9001", save_copied_bytes: 900000000, aof_copied_bytes: 0 }]
     expect: [{ node: "h:9001", copied_bytes: 900000000, free_bytes: 500000000 }]
-  - name: a full machine
+  - name: a full host
     given:
       host_process: [{ node: "h:9001", machine: m, rss_bytes: 3000000000 }]
       host: [{ machine: m, memory_available_bytes: 200000000 }]

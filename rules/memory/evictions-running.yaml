@@ -1,4 +1,4 @@
-title: A node evicts keys to make room
+title: A node is evicting keys to free memory
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -33,14 +33,14 @@ sql: |
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
 message: "{node:node} evicts {rate:plural(key)} per second ({policy}, {evicted:number} since startup){why}"
 impact: >-
-  with a volatile policy data is evicted before it expires; a cache in which most reads miss is too small for its
-  workload
+  With a volatile policy, keys are evicted before they expire. If most reads miss, the cache is too small for its
+  workload.
 words:
-  why: { lower_limit: ", since its maxmemory is lower than on the others", unknown: "" }
+  why: { lower_limit: " because its maxmemory is lower than on the other nodes", unknown: "" }
 explain: |
   At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only
-  keys with a TTL are evicted, which many use for sessions and locks: they vanish early, with no error.
-  By hand: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
+  keys with a TTL are evicted, such as sessions and locks. They disappear early, with no error.
+  To check manually: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
 symptom_of: [memory]
 breaks: [commands, equal_settings]
 explains: [clients/expire-or-evict-spikes, memory/maxmemory-near]

@@ -1,4 +1,4 @@
-title: A node holds much more memory than its data needs
+title: A node has high memory fragmentation
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -11,19 +11,19 @@ sql: |
     AND COALESCE(m.defragmenting, 0) = 0
     -- After a mass delete the memory is still there, and will be used again.
     AND m.peak_bytes < 1.3 * m.used_bytes
-message: "{node:node} holds {rss_bytes:bytes} for {used_bytes:bytes} of data"
-impact: "{wasted_bytes:bytes} are lost to fragmentation; the machine fills up before maxmemory is reached"
+message: "{node:node} occupies {rss_bytes:bytes} of RAM (RSS) for {used_bytes:bytes} of data"
+impact: "Fragmentation wastes {wasted_bytes:bytes}. The host may run out of memory before maxmemory is reached."
 explain: |
-  Memory is handed out in pages. When keys of many sizes come and go, unusable gaps remain, and pages that are nearly
-  empty can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
-  By hand: mem_fragmentation_ratio and allocator_frag_ratio in INFO memory; MEMORY DOCTOR.
+  Memory is allocated in pages. When keys of many sizes are created and deleted, unusable gaps remain, and pages that
+  are nearly empty can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
+  To check manually: mem_fragmentation_ratio and allocator_frag_ratio in INFO memory; MEMORY DOCTOR.
 evidence:
   - { node: node, info: mem_fragmentation_ratio }
   - { node: node, info: allocator_frag_ratio }
   - { node: node, info: used_memory_rss }
   - { node: node, config: activedefrag }
 falsepositives:
-  - "Small nodes, where the program itself is most of it."
+  - "Small nodes, where the binary itself accounts for most of the RSS."
   - "Just after a mass delete: the peak is far above what is used now."
   - "Defragmentation is running already."
 references:

@@ -1,4 +1,4 @@
-title: One kind of key fills a master
+title: Keys with the same prefix are filling a master
 severity: warning
 applies: ">=3.0"
 suspect: true
@@ -13,18 +13,18 @@ sql: |
     -- A lower limit than on the others is the better explanation.
     AND g.node NOT IN (SELECT d.node FROM config_drift AS d WHERE d.name LIKE 'maxmemory%')
 message: >-
-  keys with one prefix take {percent} % of the data on {node:node}, and are jobs or results that their queue library
-  keeps without a TTL
-impact: "they never expire, and take the room of other data"
+  Keys with the same prefix make up {percent}% of the data on {node:node}. They are jobs or results that a queue library
+  stores without a TTL
+impact: "Keys without a TTL never expire, and leave less memory for other data."
 explain: |
   On a master that is nearly full, a scan groups a sample of the keys by the prefix of their names. The names are not
   kept.
 explains: [memory/oom-noeviction, memory/maxmemory-near, memory/evictions-running, slots/one-slot-holds-most]
 evidence:
-  - { source: "{node:node} SCAN", text: "{keys:plural(key)} of the sample, {expiring:number} with a TTL" }
-  - { source: "their names", text: "like those of {writer}" }
+  - { source: "{node:node} SCAN", text: "{keys:plural(key)} in the sample, {expiring:number} with a TTL" }
+  - { source: "key names", text: "typical of {writer}" }
 falsepositives:
-  - "An application that puts one prefix before all its keys, lasting and temporary ones."
+  - "An application that uses one prefix for all its keys, both permanent and temporary."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
@@ -35,14 +35,15 @@ fix:
 cases:
   benchmark:
     message: >-
-      keys with one prefix take {percent} % of the data on {node:node}, and are probably left over from a benchmark
+      Keys with the same prefix make up {percent}% of the data on {node:node}. They are probably left over from a
+      benchmark
     fix:
       - advice:
           - text: Find the prefix of the benchmark keys, and delete them if they are not needed.
             rcdoctor: keys {node}
   ttl_missing:
     message: >-
-      keys with one prefix take {percent} % of the data on {node:node}, and mostly lack the TTL that some of them have
+      Keys with the same prefix make up {percent}% of the data on {node:node}. Some of them have a TTL, but most do not
     fix:
       - advice:
           - text: Find the prefix, and make the application set a TTL on each write to those keys. A plain SET removes

@@ -1,4 +1,4 @@
-title: A container's memory limit is not above maxmemory
+title: A container's memory limit is at or below maxmemory
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -10,15 +10,16 @@ sql: |
   FROM container AS c
   WHERE c.memory_limit <= c.maxmemory
   GROUP BY c.deployment, c.workload
-message: "{place}: {workload} is limited to {limit_bytes:bytes}, and its maxmemory is {maxmemory:bytes}"
-impact: "the kernel kills the server before it evicts a key or refuses a write"
+message: >-
+  {place}: {workload} has a memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of {maxmemory:bytes}
+impact: "The kernel will kill the server before it starts to evict keys or reject writes."
 explain: |
   maxmemory bounds the data. The process needs more: for fragmentation, replication buffers, and the pages that change
   while a child process saves. A container that reaches its limit is killed, with exit code 137.
 evidence:
   - { source: "{place}", text: "memory limit {limit_bytes:bytes}" }
   - { node: node, config: maxmemory }
-falsepositives: ["The data stays far below both."]
+falsepositives: ["The dataset stays far below both limits."]
 references: ["https://redis.io/docs/latest/develop/reference/eviction/"]
 fix:
   - advice:

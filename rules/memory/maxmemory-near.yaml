@@ -1,4 +1,4 @@
-title: A node is nearly full
+title: A node is close to its maxmemory limit
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -27,13 +27,13 @@ sql: |
     AND m.policy NOT LIKE 'allkeys%'
     -- So is one in which nearly all keys have a TTL.
     AND NOT (m.policy LIKE 'volatile%' AND COALESCE(k.expires * 10 > k.keys * 9, 0))
-message: "{node:node} uses {percent} % of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
-impact: "at 100 % it refuses writes with OOM, or loses keys that have a TTL"
+message: "{node:node} uses {percent}% of its maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}, policy {policy})"
+impact: "At the limit, the node rejects writes with OOM or evicts keys that have a TTL."
 explain: |
   maxmemory limits the data plus all overhead and client buffers. What happens at the limit depends on the policy:
   noeviction refuses writes, volatile policies evict keys that would expire anyway, allkeys policies evict any key. In a
   cluster one shard is often full long before the others; moving some of its slots helps at once.
-  By hand: used_memory and maxmemory in INFO memory of each master.
+  To check manually: used_memory and maxmemory in INFO memory of each master.
 symptom_of: [memory]
 evidence:
   - { node: node, info: used_memory }

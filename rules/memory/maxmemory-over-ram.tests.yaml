@@ -1,5 +1,5 @@
 tests:
-  - name: the server on one machine fits; on the other, one is too large and one has no maxmemory
+  - name: the server on one host fits; on the other, one is too large and one has no maxmemory
     given:
       host: [{ machine: m, memory_bytes: 8000 }, { machine: n, memory_bytes: 8000 }]
       host_process:

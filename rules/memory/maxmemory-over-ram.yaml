@@ -1,4 +1,4 @@
-title: The servers on a machine may use more memory than it has
+title: The total maxmemory of the servers on a host exceeds its RAM
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -17,15 +17,17 @@ sql: |
   JOIN memory AS m ON m.node = p.node AND m.limit_bytes > 0
   GROUP BY h.machine, h.memory_bytes
   HAVING SUM(m.limit_bytes) > h.memory_bytes
-message: "{nodes:plural(server)} on {machine} may use {sum_bytes:bytes} together, and it has {memory_bytes:bytes}"
-impact: "when they fill up the kernel kills one of them, or swaps, instead of a server evicting keys or refusing writes"
+message: >-
+  maxmemory totals {sum_bytes:bytes} for {nodes:plural(server)} on {machine}, but the host has only {memory_bytes:bytes}
+  of RAM
+impact: "As the datasets grow, the kernel will swap or kill a server before maxmemory takes effect."
 explain: |
-  Each server keeps its own maxmemory, and knows nothing of the others or of its cgroup. It also needs more than that:
-  fragmentation, replication buffers, the copies made during a save. Unless the machine and the container have clearly
+  Each server enforces its own maxmemory, regardless of other servers or its cgroup. It also needs more than that:
+  fragmentation, replication buffers, and copy-on-write during a save. Unless the host and the container have clearly
   more memory, their limit is hit first.
 evidence:
   - { source: "{machine} /proc/meminfo", text: "MemTotal {memory_bytes:bytes}" }
-  - { source: "INFO memory of {nodes:plural(server)}", text: "maxmemory {sum_bytes:bytes} in all" }
+  - { source: "INFO memory of {nodes:plural(server)}", text: "maxmemory {sum_bytes:bytes} in total" }
 falsepositives:
   - "Servers without maxmemory: that is memory/maxmemory-unset."
 references:
@@ -41,7 +43,7 @@ fix:
         if: not new_maxmemory
 cases:
   container:
-    title: The memory limit of the container is below maxmemory
+    title: A container's memory limit is too low for maxmemory
     severity: error
     harm: now
     key: [node]
@@ -55,9 +57,11 @@ cases:
       LEFT JOIN host_process AS p ON p.node = m.node
       -- Buffers, fragmentation and the copies of a save come on top of maxmemory.
       WHERE COALESCE(p.cgroup_limit_bytes, k.memory_limit) < m.limit_bytes * 1.1
-    message: "{node:node} may use {maxmemory_bytes:bytes} (maxmemory), but its cgroup limit is {limit_bytes:bytes}"
-    impact: "the kernel kills the server before it evicts a single key or refuses a write"
-    evidence: [{ node: node, config: maxmemory }, { source: memory limit of its cgroup, text: "{limit_bytes:bytes}" }]
+    message: >-
+      {node:node} has a cgroup memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of
+      {maxmemory_bytes:bytes}
+    impact: "The kernel will kill the server before it starts to evict keys or reject writes."
+    evidence: [{ node: node, config: maxmemory }, { source: cgroup memory limit, text: "{limit_bytes:bytes}" }]
     fix:
       - advice:
           - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.

@@ -1,4 +1,4 @@
-title: A node has no memory limit, and its machine is filling up
+title: A node has no maxmemory, and its host's memory is filling up
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -26,13 +26,13 @@ sql: |
   -- Far from full, the limit is a matter of taste.
   WHERE m.limit_bytes = 0 AND h.used_bytes * 4 > MIN(COALESCE(p.cgroup_limit_bytes, h.host_bytes), h.host_bytes)
 message: >-
-  {node:node} has no maxmemory; {nodes:plural(node here uses|nodes here use)} {together_bytes:bytes} of
-  {memory_bytes:bytes}
-impact: "when memory runs out the kernel decides: it swaps, or kills the largest process, which is a server"
+  {node:node} has no maxmemory limit. On its host, {nodes:plural(node uses|nodes use)} {together_bytes:bytes} of the
+  {memory_bytes:bytes} available
+impact: "When memory runs out, the kernel swaps or kills the largest process, which is usually a server."
 explain: |
-  Without maxmemory a server takes what it needs until the system has no more. With a limit it evicts keys or refuses
-  writes, which clients can handle, unlike a killed server. The limit must leave room for copies made during saves, for
-  fragmentation and for buffers: 70 to 75 percent of the memory, shared by the nodes of a machine.
+  Without maxmemory a server allocates memory until the system runs out. With a limit it evicts keys or refuses writes,
+  which clients can handle, unlike a killed server. The limit must leave room for copy-on-write during saves, for
+  fragmentation and for buffers: 70 to 75 percent of the memory, shared by the nodes of a host.
 evidence:
   - { node: node, config: maxmemory }
   - { node: node, info: used_memory }
@@ -51,7 +51,7 @@ fix:
         if: not share_fits
         set: maxmemory {NEW_MAXMEMORY}
 tests:
-  - name: two nodes fill half of a machine
+  - name: two nodes fill half of a host
     given:
       memory:
         - { node: "h:9001", used_bytes: 4000000000, limit_bytes: 0, host_bytes: 16000000000 }
@@ -64,7 +64,7 @@ tests:
       placement: [{ node: "h:9001", machine: h }]
       host_process: [{ node: "h:9001", machine: h, cgroup_limit_bytes: 2000000000 }]
     expect: [{ node: "h:9001", memory_bytes: 2000000000 }]
-  - name: a small data set, or a limit
+  - name: a small dataset, or a limit
     given:
       memory:
         - { node: "h:9001", used_bytes: 4000000, limit_bytes: 0, host_bytes: 16000000000 }

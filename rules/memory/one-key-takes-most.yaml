@@ -1,4 +1,4 @@
-title: One key takes most of a node's memory
+title: One key uses a large share of a node's memory
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -31,19 +31,21 @@ sql: |
     AND k.node IN (SELECT f.node FROM client AS f WHERE f.command IN ('lpush', 'rpush', 'lpushx', 'rpushx', 'xadd'))
     AND NOT EXISTS (SELECT 1 FROM client AS c WHERE c.node = k.node AND INSTR(t.commands, ' ' || c.command || ' '))
   WHERE k.bytes * 3 > m.used_bytes
-message: "one {kind} takes {bytes:bytes} of the {used_bytes:bytes} that {node:node} uses ({percent} %){why}"
+message: >-
+  A single {kind} key takes {percent}% of the memory used by {node:node} ({bytes:bytes} of {used_bytes:bytes}){why}
 impact: >-
-  a key lives on one node and can't be split: more shards don't help, and any operation on all of it blocks the node
+  A key cannot be split across nodes, so adding shards does not help. Any command that processes the entire key blocks
+  the node.
 words:
   why:
-    not_trimmed: ", although its entries are read and acknowledged: it is not trimmed"
-    no_consumer: ", and no client removes anything from it: its consumer seems to be gone"
-    no_xack: ", and its consumers never send XACK: trimming does not free pending entries"
+    not_trimmed: ". Its entries are read and acknowledged, but the stream is not trimmed"
+    no_consumer: ". No client removes entries from it, so its consumer seems to have stopped"
+    no_xack: ". Its consumers never send XACK, and trimming does not free pending entries"
     unknown: ""
 explain: |
-  Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer is gone, a log,
-  all sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a long
-  stall. rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
+  Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer has stopped, a
+  log, all sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a
+  long stall. rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
 breaks: [memory]
 explains: [memory/volatile-policy-without-ttl, clients/big-key, slots/data-unbalanced]
 evidence:

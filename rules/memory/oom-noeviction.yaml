@@ -1,4 +1,4 @@
-title: A node is full and refuses writes
+title: A node has reached maxmemory and rejects writes
 severity: critical
 client_effect: writes_fail
 applies: ">=3.0"
@@ -44,25 +44,27 @@ sql: |
       -- A volatile policy with nothing to evict refuses as well.
       OR m.policy LIKE 'volatile%' AND (SELECT TOTAL(k.expires) FROM keyspace AS k WHERE k.node = m.node) = 0
     )
-message: "{node:node} uses {used_bytes:bytes} of {limit_bytes:bytes} and {evicts} ({policy}): {how}"
+message: >-
+  {node:node} has reached maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}) and rejects writes with OOM. The policy
+  {policy} {evicts}{how}
 impact: >-
-  every command that needs memory fails; {refused:plural(write)} refused since startup{#cluster}. cluster_state stays ok
-  and no replica takes over{/cluster}
+  Every command that needs memory fails ({refused:plural(write)} rejected since startup).{#cluster} No failover happens,
+  and cluster_state stays ok.{/cluster}
 words:
   evicts:
-    none: may not evict
-    all: "has evicted everything: maxmemory is too small even for its buffers"
-    volatile: may evict only keys with a TTL, and has none
+    none: does not allow evicting keys
+    all: "has evicted every key, but the server's buffers alone exceed the limit"
+    volatile: evicts only keys with a TTL, and no key has one
   how:
-    no_unit: without a unit such as mb, maxmemory counts bytes
-    long_ttl: "it refuses writes with OOM, and its TTLs are decades: a client passes a timestamp as a duration"
-    idle_master: it refuses writes with OOM, while a master without slots has room
-    full: it refuses writes with OOM
+    no_unit: . The limit is below 1 MB, so its unit may be missing or wrong
+    long_ttl: ". The TTLs are decades long, so a client passes a timestamp as a duration"
+    idle_master: . Another master has free memory, but owns no slots
+    full: ""
 explain: |
   Above maxmemory the server first evicts keys. With the policy noeviction, or a volatile policy and no key with a TTL,
-  there is nothing to evict, and it answers "OOM command not allowed when used memory > 'maxmemory'" to every command
-  that could need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
-  By hand: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
+  there is nothing to evict, and the server replies "OOM command not allowed when used memory > 'maxmemory'" to every
+  command that could need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
+  To check manually: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
 symptom_of: [memory]
 breaks: [commands]
 explains: [memory/maxmemory-near]
@@ -73,7 +75,7 @@ evidence:
   - { node: node, info: errorstat_OOM }
 falsepositives:
   - "A cache with an allkeys policy: being full is its normal state."
-  - "A replica: the limit does not apply there before it takes over."
+  - "A replica, which ignores the limit until it is promoted."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:
@@ -108,8 +110,8 @@ cases:
       WHERE e.code = 'OOM' AND e.reason = 'command not allowed when used memory'
       GROUP BY e.node
     message: >-
-      {node:node} has reached maxmemory and refuses writes: {count:plural(OOM error)}, first in frame {first_frame}
-    impact: "commands that need memory fail on this node, for all of its slots"
+      {node:node} has reached maxmemory and rejects writes ({count:plural(OOM error)}, first in frame {first_frame})
+    impact: "Every command that needs memory fails on this node."
     evidence: [{ source: "{node:node}", text: "-OOM for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: Overhead takes much of the memory limit
+title: Overhead uses a large share of maxmemory
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -30,21 +30,21 @@ sql: |
   WHERE m.limit_bytes >= 67108864 AND p.bytes * 4 > m.limit_bytes
     OR m.limit_bytes >= 8388608 AND p.bytes * 2 > m.limit_bytes AND p.what <> 'overhead'
   GROUP BY m.node
-message: "{node:node} spends {percent} % of its maxmemory ({overhead_bytes:bytes}) on {what}"
-impact: "less data fits than the limit suggests; evictions and OOM errors come early"
+message: "{node:node} uses {overhead_bytes:bytes} ({percent}% of maxmemory) for {what}"
+impact: "Less memory is left for data, so evictions or OOM errors start earlier than expected."
 words:
   what:
     backlog: the replication backlog (repl-backlog-size)
     clients: client connections
     bus_links: cluster bus links
-    overhead: overhead
-    tracking: the keys that it tracks for client-side caching (tracking-table-max-keys)
-    channels: pub/sub channels that clients stay subscribed to
+    overhead: internal overhead
+    tracking: the tracking table for client-side caching (tracking-table-max-keys)
+    channels: pub/sub channel subscriptions
 explain: |
   used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of
   clients and replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was
   made large on a small node, make the overhead as big as the data.
-  By hand: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
+  To check manually: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
 breaks: [memory]
 explains: [clients/commands-refused]
 evidence:

@@ -31,18 +31,19 @@ sql: |
   WHERE m.policy LIKE 'allkeys%'
   GROUP BY m.node
 message: >-
-  {node:node} holds a job queue ({command}) and evicts keys of any kind to make room ({policy}): queued jobs are lost
-impact: "{evicted:plural(key)} evicted since startup; there is no error, and the work is never done"
+  {node:node} holds a job queue (clients call {command}) and is evicting keys under the policy {policy}, so queued jobs
+  are lost
+impact: "The node has evicted {evicted:plural(key)} since startup. Evicted jobs never run, and no error is reported."
 explain: |
   An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams can't. With noeviction a
-  full server refuses new jobs with OOM, which the program that sends them notices.
-  By hand: evicted_keys in INFO stats, commands like BRPOP and RPOPLPUSH in INFO commandstats.
+  full server refuses new jobs with OOM, which the producer notices.
+  To check manually: evicted_keys in INFO stats, commands like BRPOP and RPOPLPUSH in INFO commandstats.
 breaks: [memory]
 explains: [clients/expire-or-evict-spikes]
 evidence:
   - { node: node, info: evicted_keys }
   - { node: node, config: maxmemory-policy }
-  - { source: "{node:node} INFO commandstats", text: "{command} and the like: {calls:plural(call)}" }
+  - { source: "{node:node} INFO commandstats", text: "{command} and similar commands: {calls:plural(call)}" }
 falsepositives:
   - "A cache that shares its server with a queue whose jobs may be lost."
 references:

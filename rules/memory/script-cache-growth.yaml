@@ -12,12 +12,13 @@ sql: |
   FROM memory AS m
   WHERE m.cached_scripts > 1000 OR (m.cached_scripts > 100 AND m.scripts_bytes > 104857600)
 message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"
-impact: "the cache never shrinks by itself before 7.4 and Valkey 8: memory grows with every new script"
+impact: >-
+  Memory use grows with every new script. Before Redis 7.4 and Valkey 8, the script cache never shrinks automatically.
 explain: |
   EVAL keeps each distinct script for EVALSHA. A client that pastes values into the text instead of passing them as KEYS
   and ARGV makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT
   LOAD is unbounded everywhere.
-  By hand: number_of_cached_scripts and used_memory_scripts in INFO memory.
+  To check manually: number_of_cached_scripts and used_memory_scripts in INFO memory.
 breaks: [memory]
 evidence:
   - { node: node, info: number_of_cached_scripts }

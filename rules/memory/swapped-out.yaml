@@ -8,19 +8,19 @@ sql: |
   FROM host_process AS p
   -- Pages that were used at the start and never again may stay in swap forever, and harm nobody.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
-message: "{swap_bytes:bytes} of {node:node} are swapped out on {machine}"
+message: "{node:node} has {swap_bytes:bytes} of memory swapped out on {machine}"
 impact: >-
-  each access to that memory stalls the server for milliseconds; a save reads all of it, and the others may mark the
-  node fail
+  Each access to swapped memory stalls the server for milliseconds. A save reads all of it, and may stall the node until
+  it is flagged FAIL.
 explain: |
-  A server touches its memory at random and in one thread. When a part of it is on disk, each such access blocks
-  everything until the disk has answered. During a save or a full sync all memory is read, and a node can stall for
-  longer than the node timeout.
+  A server accesses its memory at random and in one thread. When a part of it is on disk, each such access blocks
+  everything until the disk responds. During a save or a full sync all memory is read, and a node can stall for longer
+  than the node timeout.
 breaks: [speed]
 evidence:
   - { source: "{machine} /proc/PID/status", text: "VmSwap {swap_bytes:bytes}, VmRSS {rss_bytes:bytes}" }
 falsepositives:
-  - "A few pages from the start that nobody touches."
+  - "A few pages that were used only at startup."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

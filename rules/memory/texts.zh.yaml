@@ -2,15 +2,16 @@ client-buffers-heavy:
   title: 客户端缓冲区占用了大量内存
   message: "{node:node} 总共使用 {used_bytes:bytes}，其中客户端缓冲区占 {buffer_bytes:bytes}"
   cause: "{how}"
-  impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝
+  impact: 缓冲区计入 maxmemory：键会被淘汰或写入被拒绝。
   words:
     how:
-      many: 许多客户端合计
+      many: "{master_link}"
       multi: 其中一个在 MULTI 之后不断排入命令，却不发送 EXEC
       input: 其中一个发送的内容多于服务器已执行的
       monitor: 其中一个在执行 MONITOR 却不读取
       pubsub: 其中一个订阅者不读取
       normal: 其中一个不读取它的应答
+    master_link: { "0": 未发现某一个客户端占用其中大部分, "1": 来自主节点的复制连接占用了其中大部分 }
   explain: "客户端没有取走的应答留在服务器的内存中。普通客户端默认没有限制（client-output-buffer-limit normal 0 0 \
     0），所以慢速线路上的一次 KEYS 或大列表的 LRANGE、一个 MONITOR，或一个停住的订阅者都可能占满节点。\
     成千上万个查询缓冲区很大的连接也会这样。手动查看：CLIENT LIST 的 omem、tot-mem 和 qbuf 字段；\
@@ -24,7 +25,7 @@ client-buffers-heavy:
 cow-oom-risk:
   title: 下一次保存所需的内存可能不够
   message: "{node:node} 上一次保存时复制了 {copied_bytes:bytes}，而 {machine} 上只有 {free_bytes:bytes} 空闲"
-  impact: 下一次保存时，内核可能会杀死服务器或它的子进程
+  impact: 下一次保存时，内核可能会杀死服务器或它的子进程。
   explain: "保存由子进程完成，它与父进程共享内存。父进程在此期间写入的每一页都会被复制（写时复制）：\
     写入很多时可能复制全部数据，使用透明大页时更快。服务器报告上一次复制了多少。如果它超过现在的可用内存，\
     下一次保存就会碰到上限。手动查看：INFO persistence 中的 rdb_last_cow_size 和 aof_last_cow_size，\
@@ -35,7 +36,7 @@ cow-oom-risk:
 evictions-running:
   title: 节点正在丢弃键以腾出内存
   message: "{node:node} 每秒淘汰 {rate:number} 个键（{policy}，启动以来共 {evicted:number} 个）{why}"
-  impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小
+  impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小。
   words:
     why: { lower_limit: ，因为它的 maxmemory 比其他节点小, unknown: "" }
   explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，\
@@ -49,7 +50,7 @@ evictions-running:
 fragmentation-high:
   title: 节点占用的内存远多于数据所需
   message: "{node:node} 为 {used_bytes:bytes} 的数据占用了 {rss_bytes:bytes}"
-  impact: "{wasted_bytes:bytes} 浪费在数据之间的空隙上；在达到 maxmemory 之前机器就会被占满"
+  impact: "{wasted_bytes:bytes} 浪费在数据之间的空隙上；在达到 maxmemory 之前主机就会被占满。"
   explain: "内存按页分配。大小不同的键不断出现和消失，会留下什么都装不下的空洞，几乎空的页也无法归还。\
     jemalloc 可以在服务器运行时整理数据（activedefrag，4.0 起）。手动查看：\
     INFO memory 中的 mem_fragmentation_ratio 和 allocator_frag_ratio；MEMORY DOCTOR。"
@@ -59,7 +60,7 @@ fragmentation-high:
 maxmemory-near:
   title: 节点的内存快满了
   message: "{node:node} 已使用 maxmemory 的 {percent}%（{limit_bytes:bytes} 中的 {used_bytes:bytes}，策略 {policy}）"
-  impact: 到 100% 时，它会以 OOM 拒绝写入，或者丢失设有过期时间的键
+  impact: 到 100% 时，它会以 OOM 拒绝写入，或者丢失设有过期时间的键。
   explain: "maxmemory 限制数据以及所有管理信息和客户端缓冲区。达到限制时由策略决定：noeviction 拒绝写入，\
     volatile 策略淘汰本来就会过期的键，allkeys 策略淘汰任意键。集群中常常有一个分片比其他分片先满，\
     移走它的一些槽能立即缓解。手动查看：每个主节点 INFO memory 中的 used_memory 和 maxmemory。"
@@ -69,29 +70,30 @@ maxmemory-near:
     - 也可以把槽迁移到有空闲内存的主节点，或增加一个分片。
     - 查看哪些键占用了内存。
 maxmemory-over-ram:
-  title: 一台机器上的服务器可用的内存之和超过机器内存
-  message: "{machine} 上的 {nodes:number} 个服务器合计可使用 {sum_bytes:bytes}，而机器只有 {memory_bytes:bytes}"
-  impact: 当它们填满时，不是服务器淘汰键或拒绝写入，而是内核杀死其中一个，或者使用交换区
-  explain: 每个服务器只遵守自己的 maxmemory，不知道其他服务器，也不知道自己的控制组。它还需要更多内存：碎片、复制缓冲区、保存时的复制。除非机器和容器的内存明显更多，否则会先碰到它们的上限。
+  title: 一台主机上的服务器可用的内存之和超过主机内存
+  message: "{machine} 上的 {nodes:number} 个服务器合计可使用 {sum_bytes:bytes}，而主机只有 {memory_bytes:bytes}"
+  impact: 当它们填满时，不是服务器淘汰键或拒绝写入，而是内核杀死其中一个，或者使用交换区。
+  explain: "每个服务器只遵守自己的 maxmemory，不知道其他服务器，也不知道自己的控制组。它还需要更多内存：碎片、复制缓冲\
+    区、保存时的复制。除非主机和容器的内存明显更多，否则会先碰到它们的上限。"
   fix:
     - 调低 maxmemory，使各服务器合计最多使用主机内存的 60%。它们现有的数据集不会超过新的限制。
     - "增加内存、把服务器迁到其他主机或调低 maxmemory，使各限制之和约为主机内存的 60%。\
       限制低于服务器的已用内存会导致淘汰或 OOM 错误。"
   cases:
     container:
-      title: 容器的内存上限低于 maxmemory
+      title: 容器的内存限制相对 maxmemory 过低
       message: "{node:node} 按 maxmemory 可使用 {maxmemory_bytes:bytes}，而它的控制组上限是 {limit_bytes:bytes}"
-      impact: 在它淘汰任何一个键或拒绝写入之前，内核就会杀死服务器
+      impact: 在它淘汰任何一个键或拒绝写入之前，内核就会杀死服务器。
       fix:
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
         - 把容器或单元的内存限制调高到 maxmemory 的至少 1.5 倍。改为调低 maxmemory 可能导致淘汰或 OOM 错误。
 maxmemory-unset:
-  title: 节点没有内存上限，而机器的内存正在被占满
+  title: 节点没有内存上限，而主机的内存正在被占满
   message: "{node:node} 没有设置 maxmemory；这里的 {nodes:number} 个节点使用了 {memory_bytes:bytes} 中的 {together_bytes:bytes}"
-  impact: 内存用尽时由内核决定：使用交换区，或者杀死最大的进程，而那就是服务器
-  explain: "没有 maxmemory 时，服务器会一直占用内存，直到系统没有剩余。有了限制，它会淘汰键或拒绝写入，\
-    客户端能够处理；服务器被杀死，客户端就无能为力了。限制必须为保存时的复制、碎片和缓冲区留出空间：内存的 70% 到 75%，\
-    由同一台机器上的节点分摊。"
+  impact: 内存用尽时由内核决定：使用交换区，或者杀死最大的进程，而那就是服务器。
+  explain: "没有 maxmemory 时，服务器会一直占用内存，直到系统没有剩余。有了限制，它会淘汰键或拒绝写入，客户端能够处\
+    理；服务器被杀死，客户端就无能为力了。限制必须为保存时的复制、碎片和缓冲区留出空间：内存的 70% 到 75%，由同一台主\
+    机上的节点分摊。"
   fix:
     - 把 maxmemory 设为该服务器在 70% 内存中应占的份额。现有的数据集不会超过这个限制。
     - "选择一个高于已用内存 {used_bytes:bytes} 的限制 NEW_MAXMEMORY，否则服务器会淘汰键或拒绝写入。\
@@ -99,14 +101,15 @@ maxmemory-unset:
 oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
-  impact: 所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入{#cluster}。cluster_state 仍为 ok，没有从节点会接管{/cluster}
+  impact: "所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入{#cluster}。cluster_state 仍为 ok，没有从\
+    节点会接管{/cluster}。"
   words:
     evicts:
       none: 又不允许淘汰任何键
       all: 已淘汰全部键：maxmemory 连缓冲区都容不下
       volatile: 又只允许淘汰设置了过期时间的键，而它没有这样的键
     how:
-      no_unit: 没有 mb 之类的单位时，maxmemory 以字节计
+      no_unit: maxmemory 不足 1 MB，可能漏写或写错了单位
       long_ttl: 它以 OOM 拒绝写入，而键的 TTL 长达几十年：有客户端把时间戳当成了时长
       idle_master: 它以 OOM 拒绝写入，而一个没有槽的主节点还有空间
       full: 它以 OOM 拒绝写入
@@ -125,15 +128,15 @@ oom-noeviction:
   cases:
     capture:
       message: "{node:node} 达到 maxmemory，拒绝写入：{count:number} 次 OOM，首次在第 {first_frame} 帧"
-      impact: 需要内存的命令在这个节点上失败，它的所有槽都是如此
+      impact: 需要内存的命令在这个节点上失败，它的所有槽都是如此。
       fix:
         - 如果主机还有空闲内存，请把 maxmemory 调高到 NEW_MAXMEMORY，该值应大于已用内存。
         - "查看哪些键占用了内存，并删除不需要的键。如果数据只是缓存，\
           也可以用 maxmemory-policy allkeys-lru 让服务器淘汰任意键。"
 one-key-takes-most:
-  title: 一个键占了节点的大部分内存
-  message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent} %）{why}"
-  impact: 一个键只在一个节点上，无法分散：增加分片也没有用，凡是处理整个键的命令都会让节点停顿
+  title: 一个键占用了节点的很大一部分内存
+  message: "{node:node} 使用了 {used_bytes:bytes}，其中一个 {kind} 占 {bytes:bytes}（{percent}%）{why}"
+  impact: 一个键只在一个节点上，无法分散：增加分片也没有用，凡是处理整个键的命令都会让节点停顿。
   words:
     why:
       not_trimmed: ，尽管它的条目已被读取并确认：它没有被裁剪
@@ -152,7 +155,7 @@ one-key-takes-most:
 overhead-eats-budget:
   title: 管理开销占用了内存上限的很大一部分
   message: "{node:node} 把 maxmemory 的 {percent}%（{overhead_bytes:bytes}）用于{what}"
-  impact: 实际能放的数据比上限看起来的少；淘汰和 OOM 错误会提前到来
+  impact: 实际能放的数据比上限看起来的少；淘汰和 OOM 错误会提前到来。
   words:
     what:
       backlog: 复制积压缓冲区（repl-backlog-size）
@@ -174,7 +177,7 @@ overhead-eats-budget:
 queue-evicted:
   title: 作业队列会丢失作业，因为服务器可以丢弃任何键
   message: "{node:node} 上有作业队列（{command}），却会丢弃任何键来腾出内存（{policy}）：等待中的作业会丢失"
-  impact: "启动以来已丢弃 {evicted:number} 个键；没有人得到通知，这些工作也永远不会完成"
+  impact: "启动以来已丢弃 {evicted:number} 个键；没有人得到通知，这些工作也永远不会完成。"
   explain: "allkeys 策略适合缓存，因为它的数据可以重新得到。列表、散列和流中的作业却不行。使用 noeviction 时，\
     已满的服务器会以 OOM 拒绝新的作业，发送作业的程序会注意到。手动查看：INFO stats 中的 evicted_keys，\
     INFO commandstats 中的阻塞命令。"
@@ -185,7 +188,7 @@ queue-evicted:
 script-cache-growth:
   title: 节点缓存了非常多的脚本
   message: "{node:node} 缓存了 {scripts:number} 个脚本（{bytes:bytes}）"
-  impact: 在 7.4 和 Valkey 8 之前，缓存不会自行清空：每个新的脚本文本都会增加内存
+  impact: 在 7.4 和 Valkey 8 之前，缓存不会自行清空：每个新的脚本文本都会增加内存。
   explain: "EVAL 为 EVALSHA 保存每个不同的脚本文本。把值直接写进文本，而不是用 KEYS 和 ARGV 传递的客户端，\
     每次调用都会产生一个新脚本。从 7.4 起，服务器最多保留 500 个由 EVAL 得到的文本；SCRIPT LOAD 在任何版本都没有限制。\
     手动查看：INFO memory 中的 number_of_cached_scripts 和 used_memory_scripts。"
@@ -196,7 +199,7 @@ script-cache-growth:
 swapped-out:
   title: 服务器的内存被换出到交换区
   message: "{machine} 上 {node:node} 有 {swap_bytes:bytes} 在交换区中"
-  impact: 每次访问这样的内存都会使服务器停顿数毫秒；保存时要读取全部内容，其他节点可能会把它标记为 FAIL
+  impact: 每次访问这样的内存都会使服务器停顿数毫秒；保存时要读取全部内容，其他节点可能会把它标记为 FAIL。
   explain: "服务器在一个线程中随机访问内存。如果一部分内存在磁盘上，每次这样的访问都会使一切停顿，直到磁盘应答。保存或全量同步会读取全部内存，节点可能停顿超过节点超时。"
   fix:
     - 释放或增加主机的内存，然后以 root 身份让内核尽量不使用交换空间。
@@ -204,32 +207,32 @@ swapped-out:
 volatile-policy-without-ttl:
   title: 淘汰策略几乎找不到可以淘汰的键
   message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中只有 {expires} 个设了"
-  impact: 达到 maxmemory 时（已使用 {percent}%），它先淘汰这些键，然后以 OOM 拒绝写入：效果等同于 noeviction
+  impact: 达到 maxmemory 时（已使用 {percent}%），它先淘汰这些键，然后以 OOM 拒绝写入：效果等同于 noeviction。
   explain: "volatile 策略只淘汰设置了过期时间的键。如果客户端写入时不设置（SET 忘记了 EX，或覆盖键时去掉了过期时间），就没有可淘汰的键。手动查看：INFO keyspace 中的 expires 与 keys。"
   fix:
     - 找出没有 TTL 的键前缀，并让应用程序为它们设置 TTL。
     - 如果数据只是缓存，也可以在所有服务器上把 maxmemory-policy 改为 allkeys-lru。此后任何键都可能被淘汰。
 keys-pile-up:
   title: 一类键占满了主节点
-  message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们是队列库保存的、没有 TTL 的任务或结果"
-  impact: "它们永不过期，挤占了其他数据的空间"
+  message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们是队列库保存的、没有 TTL 的任务或结果"
+  impact: "它们永不过期，挤占了其他数据的空间。"
   explain: "在内存将满的主节点上，扫描会按名字的前缀对抽样的键分组。名字不会被保存。"
   fix:
     - "根据键前缀找到队列，并确认它的 worker 在运行。\
       限制已完成作业的保留时间（removeOnComplete、result_expires 或 result_ttl）。"
   cases:
     benchmark:
-      message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们可能是基准测试留下的"
+      message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们可能是基准测试留下的"
       fix:
         - 找出压测键的前缀；如果不再需要，就删除这些键。
     ttl_missing:
-      message: "前缀相同的一类键占了 {node:node} 上 {percent} % 的数据，它们大多缺少其中一部分键所具有的 TTL"
+      message: "前缀相同的一类键占了 {node:node} 上 {percent}% 的数据，它们大多缺少其中一部分键所具有的 TTL"
       fix:
         - 找出该前缀，并让应用程序每次写入这些键时都设置 TTL。不带选项的 SET 会清除已有的 TTL。
 limit-below-maxmemory:
   title: 容器的内存限制不高于 maxmemory
   message: "{place}：{workload} 的内存限制是 {limit_bytes:bytes}，而 maxmemory 是 {maxmemory:bytes}"
-  impact: 服务器还没来得及淘汰键或拒绝写入，就会被内核杀死
+  impact: 服务器还没来得及淘汰键或拒绝写入，就会被内核杀死。
   explain: |
     maxmemory 只限制数据。进程需要更多内存：碎片、复制缓冲区，以及子进程保存期间被修改的页。
     达到限制的容器会被杀死，退出码为 137。

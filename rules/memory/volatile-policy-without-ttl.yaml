@@ -14,12 +14,14 @@ sql: |
   ) AS k ON k.node = m.node
   WHERE m.policy LIKE 'volatile%' AND m.limit_bytes > 0 AND k.keys >= 100 AND k.expires * 20 < k.keys
     AND m.used_bytes * 2 > m.limit_bytes
-message: "{node:node} may evict only keys with a TTL ({policy}), and {expires} of its {keys:number} keys have one"
-impact: "at maxmemory ({percent} % used) it evicts those and then refuses writes with OOM: it acts as noeviction"
+message: >-
+  {node:node} can evict only keys with a TTL ({policy}), but a TTL is set on {expires} of its {keys:number} keys
+impact: >-
+  The node is at {percent}% of maxmemory. At the limit, it will run out of keys to evict and reject writes with OOM.
 explain: |
-  Volatile policies evict keys with a TTL only. Where clients write without one (a SET that forgets EX, or that drops
-  the TTL of a key by overwriting it) there is nothing to evict.
-  By hand: expires versus keys in INFO keyspace.
+  Volatile policies evict keys with a TTL only. Where clients write without one (a SET that omits EX, or that drops the
+  TTL of a key by overwriting it) there is nothing to evict.
+  To check manually: expires versus keys in INFO keyspace.
 breaks: [memory]
 explains: [clients/commands-refused]
 evidence:

@@ -1,4 +1,4 @@
-title: One address leads to several servers, among them a master
+title: One address is load-balanced across several servers, including a master
 severity: error
 applies: ">=3.0"
 for: replication
@@ -14,11 +14,11 @@ sql: |
   -- Replicas may share an address for reads, and a managed service has proxies of its own.
   WHERE p.kind = 'same-server' AND p.ok = 0 AND 'master' IN (n.role, p.detail) AND n.service IS NULL
 message: >-
-  connections to {node:node} are spread over a master and its replicas, by a load balancer, a Kubernetes Service or DNS
-impact: "a write fails with READONLY if its connection lands on a replica"
+  A load balancer, Kubernetes Service or DNS distributes connections to {node:node} across a master and its replicas
+impact: "Writes fail with READONLY on connections that reach a replica."
 explain: |
   Every server process has its own run_id, and new connections to this address showed different ones. Servers do not
-  share data unless one replicates from the other, and only the master takes writes.
+  share data unless one replicates from the other, and only the master accepts writes.
   By hand: run redis-cli INFO server several times, and compare run_id.
 breaks: [routing]
 evidence:
@@ -34,8 +34,8 @@ fix:
 cases:
   masters:
     message: >-
-      connections to {node:node} are spread over independent masters, by a load balancer, a Kubernetes Service or DNS
-    impact: "what one connection writes, the next does not find"
+      A load balancer, Kubernetes Service or DNS distributes connections to {node:node} across independent masters
+    impact: "Keys written on one connection may be missing on the next."
 tests:
   - name: a Service in front of three masters
     given:

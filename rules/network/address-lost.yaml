@@ -1,4 +1,4 @@
-title: A live node is unreachable because it announces the wrong address
+title: A running node is unreachable at the address that it announces
 severity: critical
 client_effect: wrong_address
 applies: ">=3.0"
@@ -25,28 +25,27 @@ sql: |
     AND (SELECT COUNT(*) FROM broken_connection AS b
       WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
 message: >-
-  {observers:plural(node)} can't direct clients to {node}, a {role} with {slot_count:plural(slot)}: it announces
+  {observers:plural(node)} can't redirect clients to {node} ({role}, {slot_count:plural(slot)}). That node announces
   {address}, {how}
-impact: "clients and replicas are sent to the wrong place, while cluster_state stays ok and there is no failover"
+impact: "Clients and replicas are sent to the wrong address. There is no failover, and cluster_state stays ok."
 words:
   how:
-    bound_elsewhere: "where nothing listens; its machine has a server bound to another address"
+    bound_elsewhere: "but the server on its host is bound to a different address"
     refused: >-
-      where both ports refuse connections, though the node is alive: its bind setting lacks that address, or the address
-      is wrong
+      where the client and bus ports refuse connections. The address is wrong or missing from the bind setting
     unreachable: >-
-      where client and bus port both fail: it is bound to another address, announces a wrong one, or a firewall blocks
-      both
-    loopback: "where each node reaches itself"
-    duplicate: "an address that another node's machine also has"
-    other_node: "where another node answers, or two machines have that address"
-    forwarded: "where clients reach another node: its port is forwarded"
+      where the client and bus ports are unreachable. Either bind or the address is wrong, or a firewall blocks both
+      ports
+    loopback: "a loopback address that other hosts can't reach"
+    duplicate: "but the host of another node has the same IP address"
+    other_node: "but a different node responds there, or two hosts have the same IP address"
+    forwarded: "but that port is forwarded to a different node"
   address:
     unknown_address: "another node's address"
 explain: |
-  A node tells the others its address with each message, and they pass it on to clients. A wrong cluster-announce-ip, a
-  copied config file or an address that changed under a container misdirects all of them. The node itself keeps its
-  links to the others, so it counts as alive.
+  A node announces its address in every cluster bus message, and the other nodes pass it on to clients. A wrong
+  cluster-announce-ip, a copied config file or a changed container address misdirects all of them. The node itself keeps
+  its links to the other nodes, so it is not marked FAIL.
   By hand: CLUSTER NODES on the other nodes shows it without an address (noaddr), or disconnected.
 breaks: [address, migration]
 explains: [topology/ghost-node, topology/shard-down, topology/replica-follows-dead-or-replica,
@@ -55,7 +54,7 @@ evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}",
       text: "{id}, {role}, {slot_count:plural(slot)}: no working address" }
 falsepositives:
-  - "A node that has lost its nodes.conf: that is node-identity-lost."
+  - "A node that has lost its nodes.conf. See node-identity-lost."
 references: ["redis/redis#2527", "redis/redis#7460"]
 fix:
   - advice:
@@ -131,7 +130,7 @@ cases:
       JOIN member AS o ON o.node = a.node AND o.id <> m.id
       WHERE m.answered = 0 AND m.observers > 0 AND m.fail_votes + m.pfail_votes = 0
     evidence:
-      - { source: "{address}", text: "answers as {other}" }
+      - { source: "{address}", text: "responds as {other}" }
     fix:
       - advice:
           - text: As root, find the NAT rule that forwards the client port, and remove it. The rule may also be on a
@@ -149,8 +148,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.peer AS peer, r.slots AS slots, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'owner-without-address'
-    message: "{node:node} has no address for {peer}, the master of the slots {slots}"
-    impact: "clients that ask this node for those slots are redirected to an empty address, and there is no failover"
+    message: "{node:node} has no address for {peer}, the master of slots {slots}"
+    impact: "The node redirects requests for those slots to an empty address, and there is no failover."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -184,7 +183,7 @@ tests:
   - name: healthy for the others, unreachable from here
     given: { member: [{ id: aa, node: "h:9001", role: master, slot_count: 10, observers: 2, elsewhere: 1 }] }
     expect: []
-  - name: two machines have its address, and a port that is forwarded to another node
+  - name: two hosts have its address, and a port that is forwarded to another node
     given:
       member:
         - { id: aa, node: node aa, role: master, slot_count: 10, observers: 5 }

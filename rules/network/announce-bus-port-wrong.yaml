@@ -26,21 +26,23 @@ sql: |
         SELECT 1 FROM broken_connection AS b WHERE b.purpose = 'bus' AND b.target = n.node AND b.origin <> 'rcdoctor'
       ) END
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
-impact: "only its outgoing connections keep it alive in the cluster; new nodes can't join through it"
+impact: "The node stays in the cluster only through its outgoing connections. New nodes can't join through it."
 explain: |
   cluster-announce-bus-port tells the other nodes at which port to reach this one's cluster bus. It is meant for
   containers and NAT, where the port outside differs. Here nothing listens on the announced port. As its own pings still
-  go out, the others do not mark it fail, and cluster_state stays ok.
-  By hand: in CLUSTER NODES of the others the number after the @ is the wrong one, and the link state is disconnected.
+  go out, the other nodes do not mark it FAIL, and cluster_state stays ok.
+  By hand: in CLUSTER NODES of the other nodes the number after the @ is the wrong one, and the link state is
+  disconnected.
 breaks: [bus, saved_settings]
 explains: [network/bus-port-blocked]
 evidence:
   - { node: node, config: cluster-announce-bus-port }
   - { source: "probe of port {announced} on {host} from here", text: "{probe}" }
-  - { source: "CLUSTER NODES of the others", text: "{disconnected} of {observers} are disconnected" }
+  - { source: "CLUSTER NODES of the other nodes", text: "{disconnected} of {observers} nodes show the link as
+      disconnected" }
 falsepositives:
-  - "NAT or containers: the announced port is forwarded, and the others are connected."
-  - "The port is right and a firewall closes it: that is bus-port-blocked."
+  - "NAT or containers: the announced port is forwarded, and the other nodes are connected."
+  - "The port is correct and a firewall blocks it. See bus-port-blocked."
 references: ["docker-library/redis#190", "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - title: "make {node} announce its actual bus port"
@@ -71,7 +73,7 @@ cases:
       WHERE n.bus_port <> n.listening_bus_port
     message: "{node:node} announces bus port {announced}, but listens on {listening}"
     cause: "tls-cluster was changed without a restart"
-    impact: "the other nodes can't connect to this node, and will consider it down"
+    impact: "The other nodes can't connect to this node, and will consider it down."
     evidence:
       - { node: node, config: tls-cluster }
       - { source: "probe of port {announced} from here", text: "{probe}" }
@@ -97,8 +99,9 @@ cases:
       JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node AND p.result = 'open'
       WHERE (n.bus_port - 10000, n.listening_bus_port - 10000)
         IN (VALUES (n.plain_port, n.tls_port), (n.tls_port, n.plain_port))
-    message: "{node:node} announces bus port {announced}, but with tls-cluster {tls} a restart opens port {next_port}"
-    impact: "nothing fails yet; after CONFIG REWRITE and a restart, the other nodes could not connect to this node"
+    message: "{node:node} announces bus port {announced}, but will listen on port {next_port} after a restart because
+      tls-cluster is set to {tls}"
+    impact: "After CONFIG REWRITE and a restart, the other nodes will be unable to connect to this node."
     evidence: [{ node: node, config: cluster-announce-bus-port }, { node: node, config: tls-cluster }]
     fix:
       - advice:

@@ -31,7 +31,7 @@ tests:
       connect_failure:
         - { client: h2, server: "10.9.9.9:7001", server_host: 10.9.9.9, count: 1, syns: 4, first_frame: 9 }
     expect: [{ node: "10.9.9.9:7001", count: 1 }]
-  - name: in a capture, another server of the machine is down
+  - name: in a capture, another server of the host is down
     given:
       bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
       connect_failure:
@@ -50,7 +50,7 @@ tests:
         - { client: h2, server: "h1:16312", server_host: h1, outcome: refused, count: 9, syns: 9, first_frame: 9 }
       flow: [{ server: "h1:16302", kind: resp, server_bytes: 9 }]
     expect: [{ node: "h1:16312", announced: "h1:16312", real: "h1:16302", count: 9 }]
-  - name: in a capture, the usual port of a node that was restarted, one that is back, one that is gone, no answer
+  - name: in a capture, the usual port of a node that was restarted, one that is back, one that is down, no answer
     given:
       bus_node:
         - { node: "h1:7001", bus_port: 17001, host: h1, last_frame: 50 }

@@ -1,4 +1,4 @@
-title: A node announces an address at which it does not answer
+title: A node announces an address at which it is unreachable
 severity: error
 fix_kind: choice
 client_effect: wrong_address
@@ -17,15 +17,15 @@ sql: |
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
     -- From outside, only the peers' links tell that an address is wrong, and they don't use the client port.
     AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
-message: "{node:node} announces {claimed}, where it does not answer"
-impact: "clients are sent there by MOVED and fail, and replicas can't connect; cluster_state stays ok"
+message: "{node:node} announces the address {claimed}, but is not reachable there"
+impact: "Redirected clients and replicas can't connect to the node, although cluster_state stays ok."
 explain: |
-  cluster-announce-ip and cluster-announce-port are what a node tells the others about itself, and what they tell
-  clients. They are meant for containers and NAT. A value copied from another machine, or left from an old network or
-  port mapping, leads to an address where nothing, or another node, answers.
-  Existing bus connections stay up, so no node is marked fail; clients and replicas are the ones that notice. In a
-  capture the node's own messages show its true address.
-  By hand: CLUSTER MYID at the announced address fails or gives another id.
+  cluster-announce-ip and cluster-announce-port set the address that a node announces to other nodes and, through them,
+  to clients. They are meant for containers and NAT. A value copied from another host, or left from an old network or
+  port mapping, leads to an address where nothing, or another node, responds.
+  Existing bus connections stay up, so no node is marked FAIL; only clients and replicas are affected. In a capture the
+  node's own messages show its true address.
+  By hand: CLUSTER MYID at the announced address fails or returns a different node ID.
 breaks: [address, saved_settings]
 explains: [topology/machine-unreachable, traffic/bus-port-refused]
 replaces: [network/announce-port-wrong, traffic/announced-address-wrong]
@@ -35,7 +35,7 @@ evidence:
 falsepositives:
   - "rcdoctor runs outside the network in which that address is valid: test from where the clients are."
   - "The announced address is another route to the same node."
-  - "NAT on purpose: then nobody fails to connect."
+  - "NAT is intended. In that case no connections fail."
 references:
   - "redis/redis#6811"
   - "redis/redis#2527"
@@ -57,7 +57,7 @@ fix:
         rcdoctor: scan {node}
 cases:
   port:
-    title: A node announces a client port at which it does not answer
+    title: A node announces a client port at which it is unreachable
     fix:
       - title: "make {node} announce its actual port"
         risk: safe
@@ -79,8 +79,8 @@ cases:
     sql: |
       SELECT c.node AS node, c.source AS place FROM container AS c
       WHERE c.announces = 'loopback' AND c.cluster_enabled = 1
-    message: "{place}: {node:node} announces a loopback address, which in each other container means that container"
-    impact: "the nodes can't reach each other, and redis-cli --cluster create waits forever"
+    message: "{place}: {node:node} announces a loopback address, which other containers can't reach"
+    impact: "The nodes can't reach each other, and redis-cli --cluster create waits forever."
     evidence: [{ node: node, config: cluster-announce-ip }]
     fix:
       - advice:
@@ -110,7 +110,7 @@ cases:
           WHERE a.address = m.host || ':' || IIF(m.announced_ip IS NULL OR m.announced_ip = m.host, m.usual, m.port)
         ), m.host) AS real
       FROM sender AS m
-      -- Its client port or its bus port there; another server of that machine may well be down.
+      -- Its client port or its bus port there; another server of that host may well be down.
       JOIN connect_failure AS c ON (c.server = m.node OR c.node = m.node) AND c.syns >= 3
       WHERE m.announced_ip <> m.host AND c.server_host = m.announced_ip
         OR c.server = m.node AND c.outcome = 'refused' AND m.last_frame > c.first_frame
@@ -121,12 +121,12 @@ cases:
           )
       GROUP BY m.node
     message: >-
-      {node:node} announces {announced}, where {client} can't connect; the node itself is at {real:address}:
-      {count:plural(attempt)}, first in frame {first_frame}
-    impact: "nodes and clients that learn the address can't reach the node"
+      {node:node} announces {announced}, but its actual address is {real:address}. {client} can't connect to the
+      announced address ({count:plural(attempt)}, first in frame {first_frame})
+    impact: "Nodes and clients that use the announced address can't reach the node."
     evidence:
-      - { source: "{node:node}", text: "announces {announced} and speaks from {host}: frame {frame}" }
-      - { source: "{client} to {announced}", text: "connecting fails: first in frame {first_frame}" }
+      - { source: "{node:node}", text: "announces {announced} but sends from {host}: frame {frame}" }
+      - { source: "{client} to {announced}", text: "connection failed: first in frame {first_frame}" }
     fix:
       - advice:
           - text: Make the node announce its actual address.
@@ -138,7 +138,7 @@ cases:
             on: real_node
             set: cluster-announce-port 0
   for_clients:
-    title: A node announces an address for clients at which it does not answer
+    title: A node announces a client address at which it is unreachable
     key: [node]
     sql: |
       -- Valkey lists this address in its replies to clients, and uses the real one on the bus.
@@ -151,9 +151,9 @@ cases:
       WHERE c.address <> c.node
         AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
       GROUP BY c.node
-    message: "clients are sent to {claimed} for {node:node}, where it does not answer from here"
-    cause: "it announces that with {setting}"
-    impact: "clients that can't reach it there either fail after a MOVED; the nodes themselves are not affected"
+    message: "Clients of {node:node} are redirected to {claimed}, where rcdoctor can't reach the node"
+    cause: "the address is set by {setting}"
+    impact: "Clients that can't reach that address fail after a MOVED redirect. Traffic between nodes is not affected."
     evidence:
       - { node: node, config: "{setting}" }
       - { source: "connect to {claimed}", text: "{result}" }

@@ -1,5 +1,5 @@
 tests:
-  - name: one of two machines runs a node on loopback, and other services use the other addresses
+  - name: one of two hosts runs a node on loopback, and other services use the other addresses
     given:
       node: [{ node: "a:1", host: a, port: 1, state: refused }, { node: "b:1", host: b, port: 1, state: refused }]
       host_process: [{ node: "a:1", machine: db1 }]

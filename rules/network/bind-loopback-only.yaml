@@ -1,4 +1,4 @@
-title: A node listens on loopback only, where others can't reach it
+title: A node listens only on a loopback address
 severity: error
 applies: ">=3.0"
 proved_by_files: true
@@ -24,7 +24,7 @@ sql: |
       WHERE f.node = c.node AND f.deployment <> g.deployment)
   GROUP BY c.node
   UNION ALL
-  -- Nothing listens at the address that the others have for it, but something does on its machine's loopback address.
+  -- Nothing listens at the address that the others have for it, but something does on its host's loopback address.
   SELECT n.node, l.address, 'sockets', (SELECT MIN(x.node) FROM node AS x WHERE x.node <> n.node), l.machine,
     n.host, NULL
   FROM node AS n
@@ -35,16 +35,16 @@ sql: |
   WHERE n.state = 'refused' AND n.host NOT IN ('127.0.0.1', '::1', 'localhost')
     AND NOT EXISTS (SELECT 1 FROM listener AS x WHERE x.machine = l.machine AND x.port = n.port AND x.address = n.host)
   GROUP BY n.node
-message: "{node:node} listens on {value} only, where machines such as that of {other:node} can't reach it"
+message: "{node:node} listens only on {value}, so nodes on other hosts, such as {other:node}, can't reach it"
 impact: >-
-  other machines can't reach it{#cluster}; its outgoing cluster bus connections come from the loopback address and
-  fail{/cluster}
+  Other hosts can't connect to the node.{#cluster} Its outgoing cluster bus connections also fail, because they use the
+  loopback address.{/cluster}
 words:
   source:
     sockets: "sockets of {machine}"
 explain: |
-  bind decides on which addresses a server listens, and from 3.2 on the shipped redis.conf says 127.0.0.1. A node also
-  makes its bus connections from the first of these addresses, so they can't leave the machine; the log repeats
+  bind sets the addresses on which a server listens, and since 3.2 the default redis.conf sets it to 127.0.0.1. A node
+  also makes its bus connections from the first of these addresses, so they can't leave the host; the log repeats
   "creating socket: Invalid argument".
   By hand: CONFIG GET bind, and the log of the node.
 breaks: [connections]
@@ -53,7 +53,7 @@ explains: [sentinel/quorum-unreachable, replication/master-down, topology/cluste
 evidence:
   - { source: "{source}", text: "bind {value}" }
 falsepositives:
-  - "All nodes on one machine: a lab."
+  - "All nodes run on one host, as in a test cluster."
 references: ["redis/redis#2648", "redis/redis#4790"]
 fix:
   - advice:
@@ -82,16 +82,16 @@ cases:
       WHERE a.complete = 1 AND c.value IN ('127.0.0.1', '127.0.0.1 -::1', '127.0.0.1 ::1', '::1', 'localhost')
       GROUP BY a.node
     message: >-
-      {node:node} listens on {value} only, so {other:node} can't reach it unless a proxy in its container or pod
-      forwards both ports
-    impact: "the nodes can't form a cluster, and clients can't connect"
+      {node:node} listens only on {value}, so {other:node} can't reach it unless a proxy in its container or pod
+      forwards the client and bus ports
+    impact: "The nodes can't form a cluster, and clients can't connect."
     evidence: [{ source: "{source}", text: "bind {value}" }]
     fix:
       - advice:
           - text: Set a password, and then replace the line at {source}.
             config: bind 0.0.0.0
 tests:
-  - name: the shipped value in a cluster over machines
+  - name: the shipped value in a cluster over hosts
     given:
       config: [{ node: "10.0.0.1:7000", name: bind, value: "127.0.0.1 -::1", origin: live }]
       placement: [{ node: "10.0.0.2:7000", loopback: 0 }]

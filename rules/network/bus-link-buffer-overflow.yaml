@@ -1,4 +1,4 @@
-title: A node dropped bus links because their buffers were full
+title: A node dropped cluster bus links because their buffers were full
 severity: warning
 applies: ">=7.0"
 key: [node]
@@ -6,18 +6,18 @@ subjects: [node]
 sql: |
   SELECT i.node AS node, i.links_over_limit AS dropped FROM cluster_info AS i WHERE i.links_over_limit > 0
 message: >-
-  {node:node} has dropped bus links {dropped} times: messages, usually large ones of PUBLISH, exceeded
-  cluster-link-sendbuf-limit
-impact: "each time the two nodes lose contact, which may cause a needless failover"
+  {node:node} has dropped cluster bus links {dropped} times because cluster-link-sendbuf-limit was exceeded. The usual
+  cause is large PUBLISH messages
+impact: "Each dropped link disconnects two nodes, which may cause an unnecessary failover."
 explain: |
   cluster-link-sendbuf-limit (7.0+) limits the data queued for one other node. A link that exceeds it is closed and
-  reopened. What fills it is nearly always PUBLISH: without sharded channels every message goes to every node.
+  reopened. The cause is nearly always PUBLISH: without sharded channels every message goes to every node.
   By hand: CLUSTER INFO shows total_cluster_links_buffer_limit_exceeded, CLUSTER LINKS the buffers.
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "total_cluster_links_buffer_limit_exceeded:{dropped}" }
   - { node: node, config: cluster-link-sendbuf-limit }
 falsepositives:
-  - "The counter runs from the start of the process: it may be long past."
+  - "The counter is cumulative since startup, so the drops may be old."
 references: ["redis/redis#10863", "redis/redis#14310"]
 fix:
   - advice:

@@ -9,7 +9,7 @@ tests:
             first_frame: 5 }
       bus_node: [{ node: "h2:7001", last_frame: 90 }]
     expect: []
-  - name: in a capture, the machine is gone
+  - name: in a capture, the host is down
     given:
       connect_failure:
         - { client: h1, server: "h2:17001", node: "h2:7001", outcome: unanswered, bus: 1, count: 1, syns: 3,
@@ -56,7 +56,7 @@ tests:
         - { origin: "h:3", target: "h:1", purpose: bus, layer: packets, probed: 0 }
         - { origin: "h:2", target: "h:3", purpose: bus, layer: packets, probed: 1 }
     expect: []
-  - name: in a capture, the machine that fails to connect is cut off itself
+  - name: in a capture, the host that fails to connect is cut off itself
     given:
       connect_failure:
         - { client: a, node: "b:1", outcome: unanswered, bus: 1, syns: 9, first_frame: 9, last_frame: 90 }

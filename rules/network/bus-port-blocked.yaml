@@ -1,4 +1,4 @@
-title: A node answers clients, but its cluster bus port is blocked
+title: The cluster bus port of a node is blocked
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -41,39 +41,40 @@ sql: |
     OR t.tried * 2 > m.observers
     OR p.result IS NOT 'open' AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
   )
-message: "{node:node} answers clients but not the other nodes"
-cause: "bus port {bus_port} is blocked"
-impact: "if both directions close, a healthy node is marked fail and replaced; new nodes can't join through it"
+message: "{node:node} responds to clients, but the other nodes can't connect to it"
+cause: "cluster bus port {bus_port} is blocked"
+impact: "New nodes can't join through this node. If its outgoing connections also fail, it will be marked FAIL and may
+  be failed over."
 words:
   itself:
-    sending: "though the node itself is sending"
-    silent: "and the node itself is silent"
+    sending: "The node is still sending packets"
+    silent: "The capture shows no later bus messages from the node"
 explain: |
   Every node has two ports: one for clients, and one on which the nodes talk to each other, the cluster bus. Unless
   configured otherwise the bus port is the client port plus 10000, a rule that appears in no config file and is
   forgotten in many firewalls.
-  Each node opens bus connections to all others and pings them. A ping without an answer for cluster-node-timeout means
-  "this node has failed". When only one direction is blocked, the node's own pings still get through and the others
+  Each node opens bus connections to all others and pings them. A node that does not reply within cluster-node-timeout
+  is marked PFAIL. When only one direction is blocked, the node's own pings still get through and the other nodes
   consider it alive. So cluster_state stays ok everywhere until something else breaks as well.
-  A wrong announced bus port (cluster-announce-bus-port) has the same effect: the others use the wrong port.
+  A wrong announced bus port (cluster-announce-bus-port) has the same effect: the other nodes use the wrong port.
   In a capture, SYNs to the bus port are neither answered nor refused.
   By hand: CLUSTER NODES on the other nodes shows an old ping-sent time for it (fifth field), and nc -vz HOST BUSPORT
-  from their hosts fails. The link state column flips, so do not trust it alone.
+  from their hosts fails. The link state column alternates between values, so do not trust it alone.
 symptom_of: [connections]
 breaks: [replication, bus, election, commands]
 explains: [slots/slot-uncovered]
 replaces: [traffic/bus-port-blocked]
 evidence:
-  - { source: "connections from the machines of other nodes", text: "{tried} fail" }
+  - { source: "connections from the hosts of other nodes", text: "{tried} fail" }
   - { source: "probe of port {bus_port} on {host} from here", text: "{probe}" }
-  - { source: "CLUSTER NODES of the others",
+  - { source: "CLUSTER NODES of the other nodes",
       text: "{waiting:plural(node)} waiting for a ping reply, the longest for {ping_age_seconds:duration}" }
-  - { source: "CLUSTER NODES of the others", text: "{votes} of {observers} suspect it or mark it fail" }
+  - { source: "CLUSTER NODES of the other nodes", text: "{votes} of {observers} nodes mark the node PFAIL or FAIL" }
 falsepositives:
   - "rcdoctor runs outside the firewall: the bus port is closed for it, and the nodes reach each other fine."
-  - "The node is frozen or down: then its client port does not answer either."
-  - "The observer itself is cut off: it waits for answers from nearly everybody."
-  - "A fail mark that stays after the node came back, while its bus port is open and its pings are answered."
+  - "The node is frozen or down. In that case, its client port does not respond either."
+  - "The observing node is itself isolated, and gets no replies from most nodes."
+  - "A FAIL flag remains after the node has recovered, although its bus port is open and it replies to pings."
 references:
   - "redis/redis#5881"
   - "redis/redis#13268"
@@ -93,7 +94,7 @@ fix:
         run: CONFIG GET cluster-announce-bus-port
 cases:
   capture:
-    title: The bus port of a node can't be reached
+    title: The cluster bus port of a node is unreachable
     subjects: { node: node, client: about }
     sql: |
       WITH failure AS (
@@ -104,11 +105,11 @@ cases:
       SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
         SUM(c.count) AS count, MIN(c.first_frame) AS first_frame, IIF(c.sends, 'sending', 'silent') AS itself
       FROM failure AS c
-      -- A machine that is cut off reaches no node, which says nothing about their ports.
+      -- A host that is cut off reaches no node, which says nothing about their ports.
       WHERE COALESCE(
           (SELECT MAX(m.last_frame) FROM bus_message AS m WHERE m.source = c.client) * 2 > c.first_frame + c.last_frame,
           1)
-        -- Where the client port of a silent node does not answer either, its machine is gone: node-failed.
+        -- Where the client port of a silent node does not answer either, its host is down: node-failed.
         AND (c.sends OR NOT (
           EXISTS (
             SELECT 1 FROM connect_failure AS p WHERE p.server = c.node AND p.outcome = 'unanswered' AND p.syns >= 2
@@ -119,12 +120,12 @@ cases:
         ))
       GROUP BY c.node, c.server
     message: >-
-      the bus port {server:node} of {node:node} does not answer: {count:plural(SYN)} from {hosts:plural(host)},
-      {itself}, first in frame {first_frame}
-    impact: "the others can't ping it; after the node timeout they consider it failed"
+      The cluster bus port of {node:node} ({server:node}) did not respond to {count:plural(SYN)} from
+      {hosts:plural(host)} (first in frame {first_frame}). {itself}
+    impact: "The other nodes can't ping this node, and consider it failed after cluster-node-timeout."
     evidence:
       - { source: "{client} to {server:node}",
-          text: "SYN without answer, {count:plural(time)}: first in frame {first_frame}" }
+          text: "unanswered SYN, {count:plural(time)}: first in frame {first_frame}" }
     fix:
       - advice:
           - text: As root, open the bus port to all other nodes.
@@ -134,14 +135,15 @@ cases:
             where: local
             read_only: true
   reported:
-    title: New nodes do not meet on the cluster bus
+    title: New nodes have not connected to each other on the cluster bus
     severity: warning
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'join-hangs'
-    message: "the output ends while redis-cli waits for the nodes to meet: their bus ports may be closed"
-    impact: "the cluster is not created"
+    message: "The output ends with redis-cli still waiting for the cluster to join. The cluster bus ports of the nodes
+      may be blocked"
+    impact: "The cluster is not created."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -189,7 +191,7 @@ tests:
       probe: [{ kind: bus-port, node: "h:9001", result: timed_out }]
       bus_silence: [{ observer: "h:9002", node: "h:9001", ping_age_ms: 1000 }]
     expect: [{ node: "h:9001" }]
-  - name: the machines of most others fail to reach it
+  - name: the hosts of most others fail to reach it
     given:
       node: [{ node: "h:9001", host: h, port: 9001, state: answered, bus_port: 19001 }]
       member: [{ node: "h:9001", observers: 3, fail_votes: 0, pfail_votes: 0, disconnected_votes: 0 }]

@@ -1,4 +1,4 @@
-title: A node announces an outside address, and its bus port is not published
+title: A node announces an external address but does not publish its bus port
 severity: warning
 applies: ">=4.0"
 key: [node]
@@ -8,7 +8,7 @@ sql: |
   FROM container AS c
   WHERE c.announces = 'outside' AND c.bus_published = 0 AND c.cluster_enabled = 1
 message: "{place}: {node:node} publishes port {port}, but not its bus port {bus_port}"
-impact: "if the announced address is that of the host, the nodes can't reach each other and the cluster does not form"
+impact: "If the announced address belongs to the host, the nodes can't reach each other and the cluster does not form."
 explain: |
   Nodes connect to each other at the address that they announce, on the bus port: the client port + 10000, or
   cluster-port. If only the client port is published there, redis-cli --cluster create waits for the cluster to join

@@ -11,8 +11,8 @@ sql: |
   WHERE e.kind = 'port-too-high' AND COALESCE(e.since_start, 1) = 1
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0)
 message: "{node:node} did not start"
-cause: "its client port + 10000 is out of range"
-impact: "the cluster has one node fewer than planned, and as a daemon the server only logged the error"
+cause: "its cluster bus port (client port + 10000) is above 65535"
+impact: "The cluster has one node fewer than planned. A daemonized server reports this error only in its log."
 explain: |
   The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a
   client port above 55535 can't work: "port number too high. Cluster communication port is 10,000 port numbers higher".
@@ -20,7 +20,7 @@ explain: |
 breaks: [startup]
 evidence:
   - { source: "{log}", text: "{text}" }
-  - { source: "its bus port", text: "{bus_port}" }
+  - { source: "bus port", text: "{bus_port}" }
 falsepositives:
   - "The port was changed since, and the server has not been started again."
 references: ["src/cluster.c"]

@@ -6,7 +6,7 @@ tests:
         - { sender: "h2:7001", source: h2, type: PUBLISH, bytes: 4000, count: 400, first_frame: 9 }
         - { sender: "h1:7001", source: h1, type: PING, bytes: 10000, count: 400, first_frame: 1 }
     expect: []
-  - name: in a capture, the nodes of one machine, each with a share
+  - name: in a capture, the nodes of one host, each with a share
     given:
       bus_message:
         - { sender: "127.0.0.1:7001", source: 127.0.0.1, type: PUBLISH, bytes: 450000, count: 400, first_frame: 9 }

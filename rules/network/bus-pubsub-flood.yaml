@@ -1,10 +1,10 @@
-title: The cluster bus carries mostly PUBLISH
+title: Most cluster bus traffic consists of PUBLISH messages
 severity: warning
 applies: ">=4.0"
 key: [node]
 subjects: [node]
 parameters:
-  percent: { default: 50, unit: "%", meaning: share of the messages of the bus from which they count as a flood }
+  percent: { default: 50, unit: "%", meaning: percentage of cluster bus messages at which PUBLISH traffic is reported }
 sql: |
   SELECT i.node AS node, i.publish_sent AS publish_sent, i.messages_sent AS messages_sent,
     i.publish_sent * 100 / i.messages_sent AS percent, n.uptime_seconds AS uptime_seconds
@@ -13,11 +13,12 @@ sql: |
   -- More than half of the messages, and more than 100 each second since the start.
   WHERE i.publish_sent * 100 > i.messages_sent * :percent
     AND i.publish_sent > n.uptime_seconds * 100 AND i.publish_sent > 100000
-message: "{percent} % of the bus messages of {node:node} are PUBLISH ({publish_sent:number})"
-impact: "pings wait behind them: nodes are suspected needlessly, and bus buffers grow"
+message: "{percent}% of the cluster bus messages sent by {node:node} are PUBLISH ({publish_sent:number} messages)"
+impact: "Pings queue behind Pub/Sub messages, so healthy nodes may be marked PFAIL. Cluster bus buffers also grow."
 explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
-  Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is there for pings and votes.
+  Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is designed for pings and
+  votes.
   By hand: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
 breaks: [speed, bus]
 explains: [network/packet-loss, traffic/big-request]
@@ -25,7 +26,7 @@ replaces: [traffic/bus-pubsub-flood]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
 falsepositives:
-  - "Counters run from the start of the process: a flood in the past still shows for a while."
+  - "The counters are cumulative since startup, so a past burst remains visible for a while."
   - "A quiet cluster with a few messages: few bytes in total."
 references:
   - "redis/redis#2672"
@@ -39,7 +40,8 @@ fix:
 cases:
   capture:
     parameters:
-      percent: { default: 80, unit: "%", meaning: "share of the bytes of the bus from which they count as a flood" }
+      percent: { default: 80, unit: "%", meaning: "percentage of cluster bus bytes at which PUBLISH traffic is reported"
+        }
     sql: |
       SELECT m.sender AS node, SUM(m.bytes) AS bytes, SUM(m.count) AS count,
         SUM(m.bytes) * 100 / t.bytes AS percent, MIN(m.first_frame) AS first_frame
@@ -49,9 +51,10 @@ cases:
       GROUP BY m.sender
       HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND (SUM(m.count) >= 200 OR SUM(m.bytes) >= 4194304)
     message: >-
-      {percent} % of the bytes on the bus are Pub/Sub messages from {node:node}: {count:plural(message)}, {bytes:bytes}
+      Pub/Sub messages from {node:node} make up {percent}% of the bytes on the cluster bus ({count:plural(message)},
+      {bytes:bytes})
     evidence:
-      - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: from frame {first_frame} on" }
+      - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: first in frame {first_frame}" }
 tests:
   - name: a flood
     given:

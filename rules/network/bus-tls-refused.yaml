@@ -1,4 +1,4 @@
-title: The other nodes get no answer over TLS, though the bus port is open
+title: TLS connections to the cluster bus port of a node fail
 severity: critical
 applies: ">=6.0"
 for: cluster
@@ -24,15 +24,15 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'accept-failed' AND e.age_seconds < 600
   GROUP BY l.node
   HAVING COUNT(*) * 2 > m.observers
-message: "{node:node} and {peers} of {observers:plural(other node)} can't communicate on the bus"
-cause: "its port {bus_port} is open, but TLS fails"
-impact: "the node and the others consider each other down: a master is replaced, a replica gives no protection"
+message: "{node:node} can't communicate with {peers} of {observers:plural(other node)} on the cluster bus"
+cause: "bus port {bus_port} is open, but TLS connections fail"
+impact: "The node and its peers consider each other down. An affected master is failed over, and an affected replica
+  can't be promoted."
 explain: |
-  With tls-cluster every bus connection is made with certificates of both sides. Here the port accepts connections and
-  yet no ping is answered, for this node alone: it does not trust the CA of the others' certificates, they do not trust
-  its own, or its certificate has expired. A certificate that was renewed on most machines and forgotten on one does
-  that.
-  By hand: at log level verbose both sides write "certificate verify failed" again and again.
+  With tls-cluster every cluster bus connection uses mutual TLS. Here the port accepts connections but pings get no
+  reply, and only this node is affected. Either one side does not trust the CA of the other, or the node's certificate
+  has expired. This often happens when one host is missed during certificate renewal.
+  By hand: at log level verbose both sides log "certificate verify failed" repeatedly.
 breaks: [connections]
 explains: [auth/clients-fail-tls]
 evidence:
@@ -40,7 +40,7 @@ evidence:
   - { node: node, config: tls-cluster }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "A firewall between the nodes that lets rcdoctor through: try the port from the machine of another node."
+  - "A firewall between the nodes that lets rcdoctor through: try the port from the host of another node."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:

@@ -1,4 +1,4 @@
-title: A node can't reach the bus ports of the others, while they reach it
+title: The outgoing cluster bus connections of a node are blocked
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -15,22 +15,22 @@ sql: |
   GROUP BY c.origin
   HAVING COUNT(*) * 2 > m.observers
 message: >-
-  {node:node} gets no answer from the bus ports of {peers} of {observers:plural(other node)}, though they hear it
+  {node:node} can't reach the cluster bus ports of {peers} of {observers:plural(other node)}, although its incoming bus
+  connections work
 impact: >-
-  it depends on connections that the others open; once one of the others' own connections breaks as well, healthy nodes
-  are considered down
+  The node depends on incoming connections. If one of those also fails, healthy nodes will be considered down.
 explain: |
-  Each node opens a bus connection of its own to every other. Those from the others to this node work, so all nodes
-  appear alive; its own get no answer. So outgoing traffic from this machine is blocked: an outgoing filter, or a
-  security group without a rule for the bus ports.
+  Each node opens a bus connection to every other node. The incoming connections of this node work, so all nodes appear
+  healthy, but its outgoing connections get no response. They are blocked by an egress filter or a security group
+  without a rule for the bus ports.
   By hand: CLUSTER NODES on this node shows old ping-sent times for all others.
 symptom_of: [connections]
 breaks: [replication, bus]
 evidence:
   - { source: "{source}", text: "{example}: {text}" }
 falsepositives:
-  - "The others have lost it, too: then it is cut off, and that is partition."
-  - "The node itself stalled for a while: then its pings look old and are answered at once."
+  - "The other nodes can't reach the node either. See network/partition."
+  - "The node itself stalled briefly, so its pings look old although they are answered immediately."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:

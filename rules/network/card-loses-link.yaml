@@ -1,4 +1,4 @@
-title: A machine keeps losing its network link
+title: A host keeps losing its network link
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -24,11 +24,12 @@ sql: |
   -- A few losses since the start are usual: drivers and switches are set up.
   WHERE k.kind IS NOT NULL
     OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
-message: "{machine} keeps losing its network link: {device} was down {times:plural(time)}"
-impact: "{node:node} is unreachable for the others and its clients each time; if it lasts, it is replaced"
+message: "{machine} keeps losing its network link: {device} went down {times:plural(time)}"
+impact: "{node:node} is unreachable for clients and other nodes while the link is down. A longer outage can trigger a
+  failover."
 explain: |
   With a loose cable, a bad switch port, or trouble with the driver or the virtual switch, an interface goes down for
-  seconds and comes back. TCP connections survive a short loss; a longer one makes the others suspect the node.
+  seconds and comes back. TCP connections survive a short loss; a longer one makes the other nodes mark the node PFAIL.
   By hand: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
 breaks: [network]
 explains: [slots/slot-uncovered]
@@ -57,7 +58,7 @@ tests:
       log_event:
         - { node: "h:2", file: /l, kind: node-failing, subject_id: aa, recent_count: 3, age_seconds: 20, text: x }
     expect: [{ node: "h:1", times: 7 }]
-  - name: the kernel has logged it, and a machine that was booted a minute ago
+  - name: the kernel has logged it, and a host that was booted a minute ago
     given:
       network_card: [{ node: "h:1", device: eth0, link_losses: 1 }, { node: "h:2", device: eth0, link_losses: 3 }]
       host_process: [{ node: "h:1", machine: db1 }, { node: "h:2", machine: db2 }]

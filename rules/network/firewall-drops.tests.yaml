@@ -1,5 +1,5 @@
 tests:
-  - name: a limit on one port of one machine, beside an outgoing limit and nodes that it does not concern
+  - name: a limit on one port of one host, beside an outgoing limit and nodes that it does not concern
     given:
       firewall_rule:
         - { machine: db1, direction: in, text: ct count over 30, first_port: 1, last_port: 1, packets: 90 }

@@ -1,4 +1,4 @@
-title: A machine's firewall drops cluster or client traffic
+title: A host's firewall drops cluster or client traffic
 severity: error
 applies: ">=3.0"
 key: [node, filter]
@@ -23,7 +23,7 @@ sql: |
       AND NOT EXISTS (SELECT 1 FROM broken_connection AS o WHERE o.target = c.target AND o.origin <> 'rcdoctor'))
   GROUP BY c.filter_node, c.filter
   UNION ALL
-  -- Clients of one machine have reached the limit, others get through.
+  -- Clients of one host have reached the limit, others get through.
   SELECT n.node, f.machine, f.text, 0, 'limit_clients', 'rule_counter', f.packets, NULL, 1
   FROM firewall_rule AS f
   JOIN host_process AS p ON p.machine = f.machine
@@ -32,30 +32,31 @@ sql: |
     AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%'
       OR f.text LIKE '%limit rate%')
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS c WHERE c.filter = f.text)
-message: "the firewall of {machine} drops, for {node:node}, {what}"
-impact: "blocked nodes consider healthy ones down, a blocked replica gets no data, and blocked clients can't connect"
+message: "{node:node} is affected by a firewall rule on {machine} that drops {what}"
+impact: "Blocked nodes consider healthy peers down, blocked replicas receive no data, and blocked clients can't
+  connect."
 words:
   what:
-    bus: "traffic of the cluster bus (client port + 10000)"
-    nodes: "traffic between it and other nodes"
-    limit_here: "connections beyond a limit, including this one"
-    from_here: "connections from here"
-    limit_clients: "client connections beyond a limit"
+    bus: "cluster bus traffic (client port + 10000)"
+    nodes: "traffic between nodes"
+    limit_here: "connections above a limit, including those from rcdoctor"
+    from_here: "connections from rcdoctor"
+    limit_clients: "client connections above a limit"
   machine:
-    unknown_machine: "its machine"
+    unknown_machine: "its host"
   source:
     rule_counter: "packets matched by the rule"
 explain: |
   Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every
-  machine must let both out and in. Existing connections usually survive for a while, so the effect shows hours after
-  the rule was added.
+  host must allow both ports in both directions. Existing connections usually survive for a while, so the effect shows
+  hours after the rule was added.
 breaks: [network]
 explains: [topology/master-majority-lost, slots/slot-uncovered]
 evidence:
   - { source: "{machine} firewall", text: "{filter}" }
   - { source: "{source}", text: "{text}" }
 falsepositives:
-  - "A rule that looks responsible while something else on the path is: try it without the rule."
+  - "Something else on the network path drops the packets. Test without the firewall rule."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  milliseconds: { default: 50, unit: "ms", meaning: round-trip time from which the path counts as slow }
+  milliseconds: { default: 50, unit: "ms", meaning: round-trip time at which latency is reported }
 sql: |
   WITH path AS (
     SELECT p.node AS node, p.round_trip_ms AS ms FROM network_path AS p
@@ -23,25 +23,25 @@ sql: |
   -- Even its fastest path is slow, while others are near each other.
   WHERE l.paths > 1 AND l.ms > :milliseconds AND l.ms > 20 * b.ms
 message: >-
-  packets between {node:node} and the other nodes take {ms} ms round trip, those between others less than {usual_ms} ms
+  The round-trip time between {node:node} and the other nodes is {ms} ms, compared with less than {usual_ms} ms
+  elsewhere
 impact: >-
-  its clients and replicas wait that long for each reply{#cluster}; beyond cluster-node-timeout it is considered
-  down{/cluster}
+  Every reply to clients and replicas is delayed.{#cluster} If the delay exceeds cluster-node-timeout, the node is
+  considered down.{/cluster}
 explain: |
-  TCP measures how long an answer takes on each connection. Here that is long for every other node, so it is this
-  machine's network path:
-  a saturated or throttled link, a machine in another region, a delay that somebody has set for a test and forgotten.
-  In a capture, the time from SYN to SYN-ACK is the latency, because the kernel answers at once. In one data centre it
+  TCP measures the round-trip time of each connection. Here it is high for every peer, so the cause is this host's
+  network path: a saturated or throttled link, a host in another region, or an artificial delay left over from a test.
+  In a capture, the time from SYN to SYN-ACK is the latency, because the kernel responds at once. In one data centre it
   is below a millisecond. It shows only in a capture taken at the client's end.
 symptom_of: [network]
 breaks: [speed, bus]
 explains: [network/packet-loss, replication/link-flapping]
 replaces: [network/way-slow, traffic/network-slow]
 evidence:
-  - { source: "ss -ti on the machines", text: "{ms} ms" }
-  - { source: "queueing discipline of {device}", text: "{queue}, which can delay packets on purpose" }
+  - { source: "ss -ti on the hosts", text: "{ms} ms" }
+  - { source: "queueing discipline of {device}", text: "{queue}, which can be configured to delay packets" }
 falsepositives:
-  - "A node or client in another region, on purpose: mute it."
+  - "A node or client intentionally runs in another region. Mute the finding."
   - "An accept queue that is full: only some handshakes are slow then."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
@@ -62,7 +62,7 @@ cases:
     key: [server, client]
     subjects: { server: node, client: about }
     parameters:
-      milliseconds: { default: 10, unit: "ms", meaning: "time from SYN to SYN-ACK from which the path counts as slow" }
+      milliseconds: { default: 10, unit: "ms", meaning: "time from SYN to SYN-ACK at which latency is reported" }
     sql: |
       SELECT f.server AS server, f.client_host AS client, COUNT(*) AS connections,
         CAST(MIN(f.handshake_ms) AS INTEGER) AS ms, MIN(f.first_frame) AS frame
@@ -74,10 +74,11 @@ cases:
         OR (SELECT MIN(c.p50_us) FROM traffic_command AS c
           WHERE c.node = f.server AND c.client = f.client_host AND c.timed >= 10) >= :milliseconds * 1000)
     message: >-
-      a round trip from {client} to {server:node} takes {ms} ms before any request: {connections:plural(connection)}
-    impact: "every request takes at least that long, however fast the node is"
+      The network round trip from {client} to {server:node} takes {ms} ms, measured in the TCP handshake of
+      {connections:plural(connection)}
+    impact: "Network latency delays every request, regardless of how fast the node is."
     evidence:
-      - { source: "{client} to {server:node}", text: "SYN to SYN-ACK {ms} ms at least: frame {frame}" }
+      - { source: "{client} to {server:node}", text: "SYN to SYN-ACK took at least {ms} ms: frame {frame}" }
     fix:
       - advice:
           - text: From {client}, find the hop that adds the latency.

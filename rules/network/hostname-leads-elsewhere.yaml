@@ -1,4 +1,4 @@
-title: A node's host name points to another machine or nowhere
+title: A node is unreachable at the host name that it announces
 severity: error
 applies: ">=7.0"
 for: cluster
@@ -14,15 +14,15 @@ sql: |
   WHERE p.kind = 'announced-address' AND p.result IN ('other_node', 'refused', 'unreachable')
     AND h.value <> '' AND p.target LIKE h.value || ':%'
   GROUP BY p.node
-message: "{node:node} announces the host name {name}, and {how}"
-impact: "clients that use host names, as with TLS, end up there"
+message: "{node:node} announces the host name {name}, but {how}"
+impact: "Clients that connect by host name, as is common with TLS, do not reach the node."
 words:
   how:
-    other_node: "another node answers there"
-    no_answer: "nothing answers there"
+    other_node: "a different node responds at that name"
+    no_answer: "nothing responds at that name"
 explain: |
-  From 7.0 on nodes announce host names, and clients look them up by themselves. The servers use the addresses and do
-  not notice a name that is wrong, out of date in the DNS, or different from here.
+  Since 7.0, nodes announce host names, and clients resolve them. The servers use the addresses and do not notice a name
+  that is wrong, out of date in the DNS, or resolves differently on other hosts.
   By hand: getent hosts NAME, and CLUSTER MYID at the resulting address.
 breaks: [address]
 explains: [network/announce-ip-wrong]
@@ -43,7 +43,7 @@ fix:
 cases:
   preferred:
     client_effect: wrong_address
-    impact: "clients are sent there, and fail or read from the wrong node"
+    impact: "Redirected clients fail to connect or read from the wrong node."
 tests:
   - name: the name of another node
     given:

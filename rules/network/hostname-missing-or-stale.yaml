@@ -15,8 +15,8 @@ sql: |
   JOIN node AS n ON n.node = h.node AND n.known_nodes > 1
   JOIN named AS o ON o.nodes > 0
   WHERE h.origin = 'live' AND h.name = 'cluster-announce-hostname' AND h.value = ''
-message: "{node:node} announces no host name, {named:plural(node does|nodes do)}"
-impact: "clients that use host names, as with TLS certificates, can't use this node"
+message: "{node:node} does not announce a host name, but {named:plural(other node does|other nodes do)}"
+impact: "Clients that need host names, for example to verify TLS certificates, can't use this node."
 explain: |
   cluster-announce-hostname is given to clients along with the address (7.0+). It is useful only if every node has one.
   By hand: CLUSTER NODES shows the name after the bus port for some nodes and not for others.

@@ -17,11 +17,11 @@ sql: |
   GROUP BY c.target
 message: "{node:node} is announced to clients as {name}, which does not resolve"
 impact: >-
-  clients that are redirected there, or take the address from CLUSTER SLOTS, can't connect; neither can other nodes, if
-  the name is in cluster-announce-ip
+  Clients that get this name from a redirect or CLUSTER SLOTS can't connect. If the name is in cluster-announce-ip,
+  other nodes can't connect either.
 explain: |
-  With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. Nobody
-  checks that this name exists. It may also resolve for clients elsewhere, and not on this machine.
+  With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. The
+  servers do not check that this name exists. It may also resolve for clients elsewhere, and not on this host.
   By hand: CLUSTER SLOTS shows the name; getent hosts NAME shows whether it resolves.
 breaks: [address]
 explains: [network/announce-ip-wrong, network/hostname-missing-or-stale]
@@ -53,7 +53,8 @@ cases:
         r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'name-unresolved'
     message: "{node:node} can't resolve the name {name}"
-    impact: "it can't reach that server; a Sentinel also stalls during each lookup, and may fail to replace the master"
+    impact: "The node can't reach the server with that name. A Sentinel also stalls during each lookup, which may
+      prevent a failover."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

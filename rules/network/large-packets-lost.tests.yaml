@@ -19,7 +19,7 @@ tests:
             client_unheard_s: 5.0, first_frame: 1, unheard_frame: 10, last_frame: 50 }
         - { client_host: a, server: "b:1", handshake: answered, first_frame: 20 }
     expect: [{ host: a, connections: 1 }]
-  - name: in a capture, the machine is gone
+  - name: in a capture, the host is down
     given:
       flow:
         - *stalled

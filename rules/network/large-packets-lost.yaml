@@ -1,4 +1,4 @@
-title: Large packets get lost between two machines
+title: Large packets are dropped between two hosts
 severity: error
 applies: ">=3.0"
 key: [node, other]
@@ -24,17 +24,17 @@ sql: |
   SELECT p.node, NULL, n.host, NULL, NULL, NULL, NULL, NULL, NULL, 'path', 'from_here'
   FROM probe AS p JOIN node AS n ON n.node = p.node
   WHERE p.kind = 'path' AND p.result = 'large_lost'
-message: "large packets get lost between {node:node} and {other:node} (MTU): {why}"
-impact: "they connect and then hang: bus pings, full syncs and large values never arrive"
+message: "Large packets are dropped between {node:node} and {other:node}: {why}"
+impact: "Connections open and then hang, because cluster bus pings, full syncs and large values never arrive."
 words:
   why:
-    interfaces: "their interfaces send larger ones than those of the other machines"
-    path: "something between them lets only smaller ones through"
+    interfaces: "their network interfaces have a larger MTU than those of the other hosts"
+    path: "the MTU of the network path is too small"
 explain: |
-  An interface sends packets up to its MTU. If a switch, a tunnel or the other machine accepts only smaller ones, larger
+  An interface sends packets up to its MTU. If a switch, a tunnel or the other host accepts only smaller ones, larger
   ones are dropped silently. Small ones still get through, so connecting works, and so does PING. Jumbo frames (MTU
-  9000) that were set on some machines only are the usual reason; a VPN or an overlay network that needs room for its
-  own headers is another.
+  9000) that were set on some hosts only are the usual reason; a VPN or an overlay network that needs room for its own
+  headers is another.
   In a capture the handshake succeeds, and then a full-size segment is retransmitted without an acknowledgement.
   By hand: ping -M do -s 1472 fails where ping -s 100 works.
 breaks: [network]
@@ -42,13 +42,13 @@ explains: [replication/replica-sync-frozen, replication/sync-breaks-off, replica
   traffic/server-not-reading]
 replaces: [traffic/large-packets-lost]
 evidence:
-  - { source: "{source}", text: "small packets are answered, one of 9,000 bytes is not" }
+  - { source: "{source}", text: "small packets get a reply, but a 9,000-byte packet does not" }
   - { source: "{node:node} {device}", text: "MTU {mtu}" }
   - { source: "{other:node} {other_device}", text: "MTU {other_mtu}" }
-  - { source: "most machines", text: "MTU {usual_mtu}" }
+  - { source: "most hosts", text: "MTU {usual_mtu}" }
 falsepositives:
   - "A server that hangs for a second while its port is probed."
-  - "A firewall that lets the handshake through and drops what follows: then small packets get lost, too."
+  - "A firewall that lets the handshake through and drops what follows. In that case, small packets get lost, too."
 references: ["https://datatracker.ietf.org/doc/html/rfc2923", "https://www.rfc-editor.org/rfc/rfc2923"]
 fix:
   - advice:
@@ -72,9 +72,9 @@ fix:
         if: why = path
 cases:
   from_here:
-    message: "large packets get lost between {node:node} and this machine (MTU): {why}"
+    message: "Large packets are dropped between {node:node} and the host that runs rcdoctor: {why}"
     evidence:
-      - { source: "PING to {node}", text: "small packets are answered, one of 9,000 bytes is not" }
+      - { source: "PING to {node}", text: "small packets get a reply, but a 9,000-byte packet does not" }
   capture:
     key: [host]
     subjects: []
@@ -87,15 +87,15 @@ cases:
       WHERE f.handshake = 'answered' AND f.retransmissions >= 3
         AND (f.client_unheard_s >= 1 AND f.client_bytes BETWEEN 1000 AND 9000
           OR f.server_unheard_s >= 1 AND f.server_bytes BETWEEN 1000 AND 9000)
-        -- Small packets pass meanwhile; otherwise one of the machines is gone.
+        -- Small packets pass meanwhile; otherwise one of the hosts is down.
         AND (f.unheard_frame IS NULL OR EXISTS (SELECT 1 FROM flow AS a
           WHERE a.client_host = f.client_host AND a.server = f.server AND a.handshake = 'answered'
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))
       GROUP BY f.client_host
       HAVING COUNT(*) >= 2 OR COUNT(f.unheard_frame) > 0
     message: >-
-      {host} connects to {servers:plural(server)}, and then each full-size packet is lost, for example to {server:node}:
-      the path MTU is too small
+      Full-size packets are dropped between {host} and {servers:plural(server)} (for example {server:node}): the path
+      MTU is too small
     evidence:
       - { source: "{host} to {server:node}",
           text: "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}" }
@@ -108,7 +108,7 @@ cases:
             read_only: true
           - text: Lower the MTU of both hosts to the path MTU, or allow ICMP "fragmentation needed" between them.
 tests:
-  - name: jumbo frames on two machines, and a switch that doesn't take them
+  - name: jumbo frames on two hosts, and a switch that doesn't take them
     given:
       broken_connection:
         - { origin: "d:7000", target: "a:7000", purpose: replication, layer: packets, result: large_lost, source: x }
@@ -126,7 +126,7 @@ tests:
       network_card: [{ node: "a:7000", device: eth0, mtu: 1500 }, { node: "d:7000", device: eth0, mtu: 1500 }]
       node: [{ node: "d:7000", host: d }]
     expect: [{ why: path }]
-  - name: silence between machines with usual interfaces
+  - name: silence between hosts with usual interfaces
     given:
       broken_connection:
         - { origin: "a:7000", target: "d:7000", purpose: bus, layer: data, result: silent, holds: packets, source: x }
@@ -138,7 +138,7 @@ tests:
       node: [{ node: "a:1", host: a }, { node: "b:1", host: b }]
       probe: [{ kind: path, node: "a:1", result: large_lost }, { kind: path, node: "b:1", result: clear }]
     expect: [{ node: "a:1", case: from_here }]
-  - name: in a capture, a path of 1400 bytes between machines of 1500
+  - name: in a capture, a path of 1400 bytes between hosts of 1500
     given:
       flow:
         - { kind: bus, client_host: a, server: "b:17000", handshake: answered, client_bytes: 1448, server_bytes: 0,

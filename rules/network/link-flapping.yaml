@@ -1,4 +1,4 @@
-title: A node's bus links keep reconnecting
+title: The cluster bus links of a node keep reconnecting
 severity: warning
 applies: ">=7.0"
 key: [node]
@@ -27,8 +27,9 @@ sql: |
   WHERE s.young * 2 > s.links AND (s.direction = 'from' OR s.links > 1)
   GROUP BY s.node
 message: >-
-  {young} of {links} bus links {direction} {node:node} are under a minute old, though both ends have run for hours
-impact: "while a link reconnects the two nodes can't communicate; votes and failure reports are lost"
+  {young} of {links} cluster bus links {direction} {node:node} were reconnected in the last minute, although the nodes
+  have been up for hours
+impact: "Failover votes and failure reports are lost while a link reconnects."
 words:
   direction:
     from: "from"
@@ -36,11 +37,12 @@ words:
 explain: |
   A bus link lasts as long as both processes. If most of a node's links are new, something breaks them: a firewall that
   drops idle or long connections, full buffers, or pauses of the node longer than half of cluster-node-timeout, after
-  which the others reopen the link. If only the links to a node are new, the problem is the path to its bus port.
+  which the other nodes reopen the link. If only the links to a node are new, the problem is the path to its bus port.
   By hand: CLUSTER LINKS shows the time at which each link was made.
 symptom_of: [bus]
 evidence:
-  - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} are new, the newest {youngest_seconds:duration}" }
+  - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} links are new; the newest is
+      {youngest_seconds:duration} old" }
 falsepositives:
   - "The process, or the one at the other end, was started a moment ago."
   - "A network interruption that has just ended."

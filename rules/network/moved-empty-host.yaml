@@ -1,4 +1,4 @@
-title: Nodes redirect clients without an address
+title: A node sends redirects with an empty host
 severity: warning
 fix_kind: choice
 applies: ">=7.0"
@@ -9,14 +9,14 @@ sql: |
   SELECT c.node AS node, c.value AS value
   FROM config AS c
   WHERE c.origin = 'live' AND c.name = 'cluster-preferred-endpoint-type' AND c.value = 'unknown-endpoint'
-message: "{node:node} redirects without an address (cluster-preferred-endpoint-type unknown-endpoint)"
-impact: "clients that do not know this form try to connect to an empty host"
+message: "{node:node} sends redirects with an empty host, because cluster-preferred-endpoint-type is unknown-endpoint"
+impact: "Clients that do not support this redirect format try to connect to an empty host."
 explain: |
   With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client must use
   the one by which it reached this node. That suits one load balancer in front of each port, and nothing else. Many
   client libraries added support late.
   A capture shows such redirects to a client that then connects nowhere else.
-  By hand: ask for a key of another node and look at the answer.
+  By hand: request a key that another node owns and read the reply.
 breaks: [routing, saved_settings]
 replaces: [traffic/moved-empty-host]
 evidence:
@@ -29,7 +29,7 @@ references:
   - "redis/ioredis#1025"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "make {node} give clients its address"
+  - title: "make {node} include IP addresses in redirects"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-preferred-endpoint-type, ip]
@@ -63,8 +63,9 @@ cases:
         SELECT g.client_host, g.server FROM flow AS g WHERE g.closed_by = 'client'
       )
     message: >-
-      {node:node} redirects {client} to port {port} with no host: {count:plural(time)}, first in frame {first_frame}
-    impact: "a client that does not support this form can't use the slots of other nodes"
+      {node:node} redirected {client} to port {port} with an empty host ({count:plural(time)}, first in frame
+      {first_frame})
+    impact: "Clients that do not support this redirect format can't reach slots on other nodes."
     evidence:
       - { source: "{node:node} to {client}",
           text: "MOVED or a slot map with an empty host, port {port}: first in frame {first_frame}" }

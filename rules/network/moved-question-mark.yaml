@@ -1,4 +1,4 @@
-title: Clients are redirected to "?"
+title: Clients are redirected to "?" instead of a host name
 severity: critical
 fix_kind: repair
 client_effect: wrong_address
@@ -20,12 +20,13 @@ sql: |
     AND (SELECT SUM(o.name <> '') * 2 <= COUNT(*) FROM hostname AS o)
   GROUP BY t.node
 message: >-
-  {node:node} gives clients host names only, and {nameless:plural(node has|nodes have)} none, for example {other:node}
-impact: "clients that ask it for keys of the nameless nodes get MOVED with a question mark as the host, and fail"
+  {node:node} redirects clients by host name, but {nameless:plural(node has|nodes have)} no host name set (for example
+  {other:node})
+impact: "Requests for keys on nodes without a host name get a MOVED redirect to \"?\" and fail."
 explain: |
-  cluster-preferred-endpoint-type hostname makes a node name the others by their cluster-announce-hostname in
-  redirections and in CLUSTER SLOTS. A node that has announced none appears as "?". Nothing else shows it: the nodes use
-  addresses among themselves.
+  cluster-preferred-endpoint-type hostname makes a node identify other nodes by their cluster-announce-hostname in
+  redirections and in CLUSTER SLOTS. A node that has announced none appears as "?". There are no other symptoms, because
+  the nodes use IP addresses among themselves.
   By hand: CLUSTER SLOTS on this node shows "?" for others.
 breaks: [saved_settings]
 explains: [network/hostname-unresolvable]
@@ -40,7 +41,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "make {node} give clients addresses instead of host names"
+  - title: "make {node} redirect clients by IP address instead of host name"
     risk: safe
     on: node
     run: [CONFIG, SET, cluster-preferred-endpoint-type, ip]
@@ -68,10 +69,10 @@ cases:
         AND (SELECT SUM(o.name <> '') * 2 > COUNT(*) FROM hostname AS o)
       GROUP BY h.node
     message: >-
-      {node:node} announces no host name, and {nodes:plural(node gives|nodes give)} clients host names only: clients are
-      sent to "?"
+      {node:node} announces no host name, but {nodes:plural(node redirects|nodes redirect)} clients by host name, so
+      clients are sent to "?"
     impact: >-
-      a client that asks another node for keys of {node:node} gets MOVED with a question mark as the host, and fails
+      Requests to other nodes for keys on {node:node} get a MOVED redirect to "?" and fail.
     evidence:
       - { node: node, config: cluster-announce-hostname }
       - { node: other, config: cluster-preferred-endpoint-type }
@@ -93,8 +94,8 @@ cases:
         MIN(s.first_frame) AS first_frame
       FROM sent AS s GROUP BY s.node
     message: >-
-      {node:node} sends {client} to "?:{port}", since it gives clients host names only and that node has none:
-      {count:plural(time)}, first in frame {first_frame}
+      {node:node} redirected {client} to "?:{port}" because the target node announces no host name
+      ({count:plural(time)}, first in frame {first_frame})
     evidence:
       - { source: "{node:node} to {client}", text: "MOVED or a slot map with the host \"?\": frame {first_frame}" }
     fix:

@@ -12,10 +12,10 @@ sql: |
   WHERE r.endpoint = '' AND n.known_nodes = 1 AND n.slots_owned = 16384
   GROUP BY n.node
 message: "{node:node} does not know its own address, and gives clients a slot map with an empty host"
-impact: "libraries that take the host as it is, such as phpredis, can't connect"
+impact: "Client libraries that use the empty host literally, such as phpredis, can't connect."
 explain: |
-  A node learns its address from the first message that another node sends it. One that was given all slots and has
-  never met another has none, so CLUSTER SLOTS shows an empty host. Some libraries then use the host of their seed, and
+  A node learns its address from the first message that another node sends it. A node that owns all slots and has never
+  had a peer has no address, so CLUSTER SLOTS shows an empty host. Some libraries then use the host of their seed, and
   others try to resolve the empty name. redis-cli works, which hides the fault.
 breaks: [routing]
 evidence:

@@ -1,10 +1,10 @@
-title: Packets are lost on the path to a node
+title: The network path to a node is losing packets
 severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  percent: { default: 2, unit: "%", meaning: "share of retransmitted segments that makes the network lossy" }
+  percent: { default: 2, unit: "%", meaning: "percentage of retransmitted segments at which packet loss is reported" }
 sql: |
   WITH lossy AS (
     SELECT p.node AS node, p.peer AS peer, p.resent AS resent, p.sent AS sent,
@@ -34,15 +34,15 @@ sql: |
   -- The counters of a connection include what it lost long ago.
   WHERE p.node IS NOT NULL OR m.node IS NOT NULL AND k.resent > 0
   GROUP BY n.node
-message: "packets are lost on the path to or from {node:node}"
-impact: "each lost packet costs 200 ms or more; requests time out, and the other nodes may consider it down"
+message: "The network path to or from {node:node} is losing packets"
+impact: "Each lost packet adds a delay of 200 ms or more. Requests time out, and the node may be considered down."
 explain: |
-  A machine accepts a connection at once, even if its server is frozen. Here some attempts get an answer and others do
+  A host accepts a connection at once, even if its server is frozen. Here some attempts get a response and others do
   not, so the network path is at fault: a bad cable or port, a saturated link, a limit of the cloud instance, a firewall
   that drops at random.
   In a capture the same bytes appear twice on a connection, with time in between. One percent is a lot for a local
   network.
-  By hand: ping -i 0.2 -c 50, and "retransmitted" in nstat on both machines.
+  By hand: ping -i 0.2 -c 50, and "retransmitted" in nstat on both hosts.
 symptom_of: [network]
 breaks: [connections]
 explains: [topology/node-slow]
@@ -51,11 +51,11 @@ evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { source: "connections with other nodes", text: "{resent} of {sent:plural(packet)} retransmitted" }
   - { source: "interface {device}", text: "{errors:plural(packet)} with errors" }
-  - { source: "queueing discipline of {device}", text: "{queue}, which can drop packets on purpose" }
+  - { source: "queueing discipline of {device}", text: "{queue}, which can be configured to drop packets" }
   - { source: "cluster bus", text: "{peers:plural(link)} to other nodes affected" }
 falsepositives:
   - "A firewall that limits how many connections may be opened in a second."
-  - "Packets captured twice: they are told apart by their IP identification."
+  - "Packets captured twice: they are distinguished by their IP identification."
   - "Keep-alive probes: they are not counted."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
@@ -79,7 +79,8 @@ cases:
   capture:
     severity: warning
     parameters:
-      percent: { default: 1, unit: "%", meaning: "share of retransmitted segments that makes the network lossy" }
+      percent: { default: 1, unit: "%", meaning: "percentage of retransmitted segments at which packet loss is reported"
+        }
     sql: |
       -- One row for each pair of hosts, whichever of them opened the connections.
       WITH pair AS (
@@ -118,11 +119,11 @@ cases:
       GROUP BY 2, 3
       HAVING SUM(l.count) >= 20
     message: >-
-      the network link of {node:node} loses packets or is saturated: {percent} % are retransmitted, {count:number} of
-      {packets:plural(packet)}
+      The network link of {node:node} is losing packets or is saturated: {count:number} of {packets:plural(packet)}
+      ({percent}%) were retransmitted
     evidence:
       - { source: "{node:node}",
-          text: "{count:plural(retransmission)} with {clients:plural(host)}, connections from frame {first_frame} on" }
+          text: "{count:plural(retransmission)} with {clients:plural(host)}, first connection in frame {first_frame}" }
     fix:
       - advice:
           - text: Look for errors and drops on the interfaces. Also check the switch port, or the network limits of the
@@ -137,11 +138,11 @@ cases:
     key: [node, client]
     subjects: { client: from, node: to }
     message: >-
-      the path between {client} and {node:node} loses packets: {count:number} of {packets:plural(packet)} are
-      retransmissions
+      The network path between {client} and {node:node} is losing packets: {count:number} of {packets:plural(packet)}
+      are retransmissions
     evidence:
       - { source: "{client} and {host}",
-          text: "{count:plural(retransmission)}, connections from frame {first_frame} on" }
+          text: "{count:plural(retransmission)}, first connection in frame {first_frame}" }
     fix:
       - advice:
           - text: On {client}, look for interface errors, and measure the loss at each hop. The fault can be on either
@@ -158,7 +159,7 @@ tests:
       probe: [{ kind: path, node: "h:1", result: lossy, detail: 5 of 12 attempts to connect got no answer }]
       node: [{ node: "h:1", host: h, state: unresponsive }]
     expect: [{ node: "h:1" }]
-  - name: a frozen process on this machine, whose queue is full
+  - name: a frozen process on this host, whose queue is full
     given:
       probe: [{ kind: path, node: "127.0.0.1:1", result: lossy, detail: 7 of 12 attempts to connect got no answer }]
       node: [{ node: "127.0.0.1:1", host: 127.0.0.1, state: unresponsive }]

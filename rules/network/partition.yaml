@@ -13,27 +13,30 @@ sql: |
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
   -- Where the bus port of each lost node is closed, that is the finding.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
-message: "the cluster has split into {parts} partitions; {cut_off:plural(node)} cut off: {nodes}"
+message: "The cluster has split into {parts} partitions, with {cut_off:plural(node)} cut off from the main partition:
+  {nodes}"
 impact: >-
-  masters in a minority partition stop accepting writes after cluster-node-timeout, and earlier writes may be lost
+  Masters in a minority partition stop accepting writes after cluster-node-timeout. Writes accepted since the split may
+  be lost.
 explain: |
-  All these nodes answer rcdoctor, but each side suspects the other: their bus connections are broken in both
-  directions. The partition with more than half of the slot owners keeps working, elects replacements and wins when the
-  partitions rejoin. The other masters then step down, and lose the writes that they accepted meanwhile.
+  All these nodes respond to rcdoctor, but each side marks the other PFAIL or FAIL: their bus connections are broken in
+  both directions. The partition with more than half of the slot owners keeps working, promotes replicas and takes
+  precedence when the partitions rejoin. The other masters then become replicas, and lose the writes that they accepted
+  meanwhile.
   If no partition has a majority, no election can succeed and the whole cluster stops.
   In a capture two masters each report the other as failed, while both keep sending.
-  By hand: CLUSTER NODES on both sides, and compare who is marked fail or fail?.
+  By hand: CLUSTER NODES on both sides, and compare which nodes have the flag fail or fail?.
 symptom_of: [connections]
 breaks: [bus, election]
 explains: [network/bus-port-blocked, topology/node-down, topology/machine-unreachable, traffic/keys-missing]
 replaces: [traffic/split-brain]
 evidence:
   - { source: "CLUSTER NODES of all nodes", text: "cut off from {main} and its partition: {nodes}" }
-  - { source: "most slot owners in one part", text: "{owners}; a majority (1) or not (0): {has_majority}" }
+  - { source: "masters with slots in the main partition", text: "{owners} (majority: {has_majority}; 1 = yes, 0 = no)" }
 falsepositives:
-  - "One node that is marked fail wrongly, but sees the others itself."
-  - "A link in one direction only: that is bus-port-blocked or peer-link-broken."
-  - "A node that was frozen says so for a moment about all others when it wakes up."
+  - "One node that is marked FAIL wrongly, but sees the other nodes itself."
+  - "A link that works in one direction only. See bus-port-blocked or peer-link-broken."
+  - "A node that was frozen briefly reports all other nodes as failing when it resumes."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:
@@ -61,11 +64,12 @@ cases:
         AND (SELECT COUNT(*) FROM traffic_event AS k
           WHERE k.kind = 'back' AND k.node IN (a.reporter, b.reporter)) < 2
       GROUP BY a.reporter, b.reporter
-    message: "{node:node} and {other:node} are up but consider each other failed: first in frame {first_frame}"
-    impact: "the network is partitioned; on the majority side a failover begins, and writes on the other side are lost"
+    message: "{node:node} and {other:node} are both running, but report each other as failed (first in frame
+      {first_frame})"
+    impact: "The network is partitioned. The majority side starts a failover, and writes on the minority side are lost."
     evidence:
       - { source: "{node:node} and {other:node}",
-          text: "gossip of each about the other: fail or fail?, first in frame {first_frame}" }
+          text: "each node reports the other as PFAIL or FAIL in gossip, first in frame {first_frame}" }
     fix:
       - advice:
           - text: Test the bus ports in both directions. Where a test fails, check firewalls, routes and switches.

@@ -12,7 +12,7 @@ tests:
         - { client_host: a, server: "b:2", handshake: missed, first_frame: 80 }
         - { client_host: a, server: "b:3", handshake: answered, first_frame: 80 }
     expect: [{ node: "b:1", host: a }]
-  - name: in a capture, the node has stopped pinging this machine, and only its neighbour on that host still does
+  - name: in a capture, the node has stopped pinging this host, and only its neighbour on that host still does
     given:
       connect_failure: [*refused]
       bus_message:

@@ -26,21 +26,21 @@ sql: |
   JOIN member AS m ON m.node = l.target
   -- A node that most others have lost, or that has lost most others, is a finding about that node.
   WHERE l.losers * 2 <= m.observers AND l.losses * 2 <= m.observers
-message: "{observer:node} can't reach the bus port of {node:node}, which looks healthy to most others"
+message: "{observer:node} can't reach the cluster bus port of {node:node}, although most other nodes can"
 cause: "{how}"
-impact: "no slot is down yet; if more links break like this, healthy nodes are replaced, and votes get lost"
+impact: "One broken link takes no slots down. If more links fail, healthy masters may be failed over and failover votes
+  may be lost."
 words:
   how:
-    no_connection: "its packets get no answer"
-    packets_lost: "it connects, and then packets get lost, at least the large ones"
-    no_pong: "its pings get no answer"
+    no_connection: "connection attempts fail"
+    packets_lost: "the connection opens, but packets are then lost (possibly only large ones)"
+    no_pong: "pings get no reply"
 explain: |
-  Every node pings every other over the cluster bus, each over a connection of its own. Between these two that fails,
-  while both answer rcdoctor and hear most of the rest. If the other direction works the node is not even suspected, and
-  only the age of the unanswered ping gives it away.
-  Without an answer to the first packet a firewall or a route is in the way, for this pair of machines. If the
-  connection is made and still no ping is answered, packets above some size are dropped (MTU): a ping has more than
-  2,000 bytes.
+  Every node pings every other node over a separate cluster bus connection. The connection between these two nodes
+  fails, although both respond to rcdoctor and reach most other nodes. If the opposite direction works, the node is not
+  marked PFAIL, and the only sign is the age of the unanswered ping. If the connection can't be opened, a firewall or a
+  route blocks traffic between these two hosts. If it opens but pings get no reply, packets above some size are dropped
+  (MTU): a ping is larger than 2,000 bytes.
   By hand: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
 symptom_of: [bus]
 breaks: [replication]
@@ -48,8 +48,8 @@ replaces: [network/half-open-bus-connection, traffic/half-open-link]
 evidence:
   - { source: "{source}", text: "{text}" }
 falsepositives:
-  - "A node that most others have lost too: that is bus-port-blocked, or it is down."
-  - "A node that was away for a moment: the next ping is answered."
+  - "Most other nodes can't reach the node either. It is down, or bus-port-blocked applies."
+  - "The node was briefly unavailable, and replies to the next ping."
 references:
   - "redis/redis#6205"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
@@ -80,9 +80,9 @@ fix:
         shell: ss -K dst {host} dport = {bus_port}
 cases:
   same_shard:
-    impact: "they are master and replica, and the replica gets no data"
+    impact: "The two nodes are a master and its replica, and the replica receives no data."
   capture:
-    title: The bus between two nodes works in one direction only
+    title: The cluster bus between two nodes works in one direction only
     key: [node, host]
     subjects: { node: node, host: about }
     sql: |
@@ -92,7 +92,7 @@ cases:
       JOIN bus_message AS m ON m.sender = c.node AND m.source = c.server_host AND m.destination = c.client
         AND m.type = 'PING' AND m.last_frame > c.first_frame
       WHERE c.bus = 1 AND (c.count >= 5 OR c.outcome = 'unanswered' AND c.syns >= 3)
-        -- Where no machine gets through, the port is closed altogether: bus-port-refused or bus-port-blocked.
+        -- Where no host gets through, the port is closed altogether: bus-port-refused or bus-port-blocked.
         AND EXISTS (
           SELECT 1 FROM flow AS o WHERE o.server = c.server AND o.kind = 'bus' AND o.last_frame > c.first_frame
             AND NOT EXISTS (SELECT 1 FROM connect_failure AS d WHERE d.server = o.server AND d.client = o.client_host)
@@ -105,13 +105,13 @@ cases:
         )
       GROUP BY c.node, c.client, c.server, c.outcome
     message: >-
-      {host} can't reach the bus port of {node:node}, which reaches it: {count:plural(attempt)} {outcome}, first in
-      frame {first_frame}
+      {host} can't reach the cluster bus port of {node:node}, although the opposite direction works
+      ({count:plural(attempt)} {outcome}, first in frame {first_frame})
     impact: >-
-      {host} considers the node failed while the node sees nothing wrong; if a majority agrees, it is marked fail
+      {host} considers the node failed. If a majority of masters agree, the node is marked FAIL.
     evidence:
       - { source: "{host} to {server:node}",
-          text: "SYN {outcome}: first in frame {first_frame}, while PING of {node} arrives" }
+          text: "SYN {outcome}: first in frame {first_frame}, while pings from {node} arrive" }
     fix:
       - advice:
           - text: As root, open the bus port to all other nodes.
@@ -123,7 +123,7 @@ cases:
     breaks: []
     explains: [traffic/node-failed, network/bus-port-blocked]
 tests:
-  - name: a firewall between two machines, in one direction
+  - name: a firewall between two hosts, in one direction
     given:
       broken_connection:
         - { origin: "h:9001", target: "h:9005", purpose: bus, layer: packets, result: timed_out, since_seconds: 62,

@@ -1,4 +1,4 @@
-title: Ports are published, and the nodes announce no address
+title: Nodes publish container ports but announce no external address
 severity: warning
 applies: ">=4.0"
 key: [deployment]
@@ -9,15 +9,16 @@ sql: |
   FROM container AS c
   WHERE c.cluster_enabled = 1 AND c.published_at IS NOT NULL AND c.announces = 'nothing'
   GROUP BY c.deployment
-message: "{place}: the client port is published for {nodes:plural(node)}, with no address to announce"
-impact: "clients outside the container network connect, are redirected to a container's address, and time out"
+message: "{place}: the client port is published for {nodes:plural(node)}, but no external address is announced"
+impact: "Clients outside the container network are redirected to an internal address and time out."
 explain: |
-  A cluster client asks one node for the addresses of all, and then connects to these. A node in a container knows only
-  its address in the container network, and the port inside. Publishing a port does not change what the node reports.
+  A cluster client asks one node for the addresses of all nodes, and then connects to them. A node in a container knows
+  only its address in the container network, and its internal port. Publishing a port does not change what the node
+  reports.
   By hand: CLUSTER SLOTS through the published port.
 evidence: [{ source: "{place}", text: "port {inside} is published as {outside}" }]
 falsepositives:
-  - "All clients run in the container network, or on a Linux machine that has a route to it."
+  - "All clients run in the container network, or on a Linux host that has a route to it."
   - "The clients map addresses themselves, as with natMap of ioredis."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
@@ -27,13 +28,14 @@ fix:
           cluster-announce-port and cluster-announce-bus-port to its published address and ports.
 cases:
   sentinel:
-    title: Sentinels are published, and give out addresses of containers
+    title: A Sentinel with a published port returns internal container addresses
     sql: |
       SELECT m.deployment AS deployment, MIN(m.node) AS node, m.published_at AS place, m.master AS master
       FROM sentinel_monitor AS m WHERE m.published_at IS NOT NULL
       GROUP BY m.deployment
-    message: "{place}: a Sentinel is published, and tells clients the address of the container {master:node}"
-    impact: "clients outside the containers' network get an address that they can't reach"
+    message: "{place}: a Sentinel has a published port, but gives clients the internal container address of
+      {master:node}"
+    impact: "Clients outside the container network get an address that they can't reach."
     evidence: [{ source: "{place}", text: "the port of {node} is published" }]
     fix:
       - advice:

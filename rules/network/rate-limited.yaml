@@ -1,4 +1,4 @@
-title: A traffic shaper holds back the packets of a node
+title: A traffic shaper throttles the network traffic of a node
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -7,18 +7,18 @@ sql: |
   SELECT k.node AS node, k.device AS device, k.shaper AS shaper, 'packets' AS layer
   FROM network_card AS k
   WHERE k.shaper IS NOT NULL
-message: "a traffic shaper (tc) on {device} of the machine of {node:node} delays or drops its packets"
-impact: "replies, replication and pings share the limited rate: clients wait and replicas fall behind"
+message: "A traffic shaper (tc) on interface {device} delays or drops packets from {node:node}"
+impact: "Replies, replication and pings share the limited bandwidth, so requests are slow and replicas lag."
 explain: |
   A queueing discipline such as tbf, htb or netem limits what an interface sends. It may be left over from a test, or
   come from the bandwidth limit of a container. It is reported only if packets are waiting in it, or if it has dropped
-  more than one in a hundred.
+  more than 1% of them.
 breaks: [speed, network]
 explains: [memory/client-buffers-heavy, host/machine-differs, network/large-packets-lost]
 evidence:
   - { source: "tc -s qdisc", text: "{shaper}" }
 falsepositives:
-  - "The limit is meant, and applies to other traffic of the machine."
+  - "The limit is intended, and applies to other traffic of the host."
 references: ["https://man7.org/linux/man-pages/man8/tc.8.html"]
 fix:
   - advice:

@@ -1,5 +1,5 @@
 tests:
-  - name: a dead node has a local route, and a node on a second network refuses the login
+  - name: a dead node has a local route, and a node on a second network rejects AUTH
     given:
       network_path:
         - { node: "a:1", peer: "b:1", device: lo, home: eth0, route: local 10.0.0.2 dev lo }

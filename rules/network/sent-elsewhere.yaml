@@ -1,4 +1,4 @@
-title: A machine sends packets for other nodes to the wrong place
+title: A host misroutes packets addressed to other nodes
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -28,32 +28,32 @@ sql: |
   -- Another path may be intended, as long as the other node is reached.
   JOIN broken_connection AS c ON c.layer IN ('packets', 'data')
     AND (c.origin = w.node AND c.target = w.peer OR c.origin = w.peer AND c.target = w.node)
-  -- A dead node on another address of the same machine has a local route, as it should.
+  -- A dead node on another address of the same host has a local route, as it should.
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
-message: "{machine} sends packets for {peers:plural(other node)} to the wrong place: {how}"
-impact: "{machine} and these nodes can't reach each other, in either direction: its replies take the same wrong path"
+message: "{machine} misroutes packets addressed to {peers:plural(other node)}: {how}"
+impact: "Connections between {machine} and these nodes fail in both directions, because replies are misrouted too."
 words:
   how:
-    blackhole: "a route makes it drop them"
-    no_route: "its routing table has no route to them"
-    interface: "a route sends them to another interface"
-    router: "a route sends them to a router, though both are on the same network"
-    mac: "it has another machine's MAC address for them"
+    blackhole: "a route discards the packets"
+    no_route: "the routing table has no matching route"
+    interface: "a route sends the packets through the wrong interface"
+    router: "a route sends the packets to a gateway, although the hosts are on the same network"
+    mac: "the ARP table has the wrong MAC address"
 explain: |
   A VPN client, a container engine or a virtual switch adds its own networks. If one of them overlaps with that of the
-  cluster, its route is more specific and wins: packets for some nodes vanish in a tunnel or a bridge, while all others
-  are reached. A stale entry in the neighbour table, or two machines with one address, have the same effect.
-  By hand, on that machine: ip route get ADDRESS, ip neigh.
+  cluster, its route is more specific and wins: packets for some nodes are sent into a tunnel or a bridge, while all
+  others are reached. A stale entry in the neighbour table, or two hosts with one address, have the same effect.
+  By hand, on that host: ip route get ADDRESS, ip neigh.
 breaks: [address, network]
 explains: [network/firewall-drops, network/large-packets-lost]
 evidence:
   - { source: "{machine} ip route get, for {example:node}", text: "{route}" }
   - { source: "{machine} interface with the node's address", text: "{home}" }
-  - { source: "{machine} ip neigh, for {example:node}", text: "{card}, but that machine has {real_card}" }
+  - { source: "{machine} ip neigh, for {example:node}", text: "{card}, but that host has {real_card}" }
 falsepositives:
-  - "Nodes that are reached over a second network on purpose: then the path works, and nothing is reported."
+  - "Nodes that are reached over a second network intentionally. In that case, the path works, and nothing is reported."
 references: ["https://man7.org/linux/man-pages/man8/ip-route.8.html"]
 fix:
   - advice:
@@ -88,7 +88,7 @@ tests:
         - { origin: "d:7000", target: "b:7000", purpose: bus, layer: packets, result: timed_out, source: x }
       node: [{ node: "d:7000", host: d }]
     expect: [{ node: "b:7000", how: blackhole, wrong_route: blackhole 10.0.0.4 }]
-  - name: two machines have one address
+  - name: two hosts have one address
     given:
       network_path: [{ node: "b:7000", peer: "d:7000", device: eth0, home: eth0, near: 1, card: "02:00", route: x }]
       network_card: [{ node: "d:7000", device: eth0, card: "02:07" }]

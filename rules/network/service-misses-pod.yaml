@@ -1,4 +1,4 @@
-title: A node announces a Service that does not lead to it
+title: A node announces a Kubernetes Service that does not route to it
 severity: error
 client_effect: wrong_address
 applies: ">=3.0"
@@ -14,19 +14,19 @@ sql: |
     OR s.fault IS NOT NULL
       AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
   GROUP BY s.node
-message: "{node:node} announces {address}, which does not lead to it"
+message: "{node:node} is unreachable at its announced address {address}"
 cause: "the Service {service} {fault}"
-impact: "clients and other nodes that are sent there don't reach the node; connections that are open keep working"
+impact: "Clients and other nodes can't open new connections to the node. Existing connections keep working."
 words:
   fault:
     no_pod: selects no pod
     other_pods: selects other pods
     no_port: does not forward that port to the server
-    not_ready: leaves out a pod that is not ready
+    not_ready: excludes the pod because it is not ready
 explain: |
   A Service for each pod gives a node an address that survives a restart. It must select that pod alone, forward the
-  client port and the bus port, and do so before the pod is ready: a node that nobody reaches may never become ready.
-  A port-forward bypasses the Service, so the node answers rcdoctor all the same.
+  client port and the bus port, and do so before the pod is ready: an unreachable node may never become ready.
+  A port-forward bypasses the Service, so the node still responds to rcdoctor.
 breaks: [address]
 explains: [network/announce-ip-wrong, network/hostname-unresolvable]
 evidence:
@@ -47,7 +47,7 @@ fix:
         kubectl: get service {service} -o yaml
 cases:
   gone:
-    cause: "no Service of its namespace has that address"
+    cause: "no Service in its namespace has that address"
     fix:
       - advice:
           - text: Recreate the Service with the announced address as its clusterIP. If the Service exists with a new

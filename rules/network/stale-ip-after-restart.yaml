@@ -1,4 +1,4 @@
-title: Other nodes look for a node at its old address
+title: Other nodes still use the old address of a node
 severity: error
 fix_kind: repair
 client_effect: wrong_address
@@ -28,26 +28,26 @@ sql: |
     -- Seen through one forwarded port, a healthy cluster has addresses that work only inside.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))
-message: "{observers:plural(node still looks|nodes still look)} for {node:node} at {claimed}"
-impact: "they can't reach it, redirect clients to the old address, and it is about to be marked fail"
+message: "{observers:plural(node still uses|nodes still use)} the old address {claimed} for {node:node}"
+impact: "The other nodes can't reach the node and will soon mark it FAIL. Clients are redirected to the old address."
 explain: |
-  A node that comes back with another address (a container, a lease, a new machine) tells it to the others over the bus
-  connections that it makes itself. If it knows the others only by addresses that have changed too, as after a restart
-  of a whole cluster of containers, no node finds another.
-  By hand: compare the address of the node in CLUSTER NODES of the others with the one at which it answers.
+  A node that restarts with a new address (a new container, DHCP lease or host) announces it over its outgoing cluster
+  bus connections. If it knows the other nodes only by addresses that have changed too, as after a restart of a whole
+  cluster of containers, no node finds another.
+  By hand: compare the address of the node in CLUSTER NODES of the other nodes with the one at which it responds.
 symptom_of: [address]
 breaks: [connections]
 explains: [replication/replica-wrong-master-address, topology/shard-down, topology/master-majority-lost]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "{claimed}" }
-  - { source: "its own line", text: "{own_address}" }
+  - { source: "the node's own entry", text: "{own_address}" }
   - { source: "connect to {claimed}", text: "{result}" }
 falsepositives:
-  - "It was moved a moment ago, and gossip is on its way."
+  - "The address has just changed, and gossip has not propagated yet."
   - "Both addresses lead to the same node."
 references: ["bitnami/charts#20395", "bitnami/charts#10774", "redis/redis#3229"]
 fix:
-  - title: "introduce {node} at its new address"
+  - title: "reconnect {node} to the cluster at its new address"
     risk: safe
     procedure: meet-node
   - advice:
@@ -62,7 +62,7 @@ fix:
       - text: Give the nodes stable addresses, so that they find each other after a restart.
 cases:
   noaddr:
-    title: Some nodes have no address for a running member
+    title: Some nodes have no address for a running cluster member
     subjects: [node]
     confirm: 2s
     sql: |
@@ -77,10 +77,10 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM address_claim AS o WHERE o.address = n.node AND o.id <> n.id)
       GROUP BY n.node
     message: "{observers:plural(node has|nodes have)} no address for {node:node} (noaddr)"
-    impact: "those nodes redirect clients to :0 for any slots that it owns, and can't exchange votes with it"
+    impact: "Clients are redirected to :0 for any slots of the node, and failover votes can't be exchanged with it."
     evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
     fix:
-      - { title: "introduce {node} again", risk: safe, procedure: meet-node }
+      - { title: "reconnect {node} to the cluster", risk: safe, procedure: meet-node }
       - advice:
           - text: Introduce the node again. This has no effect on nodes that already have its address.
             on: all.servers

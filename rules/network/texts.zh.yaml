@@ -1,7 +1,7 @@
 address-balanced:
   title: 一个地址通向多台服务器，其中有主节点
   message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了一个主节点及其从节点上"
-  impact: 连接落到从节点上时，写入就会以 READONLY 失败
+  impact: 连接落到从节点上时，写入就会以 READONLY 失败。
   explain: "每个服务器进程都有自己的 run_id，而到这个地址的新连接得到了不同的值。除非存在复制关系，服务器之间不共享\
     数据，而且只有主节点接受写入。手动查看：多次执行 redis-cli INFO server，比较 run_id。"
   fix:
@@ -10,20 +10,20 @@ address-balanced:
   cases:
     masters:
       message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了互不相关的多个主节点上"
-      impact: 一个连接写入的数据，下一个连接读不到
+      impact: 一个连接写入的数据，下一个连接读不到。
 address-lost:
   title: 一个活着的节点宣告了错误的地址，谁也找不到它
   message: "{observers:number} 个节点无法把人引到 {node}（{role}，{slot_count:number} 个槽）：它宣告的是 \
     {address}，{how}"
-  impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移
+  impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移。
   words:
     how:
-      bound_elsewhere: 那里没有人；它的机器上有一个服务器绑定在另一个地址上
+      bound_elsewhere: 那里没有人；它的主机上有一个服务器绑定在另一个地址上
       refused: 那里的两个端口都拒绝连接，而节点还活着：它的 bind 设置缺少这个地址，或者地址有误
       unreachable: 那里的客户端端口和总线端口都不通：它绑定了别的地址、通告了错误的地址，或防火墙挡住了两者
       loopback: 每个节点在那里找到的是自己
-      duplicate: 另一个节点的机器也有这个地址
-      other_node: 那里应答的是另一个节点，或者两台机器有这个地址
+      duplicate: 另一个节点的主机也有这个地址
+      other_node: 那里应答的是另一个节点，或者两台主机有这个地址
       forwarded: 客户端在那里连到的是另一个节点：它的端口被转发了
     address:
       unknown_address: 另一个节点的地址
@@ -38,7 +38,7 @@ address-lost:
     reported:
       title: 节点没有某个主节点的地址
       message: "{node:node} 没有 {peer} 的地址，而它是槽 {slots} 的主节点"
-      impact: 向该节点请求这些槽的客户端会被重定向到空地址，且不会发生故障转移
+      impact: 向该节点请求这些槽的客户端会被重定向到空地址，且不会发生故障转移。
       fix:
         - 该主节点仍拥有槽时，不要把它移出集群。让 rcdoctor 查找它并规划修复。
     duplicate_address:
@@ -51,7 +51,7 @@ address-lost:
 announce-bus-port-wrong:
   title: 节点没有监听自己宣告的总线端口
   message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
-  impact: 它只靠自己发起的连接留在集群中；新节点无法通过它加入
+  impact: 它只靠自己发起的连接留在集群中；新节点无法通过它加入。
   explain: "cluster-announce-bus-port 告诉其他节点用哪个端口访问本节点的集群总线，用于容器和 NAT 等外部端口不同的环\
     境。这里宣告的端口并没有监听。由于它自己发出的 ping 仍能到达，其他节点不会把它标记为 FAIL，cluster_state 仍为 ok。\
     手动查看：在其他节点的 CLUSTER NODES 中，@ 后面的端口号不对，连接状态为 disconnected。"
@@ -63,14 +63,14 @@ announce-bus-port-wrong:
     tls_switched:
       message: "{node:node} 宣告的总线端口是 {announced}，实际监听的是 {listening}"
       cause: 修改 tls-cluster 后没有重启
-      impact: 其他节点无法连接该节点，会认为它已宕机
+      impact: 其他节点无法连接该节点，会认为它已宕机。
       fix:
         - "让 {node} 宣告它实际监听的总线端口"
         - 让节点宣告它当前的总线端口。不要持久化这个值，因为下次重启后端口会改变。
     until_restart:
       title: 节点的总线端口会在下次重启时改变
       message: "{node:node} 宣告的总线端口是 {announced}，但在 tls-cluster {tls} 下，重启后会监听端口 {next_port}"
-      impact: 目前没有故障；执行 CONFIG REWRITE 并重启后，其他节点将无法连接该节点
+      impact: 目前没有故障；执行 CONFIG REWRITE 并重启后，其他节点将无法连接该节点。
       fix:
         - "手动编辑配置文件，使其包含下面这一行，且不含 cluster-announce-bus-port。不要让服务器重写该文件，否则旧端口会\
           被持久化。"
@@ -79,11 +79,11 @@ announce-bus-port-wrong:
 announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
   message: "{node:node} 宣告的是 {claimed}，但它在那里没有应答"
-  impact: 客户端会被 MOVED 引到那里而失败，从节点也连不上；cluster_state 仍为 ok
-  explain: "cluster-announce-ip 和 cluster-announce-port 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，\
-    用于容器和 NAT 环境。从另一台机器复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地址。\
-    已有的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了它的真实\
-    地址。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
+  impact: 客户端会被 MOVED 引到那里而失败，从节点也连不上；cluster_state 仍为 ok。
+  explain: "cluster-announce-ip 和 cluster-announce-port 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，用于\
+    容器和 NAT 环境。从另一台主机复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地址。已有\
+    的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了它的真实地\
+    址。手动查看：在宣告的地址上执行 CLUSTER MYID 会失败，或返回另一个 ID。"
   fix:
     - "让 {node} 宣告它实际使用的地址"
     - "写盘，使 {node} 重启后仍然有效"
@@ -93,7 +93,7 @@ announce-ip-wrong:
     container_loopback:
       title: 容器中的节点宣告了回环地址
       message: "{place}：{node:node} 宣告了回环地址，而在其他每个容器中，这个地址都指向那个容器自己"
-      impact: 节点之间无法互相连接，redis-cli --cluster create 会一直等待
+      impact: 节点之间无法互相连接，redis-cli --cluster create 会一直等待。
       fix:
         - 如果所有客户端都在容器网络内，删除 cluster-announce-ip。
         - "否则，宣告一个客户端和容器都能访问的主机地址。发布客户端端口和总线端口，并把 cluster-announce-port 和 \
@@ -108,7 +108,7 @@ announce-ip-wrong:
     capture:
       message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real:address}：{count:number} 次尝\
         试，首次在第 {first_frame} 帧"
-      impact: 得知这个地址的节点和客户端都连不上该节点
+      impact: 得知这个地址的节点和客户端都连不上该节点。
       fix:
         - 让节点宣告它的实际地址。
         - 让节点宣告它实际监听的端口。
@@ -116,13 +116,13 @@ announce-ip-wrong:
       title: 节点向客户端宣告了它并不应答的地址
       message: "客户端被引向 {claimed} 去找 {node:node}，但从这里看它在那里没有应答"
       cause: "它通过 {setting} 宣告了这个地址"
-      impact: 同样连不上那里的客户端在 MOVED 之后会失败；节点之间不受影响
+      impact: 同样连不上那里的客户端在 MOVED 之后会失败；节点之间不受影响。
       fix:
         - 如果客户端也连不上该地址，把 {setting} 设为 NEW_VALUE，即客户端能访问的地址或端口。
 bind-loopback-only:
-  title: 节点只监听回环地址，其他机器连不到它
-  message: "{node:node} 只监听 {value}，其他机器（例如 {other:node} 所在的机器）连不到它"
-  impact: 其他机器连不到它，它自己的总线连接也从回环地址发出而失败
+  title: 节点只监听回环地址，其他主机连不到它
+  message: "{node:node} 只监听 {value}，其他主机（例如 {other:node} 所在的主机）连不到它"
+  impact: 其他主机连不到它，它自己的总线连接也从回环地址发出而失败。
   words:
     source:
       sockets: "{machine} 的套接字"
@@ -135,13 +135,13 @@ bind-loopback-only:
   cases:
     container:
       message: "{node:node} 只监听 {value}，除非它的容器或 Pod 中有代理转发这两个端口，否则 {other:node} 连不上它"
-      impact: 各节点无法组成集群，客户端也无法连接
+      impact: 各节点无法组成集群，客户端也无法连接。
       fix:
         - 先设置密码，然后替换 {source} 这一行。
 bus-link-buffer-overflow:
   title: 节点因缓冲区满而断开过总线连接
   message: "{node:node} 断开过 {dropped} 次总线连接：消息（通常是较大的 PUBLISH）超过了 cluster-link-sendbuf-limit"
-  impact: 每次断开，两个节点都会失去彼此的消息，可能导致不必要的故障转移
+  impact: 每次断开，两个节点都会失去彼此的消息，可能导致不必要的故障转移。
   explain: "cluster-link-sendbuf-limit（7.0 起）限制等待发送给单个节点的数据量。超过上限的连接会被关闭并重新建立。\
     占满缓冲区的几乎总是 PUBLISH：不使用分片频道时，每条消息都会发给所有节点。手动查看：CLUSTER INFO 中的 \
     total_cluster_links_buffer_limit_exceeded，以及 CLUSTER LINKS 显示的缓冲区。"
@@ -152,7 +152,7 @@ bus-port-blocked:
   title: 节点能应答客户端，但集群总线端口被阻断
   message: "{node:node} 能应答客户端，却不能应答其他节点"
   cause: "总线端口 {bus_port} 被阻断"
-  impact: 如果两个方向都断了，健康的节点会被标记为 FAIL 并被取代；新节点无法通过它加入
+  impact: 如果两个方向都断了，健康的节点会被标记为 FAIL 并被取代；新节点无法通过它加入。
   words:
     itself:
       sending: 而它自己仍在发送消息
@@ -173,14 +173,14 @@ bus-port-blocked:
       title: 节点的总线端口无法到达
       message: "{node:node} 的总线端口 {server:node} 没有应答：来自 {hosts:number} 台主机的 {count:number} 个 \
         SYN，{itself}，首次在第 {first_frame} 帧"
-      impact: 其他节点无法 ping 它；超过 cluster-node-timeout 后就认为它已失效
+      impact: 其他节点无法 ping 它；超过 cluster-node-timeout 后就认为它已失效。
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
         - 从 {client} 测试该端口。
     reported:
       title: 新节点无法通过集群总线互相认识
       message: "输出在 redis-cli 等待节点互相认识时结束：它们的总线端口可能不通"
-      impact: "集群没有创建成功"
+      impact: "集群没有创建成功。"
       fix:
         - 开放或发布每个节点的总线端口（客户端端口 + 10000），且只允许其他节点访问。
         - 创建集群时使用节点之间能互相访问的地址。只有所有节点共用一个网络命名空间时，才能使用 127.0.0.1。
@@ -188,7 +188,7 @@ bus-port-out-of-range:
   title: 服务器因总线端口超出范围而没有启动
   message: "{node:node} 没有启动"
   cause: "它的客户端端口加 10000 不是合法端口"
-  impact: 集群比计划少一个节点；作为守护进程，服务器只把原因写进了日志
+  impact: 集群比计划少一个节点；作为守护进程，服务器只把原因写进了日志。
   explain: "集群总线监听客户端端口 + 10000，而端口号最大为 65535。所以没有 cluster-port（7.0 起）时，大于 55535 的\
     客户端端口无法使用：“port number too high. Cluster communication port is 10,000 port numbers higher”。\
     config/bus-port-collision 会在首次启动之前检查配置文件中的同一问题。"
@@ -198,7 +198,7 @@ bus-port-out-of-range:
 bus-pubsub-flood:
   title: 集群总线上主要是 PUBLISH
   message: "{node:node} 的总线消息中有 {percent}% 是 PUBLISH（{publish_sent:number} 条）"
-  impact: ping 排在它们后面：节点会被无谓地怀疑，总线缓冲区会增长
+  impact: ping 排在它们后面：节点会被无谓地怀疑，总线缓冲区会增长。
   explain: "在集群中，普通的 PUBLISH 会发给所有节点，无论那里是否有订阅者，每次还要加上 2.2 kB 的消息头（Valkey 8 \
     起为 16 字节）。在 50 个节点的集群中，每秒 1000 条消息会变成 49000 条，而总线本来是用于 ping 和投票的。手动查看：对\
     比 CLUSTER INFO 中的 cluster_stats_messages_publish_sent 与 cluster_stats_messages_sent。"
@@ -212,10 +212,10 @@ bus-tls-refused:
   title: 总线端口是开放的，但其他节点通过 TLS 得不到应答
   message: "{node:node} 与其他 {observers:number} 个节点中的 {peers} 个在总线上无法沟通"
   cause: "端口 {bus_port} 开放，但 TLS 失败"
-  impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用
-  explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只\
-    有这一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数机器上更\
-    换了证书，却漏掉一台，就会这样。手动查看：日志级别为 verbose 时，双方会反复写下 “certificate verify failed”。"
+  impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用。
+  explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只有这\
+    一个节点如此：它不信任其他节点证书的签发机构，其他节点不信任它的签发机构，或者它的证书已经过期。在多数主机上更换了\
+    证书，却漏掉一台，就会这样。手动查看：日志级别为 verbose 时，双方会反复写下 “certificate verify failed”。"
   fix:
     - "用其他节点的 CA 文件 PEER_CA 验证该节点的证书。证书必须允许 clientAuth，该节点自己的 CA 文件也必须能验证其他节点\
       的证书。"
@@ -223,10 +223,10 @@ bus-tls-refused:
 bus-way-out-blocked:
   title: 节点连不到其他节点的总线端口，而它们能连到它
   message: "{node:node} 连不上其他 {observers:number} 个节点中 {peers} 个的总线端口，而它们能收到它的消息"
-  impact: 它只靠其他节点发起的连接；一旦其他节点自己的连接也断开，健康的节点就会被当成已失效
-  explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；\
-    它自己发起的连接却得不到应答。所以被阻断的是从这台机器出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动\
-    查看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
+  impact: 它只靠其他节点发起的连接；一旦其他节点自己的连接也断开，健康的节点就会被当成已失效。
+  explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；它自\
+    己发起的连接却得不到应答。所以被阻断的是从这台主机出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动查\
+    看：这个节点的 CLUSTER NODES 中，其他所有节点的 ping-sent 时间都很旧。"
   fix:
     - 放行到其他节点总线端口的出站连接。以 root 身份查找拦截这些连接的防火墙规则，并检查云安全组。
     - 在 NetworkPolicy 中放行到其他 Pod 总线端口的出站流量。
@@ -234,7 +234,8 @@ bus-way-out-blocked:
 clock-skew:
   title: 某个节点的时钟与其他节点不同
   message: "{node:node} 的时钟与多数节点相差 {difference_seconds:duration}（{direction}）"
-  impact: "有过期时间的键在它的从节点上以及故障转移之后，会提前或推迟 {difference_seconds:duration} 过期；日志无法比较"
+  impact: "有过期时间的键在它的从节点上以及故障转移之后，会提前或推迟 {difference_seconds:duration} 过期；日志无法比\
+    较。"
   words:
     direction:
       ahead: 偏快
@@ -246,9 +247,9 @@ clock-skew:
     - 以 root 身份启用 NTP。如果时钟向前跳变，带 TTL 的键会相应提前过期。
     - 在运行该容器的主机上启用 NTP，因为容器使用主机的时钟。
 hostname-leads-elsewhere:
-  title: 节点的主机名指向另一台机器，或无人应答
+  title: 节点的主机名指向另一台主机，或无人应答
   message: "{node:node} 宣告的主机名是 {name}，而{how}"
-  impact: 按主机名连接的客户端（例如使用 TLS 时）会到那里
+  impact: 按主机名连接的客户端（例如使用 TLS 时）会到那里。
   words:
     how:
       other_node: 那里应答的是另一个节点
@@ -260,11 +261,11 @@ hostname-leads-elsewhere:
     - 如果名称本身有误，改为宣告 NEW_HOSTNAME，即能解析到该节点的名称。
   cases:
     preferred:
-      impact: 客户端被引向那里，结果失败，或从错误的节点读取
+      impact: 客户端被引向那里，结果失败，或从错误的节点读取。
 hostname-missing-or-stale:
   title: 有的节点宣告主机名，有的没有
   message: "{node:node} 没有宣告主机名，而 {named:number} 个节点宣告了"
-  impact: 依靠主机名的客户端（例如校验 TLS 证书）无法使用这个节点
+  impact: 依靠主机名的客户端（例如校验 TLS 证书）无法使用这个节点。
   explain: "cluster-announce-hostname 会与地址一起告诉客户端（7.0 起）。只有每个节点都设置了，它才有用。手动查看：\
     在 CLUSTER NODES 中，有的节点在总线端口后面带有名称，有的没有。"
   fix:
@@ -272,7 +273,8 @@ hostname-missing-or-stale:
 hostname-unresolvable:
   title: 客户端被引到无法解析的主机名
   message: "{node:node} 对客户端宣告的名称是 {name}，而这个名称没有地址"
-  impact: 被重定向到那里、或从 CLUSTER SLOTS 取得地址的客户端连不上；如果名称在 cluster-announce-ip 中，其他节点也连不上
+  impact: "被重定向到那里、或从 CLUSTER SLOTS 取得地址的客户端连不上；如果名称在 cluster-announce-ip 中，其他节点也连不\
+    上。"
   explain: "cluster-preferred-endpoint-type 为 hostname 时，节点把客户端引向彼此的 cluster-announce-hostname，而没\
     有人检查这个名称是否存在。也可能在客户端那里能够解析，只是在本机上不能。手动查看：CLUSTER SLOTS 显示名称；getent \
     hosts NAME 说明它能否解析。"
@@ -283,14 +285,14 @@ hostname-unresolvable:
     reported:
       title: 主机名无法解析
       message: "{node:node} 无法解析名字 {name}"
-      impact: 它连不上那台服务器；Sentinel 还会在每次解析时停顿，并可能无法替换主节点
+      impact: 它连不上那台服务器；Sentinel 还会在每次解析时停顿，并可能无法替换主节点。
       fix:
         - 在服务器运行的环境中解析该名称。Docker 和 Kubernetes 会删除已停止容器的名称，因此应使用固定的地址。
         - 对于 Sentinel，还要启用 resolve-hostnames，否则它只接受 IP 地址。
 link-flapping:
   title: 某个节点的总线连接一再重建
   message: "{node:node} 的 {links} 条总线连接（{direction}）中有 {young} 条建立不到一分钟，而两端都已运行数小时"
-  impact: 重建连接期间，两个节点收不到对方的消息；投票和对故障的判断可能丢失
+  impact: 重建连接期间，两个节点收不到对方的消息；投票和对故障的判断可能丢失。
   words:
     direction:
       from: 由它建立
@@ -304,7 +306,7 @@ link-flapping:
 moved-empty-host:
   title: 节点在重定向中不告诉客户端地址
   message: "{node:node} 重定向时不带地址（cluster-preferred-endpoint-type unknown-endpoint）"
-  impact: 不认识这种形式的客户端会尝试连接空主机名
+  impact: 不认识这种形式的客户端会尝试连接空主机名。
   explain: "使用 unknown-endpoint 时，重定向的内容是 “MOVED 3300 :6379”，CLUSTER SLOTS 中也没有地址：客户端应当沿用\
     连接本节点时所用的地址。这只适合每个端口前面都是同一个负载均衡器的情况。许多客户端库很晚才支持这种形式。在抓包中，\
     收到这种重定向的客户端之后没有连接其他任何地方。手动查看：请求一个属于其他节点的键，看它的应答。"
@@ -314,14 +316,14 @@ moved-empty-host:
   cases:
     capture:
       message: "{node:node} 把 {client} 重定向到端口 {port}，没有给出主机：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 不认识这种形式的客户端无法使用其他节点的槽
+      impact: 不认识这种形式的客户端无法使用其他节点的槽。
       fix:
         - 让节点在重定向中给出 IP 地址。
         - 如果集群只有这一个节点，还要把 cluster-announce-ip 设为客户端使用的地址。
 moved-question-mark:
   title: 客户端被重定向到“?”
   message: "{node:node} 只告诉客户端主机名，而 {nameless:number} 个节点没有主机名，例如 {other:node}"
-  impact: 客户端向它请求没有主机名的节点上的键时，会收到主机为问号的 MOVED 而失败
+  impact: 客户端向它请求没有主机名的节点上的键时，会收到主机为问号的 MOVED 而失败。
   explain: "cluster-preferred-endpoint-type 为 hostname 时，节点在重定向和 CLUSTER SLOTS 中用 \
     cluster-announce-hostname 表示其他节点。没有宣告名称的节点显示为 “?”。从别处看不出这个问题：节点之间使用地址通信。\
     手动查看：这个节点的 CLUSTER SLOTS 中，其他节点显示为 “?”。"
@@ -332,7 +334,7 @@ moved-question-mark:
   cases:
     nameless_node:
       message: "{node:node} 没有宣告主机名，而 {nodes:number} 个节点只告诉客户端主机名：客户端被引向“?”"
-      impact: "向其他节点请求 {node:node} 上的键的客户端，会收到主机为问号的 MOVED 而失败"
+      impact: "向其他节点请求 {node:node} 上的键的客户端，会收到主机为问号的 MOVED 而失败。"
       fix:
         - 宣告 NEW_HOSTNAME，即能解析到 {node} 的名称。例如，另一个节点使用的是 {example}。
     capture:
@@ -344,7 +346,7 @@ moved-question-mark:
 own-address-unknown:
   title: 节点不知道自己的地址
   message: "{node:node} 不知道自己的地址，给客户端的槽映射表中主机为空"
-  impact: 原样使用该主机的客户端库（如 phpredis）无法连接
+  impact: 原样使用该主机的客户端库（如 phpredis）无法连接。
   explain: "节点从其他节点发来的第一条消息中得知自己的地址。持有全部槽却从未见过其他节点的节点没有地址，所以 CLUSTER SLOTS 中的主机为空。\
     有些客户端库会改用种子节点的主机，有些则会去解析这个空名字。redis-cli 可以正常使用，因此问题不易发现。"
   fix:
@@ -352,10 +354,10 @@ own-address-unknown:
 packet-loss:
   title: 通往某个节点的途中丢失数据包
   message: "往返 {node:node} 的途中丢失数据包"
-  impact: 每个丢失的数据包至少耽误 200 毫秒；请求会超时，其他节点可能以为它已失败
-  explain: "机器会立即接受连接，即使它的服务器停住了。这里有些尝试得到应答，有些没有，所以出问题的是途中：坏的网线\
-    或端口、占满的链路、云实例的限制、随机丢包的防火墙。在抓包中，同一条连接上隔了一段时间又出现相同的字节。对局域网来\
-    说，百分之一已经很高了。手动查看：ping -i 0.2 -c 50，以及两台机器上 nstat 的重传计数。"
+  impact: 每个丢失的数据包至少耽误 200 毫秒；请求会超时，其他节点可能以为它已失败。
+  explain: "主机会立即接受连接，即使它的服务器停住了。这里有些尝试得到应答，有些没有，所以出问题的是途中：坏的网线或端\
+    口、占满的链路、云实例的限制、随机丢包的防火墙。在抓包中，同一条连接上隔了一段时间又出现相同的字节。对局域网来说，\
+    百分之一已经很高了。手动查看：ping -i 0.2 -c 50，以及两台主机上 nstat 的重传计数。"
   fix:
     - "{shaped} 上的排队规则 {queue} 可能丢弃数据包。如果并非有意设置，以 root 身份删除它。"
     - 测量每一跳的丢包率。
@@ -373,7 +375,7 @@ packet-loss:
 partition:
   title: 集群分裂成互相看不见的几部分
   message: "集群分裂成 {parts} 部分；{cut_off:number} 个节点被隔开：{nodes}"
-  impact: 处于少数派一侧的主节点在 cluster-node-timeout 之后停止接受写入，在此之前接受的写入可能会丢失
+  impact: 处于少数派一侧的主节点在 cluster-node-timeout 之后停止接受写入，在此之前接受的写入可能会丢失。
   explain: "这些节点都能应答 rcdoctor，但两侧互相怀疑：它们之间的总线连接在两个方向上都断了。拥有超过一半带槽主节点\
     的一侧继续工作，选出接替者，并在网络恢复时胜出。另一侧的主节点那时会让位，它们在此期间接受的写入就会丢失。如果哪一\
     侧都没有多数派，就无法进行任何选举，整个集群都会停止服务。在抓包中，两个主节点都在发送消息，却都报告对方已失效。手\
@@ -384,22 +386,22 @@ partition:
   cases:
     capture:
       message: "{node:node} 和 {other:node} 都还在运行，却互相认为对方已失效：首次在第 {first_frame} 帧"
-      impact: 网络已分裂；多数派一侧会开始故障转移，另一侧的写入会丢失
+      impact: 网络已分裂；多数派一侧会开始故障转移，另一侧的写入会丢失。
       fix:
         - 双向测试总线端口。对不通的方向，检查防火墙、路由和交换机。
 peer-link-broken:
   title: 某个节点连不到另一个正常节点的总线端口
   message: "{observer:node} 连不到 {node:node} 的总线端口，而后者在多数节点看来正常"
   cause: "{how}"
-  impact: 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失
+  impact: 还没有槽下线；如果更多链路这样断开，健康的节点会被取代，投票也会丢失。
   words:
     how:
       no_connection: 它发出的数据包没有应答
       packets_lost: 能建立连接，但之后有数据包丢失，至少是较大的数据包
       no_pong: 它的 ping 没有应答
-  explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能\
-    应答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说明问\
-    题。如果第一个数据包就没有应答，说明这两台机器之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，说明超过\
+  explain: "每个节点都通过集群总线向其他所有节点发送 ping，并且各用自己的连接。这两个节点之间的连接不通，但它们都能应\
+    答 rcdoctor，也能听到其余大多数节点。如果反方向正常，该节点甚至不会被怀疑，只有那个没有应答的 ping 的时间能说明问\
+    题。如果第一个数据包就没有应答，说明这两台主机之间有防火墙或路由问题。如果能建立连接，ping 却仍然没有应答，说明超过\
     一定大小的数据包被丢弃（MTU）：一个 ping 超过 2000 字节。手动查看：第一个节点的 CLUSTER NODES 中，第五个字段就是那\
     个没有应答的 ping 的时间。"
   fix:
@@ -409,22 +411,22 @@ peer-link-broken:
     - 如果路径正常，以 root 身份关闭失效的总线连接。节点会自动重连。
   cases:
     same_shard:
-      impact: 它们是主节点和从节点，从节点得不到数据
+      impact: 它们是主节点和从节点，从节点得不到数据。
     capture:
       title: 两个节点之间的总线只有一个方向是通的
       message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次\
         在第 {first_frame} 帧"
-      impact: "{host} 认为该节点已失效，而该节点看不出任何异常；如果多数派都这样认为，它就会被判为 FAIL"
+      impact: "{host} 认为该节点已失效，而该节点看不出任何异常；如果多数派都这样认为，它就会被判为 FAIL。"
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
         - 从 {host} 测试该端口。
 stale-ip-after-restart:
   title: 其他节点仍用旧地址连接某个节点
   message: "{observers:number} 个节点仍在 {claimed} 寻找 {node:node}"
-  impact: 它们连不到它，把客户端重定向到旧地址，它很快会被标记为 FAIL
-  explain: "节点换了地址回来时（容器、DHCP 租约、新机器），会通过自己发起的总线连接告诉其他节点。如果它只知道其他节\
-    点的旧地址，而这些地址也变了，例如整个容器集群重启之后，就谁也找不到谁。手动查看：比较其他节点 CLUSTER NODES 中该节\
-    点的地址与它实际应答的地址。"
+  impact: 它们连不到它，把客户端重定向到旧地址，它很快会被标记为 FAIL。
+  explain: "节点换了地址回来时（容器、DHCP 租约、新主机），会通过自己发起的总线连接告诉其他节点。如果它只知道其他节点的\
+    旧地址，而这些地址也变了，例如整个容器集群重启之后，就谁也找不到谁。手动查看：比较其他节点 CLUSTER NODES 中该节点的\
+    地址与它实际应答的地址。"
   fix:
     - "用 {node} 的新地址重新执行 MEET"
     - 用新地址重新引入该节点。其他节点会通过 gossip 得知这个地址。
@@ -434,7 +436,7 @@ stale-ip-after-restart:
     noaddr:
       title: 部分节点没有某个运行中成员的地址
       message: "{observers:number} 个节点没有 {node:node} 的地址（noaddr）"
-      impact: 对于它拥有的槽，这些节点把客户端重定向到 :0，也无法与它互相投票
+      impact: 对于它拥有的槽，这些节点把客户端重定向到 :0，也无法与它互相投票。
       fix:
         - 重新介绍 {node}
         - 重新引入该节点。这对已有其地址的节点没有影响。
@@ -442,18 +444,18 @@ unreachable-from-here:
   title: 节点在其他节点看来正常，但从这里无法到达
   message: "{node:node} 在其他 {observers:number} 个节点看来正常，但从这里无法到达"
   cause: "{how}"
-  impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上
+  impact: 集群工作正常；与 rcdoctor 处于同一位置的客户端被重定向（MOVED）到那里时，连不上。
   words:
     how:
-      client_port: 它的机器在线，但客户端端口不对本机开放
+      client_port: 它的主机在线，但客户端端口不对本机开放
       internal: 节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用
       refused: 这个地址上没有监听：它绑定了别的地址，或宣告了错误的地址
       no_answer: 没有数据包返回：途中有防火墙，或者缺少路由
-  explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应\
-    答而客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容\
-    器中或 NAT 之后。两个都拒绝连接，说明机器在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。在抓\
-    包中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查看：分\
-    别从这里和另一个节点的机器连接这两个端口，然后比较。"
+  explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应答而\
+    客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容器中\
+    或 NAT 之后。两个都拒绝连接，说明主机在线，但服务器监听的是另一个地址（bind），或者宣告了不属于自己的地址。在抓包\
+    中，客户端被重定向（MOVED、ASK）到某个地址，却连接不上；这时该节点也可能已宕机，而故障转移尚未发生。手动查看：分别\
+    从这里和另一个节点的主机连接这两个端口，然后比较。"
   fix:
     - 分别从本机和另一个节点测试该端口。如果只有本机不通，修正两者之间的防火墙或路由。
     - 查看服务器监听哪些地址。bind 必须包含客户端能访问的地址，节点也必须宣告该地址。
@@ -465,7 +467,7 @@ unreachable-from-here:
       title: 节点的主机名在这里无法解析
       message: "{node:node} 在其他节点看来正常，但从这里无法到达"
       cause: "主机名 {host} 无法解析"
-      impact: 与 rcdoctor 处于同一位置的客户端得到这个主机名后连不上
+      impact: 与 rcdoctor 处于同一位置的客户端得到这个主机名后连不上。
       fix:
         - 在客户端所在的环境中解析该名称。如果同样失败，把它加入 DNS，或者更正节点宣告的名称。
         - 如果该名称只用于另一个网络，从那里扫描，或者用 --map 转换它。
@@ -473,19 +475,19 @@ unreachable-from-here:
       title: 客户端被引到它无法到达的地址
       message: "{sender:node} 把 {client} 引到 {node:node}，在那里连接失败（{outcome}）：地址在第 \
         {moved_frame} 帧，SYN 在第 {first_frame} 帧"
-      impact: 这些客户端无法使用那个节点的槽
+      impact: 这些客户端无法使用那个节点的槽。
       fix:
         - 从 {client} 扫描，判断该节点是已宕机、被防火墙拦截，还是宣告了错误的地址。
     loopback:
-      title: 其他机器上的客户端被引到回环地址
-      message: "{node:node} 把 {client} 引到 {target}，那是客户端自己的机器：槽映射在第 {first_frame} 帧"
-      impact: 这些客户端无法使用那个节点的槽
+      title: 其他主机上的客户端被引到回环地址
+      message: "{node:node} 把 {client} 引到 {target}，那是客户端自己的主机：槽映射在第 {first_frame} 帧"
+      impact: 这些客户端无法使用那个节点的槽。
       fix:
         - 让节点宣告客户端连接它时所用的地址。在其他每个节点上，用各自的地址重复此操作。
 firewall-drops:
-  title: 某台机器的防火墙丢弃集群或客户端的数据包
+  title: 某台主机的防火墙丢弃集群或客户端的数据包
   message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
-  impact: 互相听不到的节点会把正常的节点当作失败，被隔开的从节点得不到数据，客户端得不到连接
+  impact: 互相听不到的节点会把正常的节点当作失败，被隔开的从节点得不到数据，客户端得不到连接。
   words:
     what:
       bus: 集群总线（客户端端口 + 10000）的流量
@@ -494,44 +496,44 @@ firewall-drops:
       from_here: 来自这里的连接
       limit_clients: 客户端超过上限的连接
     machine:
-      unknown_machine: 它的机器
+      unknown_machine: 它的主机
     source:
       rule_counter: 规则匹配的数据包
-  explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台机器都必须放行进\
-    出两个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
+  explain: "每个节点都会主动连接其他所有节点的客户端端口和总线端口（客户端端口 + 10000），所以每台主机都必须放行进出两\
+    个方向。已经建立的连接往往还能维持一段时间，因此这样的规则要过几小时才会显出影响。"
   fix:
     - 以 root 身份放行来自其他节点的连接。
     - 以 root 身份找到规则“{filter}”，把节点及其客户端的流量排除在外。只有节点需要访问总线端口。
 sent-elsewhere:
-  title: 某台机器把发给其他节点的数据包送错了地方
+  title: 某台主机把发给其他节点的数据包送错了地方
   message: "{machine} 把发给其他 {peers:number} 个节点的数据包送错了地方：{how}"
-  impact: "{machine} 与这些节点互相听不到，两个方向都不行：应答走的也是这条错误的路"
+  impact: "{machine} 与这些节点互相听不到，两个方向都不行：应答走的也是这条错误的路。"
   words:
     how:
       blackhole: 一条路由让它丢弃这些数据包
       no_route: 它的路由表里没有通往它们的路
       interface: 一条路由把它们引向另一个网络接口
       router: 一条路由把它们引向路由器，而双方本在同一网络
-      mac: 它记录的是另一台机器的硬件地址
-  explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被\
-    采用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台机器用了同一个地址，效\
-    果相同。手动查看：在那台机器上执行 ip route get ADDRESS、ip neigh。"
+      mac: 它记录的是另一台主机的硬件地址
+  explain: "VPN 客户端、容器引擎或虚拟交换机会带来自己的网络。如果其中一个与集群的网络重叠，它的路由更精确，就会被采\
+    用：发给部分节点的数据包消失在隧道或网桥里，而其他节点都能连到。邻居表中过时的条目，或两台主机用了同一个地址，效果\
+    相同。手动查看：在那台主机上执行 ip route get ADDRESS、ip neigh。"
   fix:
     - 如果没有其他流量依赖这条错误的路由，以 root 身份删除它。如果它是 VPN 或网桥添加的，把该网络改到别的地址段。
     - 检查该主机的路由和地址，恢复到 {host} 的路由。
     - 以 root 身份删除错误的 ARP 表项。如果它再次出现，说明有两台主机使用地址 {neighbour}。
 large-packets-lost:
-  title: 两台机器之间丢失大数据包
+  title: 两台主机之间丢失大数据包
   message: "{node:node} 与 {other:node} 之间的大数据包丢失（MTU）：{why}"
-  impact: 它们能连上，然后就停住：总线的 ping、从节点的全量复制和大的值永远到不了
+  impact: 它们能连上，然后就停住：总线的 ping、从节点的全量复制和大的值永远到不了。
   words:
     why:
-      interfaces: 它们的网络接口发送的数据包比其他机器的大
+      interfaces: 它们的网络接口发送的数据包比其他主机的大
       path: 中间有什么只放行较小的数据包
-  explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方机器只接受更小的，大的就会被悄悄丢弃。小的仍\
-    能通过，所以能建立连接，PING 也有应答。常见的原因是只在部分机器上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为\
-    自己的包头留出空间。在抓包中，握手成功，之后满尺寸的报文段反复重传却没有确认。手动查看：ping -s 100 成功，而 ping \
-    -M do -s 1472 失败。"
+  explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方主机只接受更小的，大的就会被悄悄丢弃。小的仍能通\
+    过，所以能建立连接，PING 也有应答。常见的原因是只在部分主机上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为自己\
+    的包头留出空间。在抓包中，握手成功，之后满尺寸的报文段反复重传却没有确认。手动查看：ping -s 100 成功，而 ping -M \
+    do -s 1472 失败。"
   fix:
     - 以 root 身份把两台主机的 MTU 设为与其他主机相同，并写入它们的网络配置。
     - 调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
@@ -548,24 +550,24 @@ large-packets-lost:
 high-latency:
   title: 往返某个节点的数据包耗时很长
   message: "{node:node} 与其他节点之间的往返需要 {ms} 毫秒，其他节点之间不到 {usual_ms} 毫秒"
-  impact: 它的客户端和从节点每次都要等这么久{#cluster}；超过 cluster-node-timeout 就会被当作失败{/cluster}
-  explain: "TCP 会测量每条连接上应答所需的时间。这里通往每个其他节点都很慢，所以问题在这台机器进入网络的路上：链路\
-    占满或被限速、机器在另一个地区，或者有人为了测试设置了延迟而忘了取消。在抓包中，从 SYN 到 SYN-ACK 的时间就是网络延\
-    迟，因为内核会立即应答。在同一个数据中心内，它小于一毫秒。只有在客户端一侧抓包才能看到。"
+  impact: 它的客户端和从节点每次都要等这么久{#cluster}；超过 cluster-node-timeout 就会被当作失败{/cluster}。
+  explain: "TCP 会测量每条连接上应答所需的时间。这里通往每个其他节点都很慢，所以问题在这台主机进入网络的路上：链路占满\
+    或被限速、主机在另一个地区，或者有人为了测试设置了延迟而忘了取消。在抓包中，从 SYN 到 SYN-ACK 的时间就是网络延迟，\
+    因为内核会立即应答。在同一个数据中心内，它小于一毫秒。只有在客户端一侧抓包才能看到。"
   fix:
     - "{shaped} 上的排队规则 {queue} 会延迟数据包。如果并非有意设置，以 root 身份删除它。"
     - 找出增加延迟的那一跳。
   cases:
     capture:
       message: "还没有发出任何请求，从 {client} 到 {server:node} 往返一次就要 {ms} 毫秒：{connections:number} 个连接"
-      impact: 不管节点多快，每个请求至少都要这么久
+      impact: 不管节点多快，每个请求至少都要这么久。
       fix:
         - 从 {client} 找出增加延迟的那一跳。
         - 如果是距离造成的，把客户端迁到服务器所在的可用区，或者用 pipeline 发送请求。
 card-loses-link:
-  title: 某台机器的网络链路反复断开
+  title: 某台主机的网络链路反复断开
   message: "{machine} 的网络链路反复断开：{device} 已断开 {times:number} 次"
-  impact: "每次断开时 {node:node} 都联系不上其他节点和客户端；时间够长就会被取代"
+  impact: "每次断开时 {node:node} 都联系不上其他节点和客户端；时间够长就会被取代。"
   explain: "网线松动、交换机端口有问题、驱动或虚拟交换机出错时，接口会断开几秒再恢复。TCP 连接在很短的中断中能保\
     持，较长的中断会让其他节点怀疑它。手动查看：ip -s link，/sys/class/net 中的 carrier_changes，以及内核日志中的 Link \
     is Down。"
@@ -574,8 +576,8 @@ card-loses-link:
     - 更换 {machine} 的网线或交换机端口；如果是虚拟机，检查虚拟交换机。然后确认链路状态的切换次数不再增长。
 rate-limited:
   title: 流量整形拖住了节点的数据包
-  message: "{node:node} 所在机器的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"
-  impact: 应答、复制和 ping 共用受限的带宽：客户端等待，从节点落后
+  message: "{node:node} 所在主机的 {device} 上有流量整形（tc），延迟或丢弃了它的数据包"
+  impact: 应答、复制和 ping 共用受限的带宽：客户端等待，从节点落后。
   explain: "tbf、htb、netem 等排队规则会限制网卡的发送。它可能是测试后遗留的，也可能来自容器的带宽限制。只有当有数\
     据包在其中排队，或丢包超过百分之一时才会报告。"
   fix:
@@ -584,7 +586,7 @@ rate-limited:
 published-without-announce:
   title: 端口已发布，但节点没有通告地址
   message: "{place}：{nodes:number} 个节点发布了客户端端口，却没有可通告的地址"
-  impact: 容器网络之外的客户端连上之后，会被重定向到容器的地址，然后超时
+  impact: 容器网络之外的客户端连上之后，会被重定向到容器的地址，然后超时。
   explain: |
     集群客户端先向一个节点询问所有节点的地址，再连接这些地址。容器中的节点只知道自己在容器网络中的地址和内部端口。
     发布端口不会改变节点报告的内容。手动查看：通过发布的端口执行 CLUSTER SLOTS。
@@ -596,14 +598,14 @@ published-without-announce:
     sentinel:
       title: Sentinel 的端口已发布，给出的却是容器的地址
       message: "{place}：Sentinel 的端口已发布，而它告诉客户端的是容器 {master:node} 的地址"
-      impact: 容器网络之外的客户端会得到无法访问的地址
+      impact: 容器网络之外的客户端会得到无法访问的地址。
       fix:
         - "如果客户端在容器网络之外，使用主机网络。或者通过发布后的地址监控主节点，并在每台服务器上设置 \
           replica-announce-ip 和 replica-announce-port。"
 bus-port-not-published:
   title: 节点通告了外部地址，但集群总线端口没有发布
   message: "{place}：{node:node} 发布了端口 {port}，却没有发布集群总线端口 {bus_port}"
-  impact: 如果通告的是主机的地址，节点之间无法互相连接，集群无法组成
+  impact: 如果通告的是主机的地址，节点之间无法互相连接，集群无法组成。
   explain: |
     节点按通告的地址通过集群总线端口互相连接：客户端端口加 10000，或者 cluster-port。如果只发布了客户端端口，
     redis-cli --cluster create 会一直等待节点加入。
@@ -613,7 +615,7 @@ service-misses-pod:
   title: 节点宣告的 Service 并不指向它
   message: "{node:node} 宣告了 {address}，但该地址到达不了它"
   cause: "Service {service} {fault}"
-  impact: 被引向该地址的客户端和其他节点连不上这个节点；已建立的连接不受影响
+  impact: 被引向该地址的客户端和其他节点连不上这个节点；已建立的连接不受影响。
   words:
     fault:
       no_pod: 没有选中任何 Pod

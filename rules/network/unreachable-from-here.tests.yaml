@@ -63,7 +63,7 @@ tests:
         - { client: f, node: "h:2", writes: 1, replies: 9, errors: 0, first_frame: 1, last_frame: 4 }
         - { client: g, node: "h:2", writes: 1, replies: 9, errors: 0, first_frame: 15, last_frame: 20 }
     expect: [{ node: "h:2" }]
-  - name: in a capture, a loopback address works only for a client on that machine
+  - name: in a capture, a loopback address works only for a client on that host
     given:
       redirect: [{ client: c, node: "h:1", target: "127.0.0.1:2", first_frame: 5 }]
       connect_failure: [{ client: c, server: "127.0.0.1:2", count: 4, first_frame: 6, last_frame: 12 }]

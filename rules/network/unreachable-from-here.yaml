@@ -1,4 +1,4 @@
-title: A node looks healthy to the others but is unreachable from here
+title: A node looks healthy to its peers, but rcdoctor can't reach it
 severity: error
 client_effect: connections_fail
 applies: ">=3.0"
@@ -22,23 +22,25 @@ sql: |
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
-message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from here"
+message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from this host"
 cause: "{how}"
-impact: "the cluster works; clients located where rcdoctor runs that are redirected there (MOVED) can't connect"
+impact: "Clients on the same network as rcdoctor can't connect when they are redirected to the node. The cluster itself
+  is not affected."
 words:
   how:
-    client_port: "its machine is up, but the client port is closed to this one"
-    internal: "the nodes announce internal addresses (containers, NAT), and only the forwarded port works from outside"
-    refused: "nothing listens on this address: it is bound to another one, or announces a wrong one"
-    no_answer: "no packet comes back: a firewall or a missing route between here and there"
+    client_port: "its bus port is reachable, but its client port is blocked"
+    internal: "the nodes announce internal addresses (containers or NAT), and only the forwarded port is reachable from
+      outside"
+    refused: "the connection is refused, so the node is bound to a different address or announces the wrong one"
+    no_answer: "there is no response, which suggests a firewall or a missing route"
 explain: |
-  The other nodes hear from this one, so it is not down: the path from here is broken. rcdoctor tries two ports. If the
-  bus port answers and the client port does not, a filter blocks the client port. If both are silent, packets are
-  dropped in transit, or the address is internal, as in containers and behind NAT. If both refuse, the machine is up and
-  the server listens on another address (bind), or announces one that is not its own.
+  The other nodes receive messages from this node, so it is not down: the path from here is broken. rcdoctor tries two
+  ports. If the bus port responds and the client port does not, a filter blocks the client port. If neither responds,
+  packets are dropped in transit, or the address is internal, as in containers and behind NAT. If both refuse, the host
+  is up and the server listens on another address (bind), or announces one that is not its own.
   In a capture a client is sent to an address (MOVED, ASK, a slot map) and fails to connect there. If the capture lacks
   the cluster bus, the node may also be down, with no failover yet.
-  By hand: connect to both ports from here and from the machine of another node, and compare.
+  By hand: connect to both ports from here and from the host of another node, and compare.
 symptom_of: [connections]
 breaks: [replication, saved_settings, sessions]
 explains: [traffic/connect-refused, traffic/connect-unanswered]
@@ -46,13 +48,13 @@ replaces: [network/moved-to-unreachable-internal-address, traffic/moved-to-unrea
 evidence:
   - { source: "{source}", text: "{result}" }
   - { source: "probe of its bus port from here", text: "{bus}" }
-  - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "it is healthy: no fail, no fail?" }
+  - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "the node is marked neither PFAIL nor FAIL" }
 falsepositives:
   - >-
     rcdoctor does not run where the clients are: map the addresses with --map INSIDE=OUTSIDE, or run it where they are.
-  - "A node that died a moment ago: then its links break at once, or its pings go unanswered."
+  - "A node that crashed a moment ago. In that case, its links break at once, or its pings go unanswered."
   - "A target that is being restarted: the next attempt succeeds."
-  - "A capture at a point that the answers of the target don't pass."
+  - "The capture was taken at a point that the target's replies do not pass through."
 references:
   - "redis/redis#7460"
   - "redis/redis#5048"
@@ -82,10 +84,10 @@ fix:
         if: [in cluster, how = internal]
 cases:
   name:
-    title: A node is known by a name that does not resolve here
-    message: "{node:node} looks healthy to the others, but is unreachable from here"
+    title: The host name of a node does not resolve on this host
+    message: "{node:node} looks healthy to the other nodes, but is unreachable from this host"
     cause: "the name {host} does not resolve"
-    impact: "clients located where rcdoctor runs that are given this name can't connect"
+    impact: "Clients that use the same DNS as rcdoctor can't connect to the node by this name."
     evidence: [{ source: "{source}", text: "{result}" }]
     fix:
       - advice:
@@ -100,7 +102,8 @@ cases:
     subjects: { node: node, client: about }
     optional: [bus_node]
     parameters:
-      minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart, if an attempt succeeds after them" }
+      minimum: { default: 3, unit: "attempts", meaning: "fewer failed attempts than this are treated as a restart if a
+        later attempt succeeds" }
     sql: |
       WITH sent AS MATERIALIZED (
         SELECT r.client AS client, r.node AS node, r.target AS target, MIN(r.first_frame) AS first_frame
@@ -135,9 +138,9 @@ cases:
         ))
       GROUP BY c.server, c.outcome
     message: >-
-      {sender:node} sends {client} to {node:node}, where connecting fails ({outcome}): address in frame {moved_frame},
-      SYN in frame {first_frame}
-    impact: "the slots of that node can't be used by these clients"
+      {sender:node} redirected {client} to {node:node} (frame {moved_frame}), but the connection attempt failed
+      ({outcome}, frame {first_frame})
+    impact: "The affected clients can't access the slots of that node."
     evidence:
       - { source: "{sender:node} to {client}", text: "MOVED, ASK or a slot map names {node}: frame {moved_frame}" }
       - { source: "{client} to {node:node}",
@@ -148,7 +151,7 @@ cases:
               address.
             rcdoctor: scan {sender}
   loopback:
-    title: Clients on other machines are sent to a loopback address
+    title: Clients on other hosts are sent to a loopback address
     subjects: { node: node, client: about }
     sql: |
       SELECT m.node AS node, m.client AS client, m.target AS target, MIN(m.first_frame) AS first_frame
@@ -160,8 +163,8 @@ cases:
         AND m.client NOT IN (SELECT f.client_host FROM flow AS f WHERE f.served > 0)
       GROUP BY m.node
     message: >-
-      {node:node} sends {client} to {target}, which is the client's own machine: slot map in frame {first_frame}
-    impact: "the slots of that node can't be used by these clients"
+      {node:node} directs the remote client {client} to the loopback address {target} (slot map in frame {first_frame})
+    impact: "The affected clients can't access the slots of that node."
     evidence:
       - { source: "{node:node} to {client}", text: "the slot map names {target}: frame {first_frame}" }
     fix:

@@ -1,5 +1,5 @@
 tests:
-  - name: one file is gone, one may not be read, one node never had one, and one is on another machine
+  - name: one file is missing, one may not be read, one node never had one, and one is on another host
     given:
       node:
         - { node: "h:1", state: answered, config_file: /1.conf }

@@ -12,17 +12,17 @@ sql: |
   JOIN host_process AS p ON p.node = n.node
   WHERE n.state = 'answered' AND n.config_file <> ''
     AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node = n.node)
-    -- Files of this machine can be read, and this one is not merely forbidden.
+    -- Files of this host can be read, and this one is not merely forbidden.
     AND EXISTS (SELECT 1 FROM config_file AS f JOIN host_process AS o ON o.node = f.node AND o.machine = p.machine)
     AND NOT EXISTS (
       SELECT 1 FROM collection AS c WHERE c.collector = 'config file' AND c.status <> 'ok' AND c.node = n.node
     )
-message: "{node:node} was started with {path}, which no longer exists"
-impact: "nothing now; the node can't start again, and CONFIG REWRITE has no file to write to"
+message: "{node:node} was started with the config file {path}, which no longer exists"
+impact: "The node keeps running, but it cannot be restarted, and CONFIG REWRITE has no file to update."
 explain: |
   A server reads its config file once, at startup. If the file is deleted or moved afterwards nothing happens until the
   next restart.
-  By hand: config_file in INFO server, and ls on that path.
+  To check manually: config_file in INFO server, and ls on that path.
 breaks: [saved_settings]
 evidence: [{ node: node, info: config_file }]
 falsepositives: ["The server runs in a container, where the path means another file."]

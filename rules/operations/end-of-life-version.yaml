@@ -1,4 +1,4 @@
-title: A server version no longer gets fixes
+title: A server version has reached end of life
 severity: notice
 harm: later
 applies: ">=3.0"
@@ -23,14 +23,13 @@ sql: |
     -- Cloud services fix their servers without a new number.
     AND n.service IS NULL
   GROUP BY n.version
-message: >-
-  {nodes:plural(node runs|nodes run)} Redis {version}, for example {node:node}: the last release of {line} was {last},
-  in {since}
-impact: "new bugs and vulnerabilities are not fixed in this release line"
+message: "Redis {version} has reached end of life and runs on {nodes:plural(node)}, including {node:node}. The last
+  {line} release was {last}, in {since}"
+impact: "Bugs and vulnerabilities are no longer fixed in this release series."
 explain: |
-  The project fixes its newest lines only. Distributions may backport fixes to an old version without changing its
-  number: what counts then is the package's version. Valkey is a line of its own, with numbers of its own: its 7.2 is
-  maintained.
+  The project maintains only its newest release series. Distributions may backport fixes to an old version without
+  changing its number: what counts then is the package's version. Valkey is a separate project with its own version
+  numbers: its 7.2 is maintained.
 evidence: [{ node: node, info: redis_version }]
 falsepositives:
   - "A distribution that backports fixes (Debian, Ubuntu, RHEL): see its security tracker."

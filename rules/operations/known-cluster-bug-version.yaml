@@ -20,13 +20,13 @@ sql: |
   JOIN known AS k ON k.flavour = n.flavour AND n.version_num BETWEEN k.low AND k.high
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
   GROUP BY n.version, n.flavour, k.bug
-message: >-
-  {nodes:plural(node runs|nodes run)} {flavour} {version}, for example {node:node}: {what} ({bug}, fixed in {fixed})
-impact: "nothing is wrong yet; the bug shows up in a failover, a reshard or a restart"
+message: "{nodes:plural(node runs|nodes run)} {flavour} {version} (for example {node:node}), which has a known bug:
+  {what} ({bug}, fixed in {fixed})"
+impact: "Nothing fails yet. A failover, resharding or a restart can trigger the bug."
 words:
   what:
-    slot_map: a slot map that differs on one node does not correct itself
-    shard_ids: shard ids of a replica and its master may differ, and the next restart fails
+    slot_map: an incorrect slot map on one node is never corrected automatically
+    shard_ids: a replica and its master may get different shard IDs, which makes the next restart fail
 explain: |
   Some bugs in the cluster code appear only in rare situations. They are listed here by version, so that somebody who
   has to plan an upgrade anyway knows what it fixes, and what to look out for until then.

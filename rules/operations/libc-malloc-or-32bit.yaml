@@ -1,4 +1,4 @@
-title: A server built without jemalloc, or for 32 bits, holds a lot of data
+title: A server with a large dataset is a 32-bit build or does not use jemalloc
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -10,15 +10,16 @@ sql: |
   JOIN memory AS m ON m.node = p.node
   WHERE (p.word_bits = 32 AND m.used_bytes > 1073741824)
     OR (m.allocator = 'libc' AND m.used_bytes > 1073741824 AND m.rss_bytes > 1.2 * m.used_bytes)
-message: "{node:node} {what} and holds {used_bytes:bytes}"
-impact: "libc's allocator fragments more and has no active defragmentation; a 32-bit build can't go beyond 3 GB"
+message: "{node:node} holds {used_bytes:bytes} of data and {what}"
+impact: "The libc allocator causes more fragmentation and does not support active defragmentation. A 32-bit build is
+  limited to 3 GB."
 words:
   what:
     bits_32: is a 32-bit build
-    libc: uses the libc allocator
+    libc: uses the libc allocator instead of jemalloc
 explain: |
   The server is written for jemalloc: it releases memory, reports how much is lost to fragmentation, and lets the server
-  compact data. Builds with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit program has 4 GB of
+  compact data. Builds with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit process has 4 GB of
   address space, partly used by the system.
 explains: [memory/fragmentation-high]
 evidence:

@@ -1,4 +1,4 @@
-title: Memory, connections or a buffer will soon reach the limit
+title: A node will soon reach a memory, connection or buffer limit
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -17,8 +17,9 @@ sql: |
     -- A cache that may evict its keys is meant to fill up, and a replica follows its master.
     AND (g.resource = 'connections' OR n.role = 'master' AND m.policy NOT LIKE 'allkeys%' AND NOT (
       m.policy LIKE 'volatile%' AND (SELECT SUM(k.expires) * 2 > SUM(k.keys) FROM keyspace AS k WHERE k.node = g.node)))
-message: "{node:node} will reach maxmemory in {seconds_left:duration}: it grows by {per_minute:bytes} a minute"
-impact: "then it refuses writes with OOM"
+message: "{node:node} will reach maxmemory in {seconds_left:duration}: its memory usage is growing by {per_minute:bytes}
+  per minute"
+impact: "At the limit, the node will reject writes with an OOM error."
 explain: |
   A watch compares the memory and the connections of each node over the last three minutes. It reports a steady rise,
   with the time until the limit at that rate. A rise that slows down, or stays below an earlier peak, is left out.
@@ -35,10 +36,10 @@ fix:
         rcdoctor: why memory {node}
 cases:
   connections:
-    message: >-
-      {node:node} will reach maxclients in {seconds_left:duration}: it gains {per_minute:plural(connection)} a minute,
-      and most of its connections come from {client_host}
-    impact: "then it refuses new clients, replicas and operators"
+    message: "{node:node} will reach maxclients in {seconds_left:duration} at the current rate of
+      {per_minute:plural(additional connection)} per minute. Most connections come from
+      {client_host}"
+    impact: "At the limit, the node will reject new connections, including those of replicas and administrators."
     symptom_of: [sessions]
     fix:
       - advice:
@@ -52,10 +53,10 @@ cases:
       FROM growth AS g
       JOIN output_limit AS l ON l.node = g.node AND l.kind = g.client_kind AND l.hard_bytes > 0
       WHERE g.seconds >= 30 AND (l.hard_bytes - g.amount) * 60 / g.per_minute < :within
-    message: >-
-      {node:node} will disconnect the {kind} client on {client_host} within {seconds_left:duration}: what it has not
-      read grows by {per_minute:bytes} a minute
-    impact: "a subscriber loses these messages, and a replica may need a full sync"
+    message: "{node:node} will disconnect the {kind} client on {client_host} within {seconds_left:duration}: the
+      client's output buffer is growing toward its limit by {per_minute:bytes} per
+      minute"
+    impact: "A disconnected subscriber loses the buffered messages. A disconnected replica may need a full sync."
     symptom_of: []
     fix:
       - advice:

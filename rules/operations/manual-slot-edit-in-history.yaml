@@ -1,4 +1,4 @@
-title: Slots or members were edited by hand, and now disagree
+title: The cluster is inconsistent after manual changes to slots or membership
 severity: notice
 applies: ">=7.0"
 for: cluster
@@ -20,13 +20,13 @@ sql: |
         OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_disagreement AS t)
     END
   HAVING COUNT(*) > 0
-message: "someone ran {commands} on {nodes:plural(node)}, for example on {node:node}"
-impact: "that may have caused the inconsistency; whoever did it may do it again"
+message: "The cluster configuration was changed manually with {commands} on {nodes:plural(node)}, including {node:node}"
+impact: "These commands may have caused the inconsistency, and the person or script that ran them may do so again."
 explain: |
-  The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change what one node
-  believes and nobody else is told, except by gossip that may or may not agree. Each must be sent to all affected nodes,
-  in one go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
-  By hand: INFO commandstats.
+  The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
+  configuration of one node only, and gossip does not reliably propagate the change. Each must be sent to all affected
+  nodes, in one go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
+  To check manually: INFO commandstats.
 symptom_of: [agreement]
 evidence: [{ source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since startup" }]
 falsepositives: ["A repair that went well: then nothing is inconsistent, and this rule is silent."]

@@ -1,4 +1,4 @@
-title: The nodes run different versions, and have done so for a day
+title: The nodes have been running different versions for more than a day
 severity: warning
 applies: ">=3.0"
 replaces: [traffic/bus-mixed-versions]
@@ -26,19 +26,18 @@ sql: |
     AND (o.number, o.flavour) <> (w.number, w.flavour)
     -- A rolling upgrade restarts nodes: as long as one is younger than a day it may be under way.
     AND (SELECT MIN(s.youngest) FROM seen AS s) > 86400
-message: >-
-  {old_nodes:plural(node runs|nodes run)} {old_version} ({old_node:node}), {new_nodes} run {new_version}
-  ({new_node:node})
-impact: >-
-  an old replica can't read the data of a newer master, nodes miss what others tell them, and features work on some
-  nodes only
+message: "{old_nodes:plural(node runs|nodes run)} {old_version} (for example {old_node:node}), while
+  {new_nodes:plural(node runs|nodes run)} {new_version} (for example
+  {new_node:node})"
+impact: "An older replica may be unable to sync with a newer master. Older nodes may also lack commands and cluster bus
+  features."
 explain: |
   A cluster of two versions is meant to exist during a rolling upgrade only. The RDB format is unreadable to older
-  versions: after a failover to a new node its old replicas can't sync. Between 7.0 and 7.2 shard ids get lost, and new
-  commands and functions fail where the old version serves. Bus extensions (hostname, shard id) came with 7.0. Redis
+  versions: after a failover to a new node its old replicas can't sync. Between 7.0 and 7.2 shard IDs get lost, and new
+  commands and functions fail where the old version serves. Bus extensions (hostname, shard ID) came with 7.0. Redis
   7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to every node, and one before 7.0 can't read these messages. Newer
-  releases and Valkey ask first.
-  By hand: redis_version in INFO server of each node.
+  releases and Valkey first check that the peer supports them.
+  To check manually: redis_version in INFO server of each node.
 explains: [traffic/pfail]
 evidence:
   - { node: old_node, info: redis_version }
@@ -55,7 +54,7 @@ fix:
         rcdoctor: upgrade {old_node} --to {upgrade_to}
 cases:
   capture:
-    title: Nodes of different versions share the bus
+    title: Nodes of different versions share the cluster bus
     severity: notice
     subjects: []
     sql: |
@@ -66,10 +65,10 @@ cases:
         -- A node sends extensions only to peers that it knows.
         AND NOT (b.extensions = 0 AND EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = b.node AND o.id <> b.id))
       HAVING SUM(b.extensions = 1) > 0 AND SUM(b.extensions = 0) > 0
-    message: >-
-      {with_extensions:plural(node sends|nodes send)} extensions on the bus and {without_extensions} don't, among them
-      {node:node}
-    impact: "versions before 7.0 drop pings with extensions as corrupt: such nodes consider the others failed"
+    message: "The nodes appear to run different versions: {with_extensions:plural(node sends|nodes send)} cluster bus
+      extensions, but {without_extensions:plural(node does|nodes do)} not (for example
+      {node:node})"
+    impact: "Nodes older than 7.0 discard pings with extensions as corrupt, and then mark the senders as failed."
     evidence:
       - { source: "the bus",
           text: "{with_extensions} with extensions, {without_extensions} without: {node}, frame {frame}" }

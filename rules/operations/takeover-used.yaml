@@ -1,4 +1,4 @@
-title: A replica was promoted without a vote
+title: A replica was promoted without an election
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -7,13 +7,12 @@ sql: |
   SELECT e.node AS node, e.last_at AS last_at, e.text AS text, e.file AS log, e.count AS count
   FROM log_event AS e
   WHERE e.kind = 'takeover' AND COALESCE(e.age_seconds, 0) < 2592000
-message: "{node:node} became master by CLUSTER FAILOVER TAKEOVER at {last_at}"
-impact: >-
-  nothing now; but no majority agreed to it, so writes of the old master may be lost, and an old master that comes back
-  may claim the same epoch
+message: "{node:node} was promoted with CLUSTER FAILOVER TAKEOVER at {last_at}"
+impact: "Writes on the old master may have been lost, because TAKEOVER bypasses the election. If the old master returns,
+  it may claim the same config epoch."
 explain: |
-  TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without asking
-  anybody. It is meant for when the majority of masters is gone. This line says when it happened, so that later
+  TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without an
+  election. It is meant for when the majority of masters is down. This finding shows when it happened, so that later
   anomalies (epochs, lost writes) can be traced to it.
 explains: [topology/config-epoch-collision, topology/epoch-view-disagreement]
 evidence: [{ source: "{log}", text: "{text}" }]

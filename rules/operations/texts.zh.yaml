@@ -1,7 +1,7 @@
 config-file-gone:
   title: 运行中节点的配置文件已被删除
   message: "{node:node} 是用 {path} 启动的，而这个文件已不存在"
-  impact: 现在没有影响；但节点无法再次启动，CONFIG REWRITE 也没有文件可写
+  impact: 现在没有影响；但节点无法再次启动，CONFIG REWRITE 也没有文件可写。
   explain: "服务器只在启动时读取一次配置文件。之后文件被删除或移走，在下次重启之前不会有任何影响。手动查看：INFO \
     server 中的 config_file，再对该路径执行 ls。"
   fix:
@@ -11,7 +11,7 @@ end-of-life-version:
   title: 已无人维护的服务器版本
   message: "{nodes:number} 个节点运行 Redis {version}，例如 {node:node}：{line} 的最后一个版本是 {last}，发布于 \
     {since} 年"
-  impact: 以后发现的缺陷和安全漏洞不会在这个系列中修复
+  impact: 以后发现的缺陷和安全漏洞不会在这个系列中修复。
   explain: "项目只为最新的几个版本系列提供修复。发行版可能把修复移植到旧版本而不改变版本号：这时以软件包的版本为准。\
     Valkey 是独立的项目，有自己的版本号：它的 7.2 仍在维护。"
   fix:
@@ -20,7 +20,7 @@ end-of-life-version:
 known-cluster-bug-version:
   title: 服务器版本的集群代码有已知缺陷
   message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：{what}（{bug}，已在 {fixed} 中修复）"
-  impact: 现在还没有出问题；缺陷会在故障转移、槽迁移或重启时显现
+  impact: 现在还没有出问题；缺陷会在故障转移、槽迁移或重启时显现。
   words:
     what:
       slot_map: 某个节点上不同的槽映射不会自行修复
@@ -32,7 +32,7 @@ known-cluster-bug-version:
 libc-malloc-or-32bit:
   title: 没有使用 jemalloc 或者是 32 位的服务器存放着大量数据
   message: "{node:node} {what}，存放着 {used_bytes:bytes}"
-  impact: libc 的分配器碎片更多，也没有主动碎片整理；32 位程序无法超过 3 GB
+  impact: libc 的分配器碎片更多，也没有主动碎片整理；32 位程序无法超过 3 GB。
   words:
     what:
       bits_32: 是 32 位程序
@@ -45,7 +45,7 @@ libc-malloc-or-32bit:
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
   message: "有人在 {nodes:number} 个节点上执行过 {commands}，例如在 {node:node} 上"
-  impact: 混乱可能就是这样造成的；做过的人可能还会再做
+  impact: 混乱可能就是这样造成的；做过的人可能还会再做。
   explain: "服务器按子命令统计调用（7.0 起）。DELSLOTS、FLUSHSLOTS、FORGET、RESET 和 BUMPEPOCH 只改变一个节点的认识，其\
     他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 \
     rcdoctor 也使用它们，所以这只是提示，不是结论。手动查看：INFO commandstats。"
@@ -54,9 +54,9 @@ manual-slot-edit-in-history:
     - 禁止应用的 ACL 用户 APP_USER 执行管理命令。不要选择从节点或运维人员也在使用的用户。
 mixed-versions:
   title: 各节点运行不同的版本，而且已持续一天
-  message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes} 个运行 {new_version}（\
+  message: "{old_nodes:number} 个节点运行 {old_version}（{old_node:node}），{new_nodes:number} 个运行 {new_version}（\
     {new_node:node}）"
-  impact: 旧版从节点读不了新版主节点的数据，节点会漏掉别人告诉它的信息，有些功能只在部分节点上可用
+  impact: 旧版从节点读不了新版主节点的数据，节点会漏掉别人告诉它的信息，有些功能只在部分节点上可用。
   explain: "两个版本的集群只应在滚动升级期间存在。旧版本读不了新的 RDB 格式：故障转移到新版本节点之后，旧版本的从节点无\
     法同步。7.0 与 7.2 之间会丢失分片 ID，新命令和函数在旧版本的节点上会失败。总线消息的扩展（主机名、分片 ID）是 7.0 \
     引入的。Redis 7.2.0 到 7.2.6 以及 7.4.0 到 7.4.1 会把它们发给所有节点，而 7.0 之前的节点读不了这样的消息。更新的版\
@@ -66,14 +66,14 @@ mixed-versions:
   cases:
     capture:
       title: 新旧软件的节点共用集群总线
-      message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions} 个不发送，其中有 {node:node}"
-      impact: 7.0 之前的版本会把带扩展的 ping 当作损坏的消息丢弃：这样的节点认为其他节点已失效
+      message: "{with_extensions:number} 个节点在总线上发送扩展，{without_extensions:number} 个不发送，其中有 {node:node}"
+      impact: 7.0 之前的版本会把带扩展的 ping 当作损坏的消息丢弃：这样的节点认为其他节点已失效。
       fix:
         - 尽快升级旧节点，从节点优先。只要还有 7.0 之前的节点，就不要使用 Redis 7.2.0 至 7.2.6 和 7.4.0 至 7.4.1。
 takeover-used:
   title: 一个从节点未经投票就成了主节点
   message: "{node:node} 于 {last_at} 通过 CLUSTER FAILOVER TAKEOVER 成为主节点"
-  impact: 现在没有影响；但没有多数派同意过，旧主节点的写入可能丢失，回归的旧主节点也可能声称同一个纪元
+  impact: 现在没有影响；但没有多数派同意过，旧主节点的写入可能丢失，回归的旧主节点也可能声称同一个纪元。
   explain: "TAKEOVER 使从节点自行决定成为其主节点的槽的属主：它不询问任何节点就取得新的配置纪元。它是为多数主节点都已消\
     失的情况准备的。这里说明发生的时间，以便为之后的异常（纪元、丢失的写入）找到原因。"
   fix:
@@ -81,7 +81,7 @@ takeover-used:
 toolchain:
   title: 这里缺少这个集群需要的工具，或者工具不能用
   message: "在 {machine} 上：{problem}"
-  impact: 从这台机器搭建或修复集群的下一步会停在那里
+  impact: 从这台主机搭建或修复集群的下一步会停在那里。
   words:
     problem:
       no_client: 搜索路径中既没有 redis-cli，也没有 valkey-cli
@@ -114,13 +114,13 @@ toolchain:
     too_old:
       title: 这里的命令行工具对这个集群来说太旧
       message: "{machine} 上的 {tool} 太旧：{problem}"
-      impact: 教程和本程序给出的命令在那里会失败，或者挂起
+      impact: 教程和本程序给出的命令在那里会失败，或者挂起。
       fix:
         - 在 {machine} 上安装新版命令行客户端。在 Debian 和 Ubuntu 上，软件包是 redis-tools 或 valkey-tools。
 unexplained:
   title: 有其他发现未能解释的异常
   message: "{node:node} 的情况与健康的服务器不同：{text}"
-  impact: 未知：rcdoctor 没有对应的规则，应由人来查看
+  impact: 未知：rcdoctor 没有对应的规则，应由人来查看。
   explain: "规则只认识已知的故障。没有规则提到、却仍然不正常的情况列在这里：不是 ok 的状态、客户端此刻或直到抓包结束都\
     得到的错误、日志中新的警告。"
   fix:
@@ -129,19 +129,19 @@ unexplained:
     logged:
       title: 服务器记录了其他发现无法解释的警告
       message: "{node:node} 的日志记录（{times}）：{text}"
-      impact: 未知：rcdoctor 无法从这些行判断原因
+      impact: 未知：rcdoctor 无法从这些行判断原因。
       fix:
         - 查明第一次出现之前发生了什么变化。警告也可能来自模块或脚本。
     past:
       title: 服务器早先出现过问题
       message: "{node:node} 早先的日志记录（{times}）：{text}"
-      impact: 日志末尾没有显示任何影响
+      impact: 日志末尾没有显示任何影响。
       fix:
         - 要检查那段时间，请复制一份日志，截取到最后一次出现为止，再扫描它。
     capture:
       title: 其他发现无法解释的错误
       message: "直到抓包结束，{node:node} 都以 {name} 应答 {command}：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: "这些请求会失败"
+      impact: "这些请求会失败。"
       fix:
         - 抓包中看不出原因，请直接扫描该节点。
   words:
@@ -152,19 +152,19 @@ unexplained:
 limit-ahead:
   title: 内存、连接或缓冲区即将达到上限
   message: "{node:node} 将在 {seconds_left:duration}后达到 maxmemory：它每分钟增长 {per_minute:bytes}"
-  impact: 届时它会以 OOM 拒绝写入
+  impact: 届时它会以 OOM 拒绝写入。
   explain: "监视会比较每个节点最近三分钟的内存和连接数。它会报告稳定的增长，以及照此速度距离上限的时间。逐渐放缓的增长，或者没有超过此前峰值的增长，不会被报告。"
   fix:
     - 查看是哪些键或客户端占用了内存。
   cases:
     connections:
       message: "{node:node} 将在 {seconds_left:duration}后达到 maxclients：每分钟增加 {per_minute:number} 个连接，多数来自 {client_host}"
-      impact: 届时它会拒绝新的客户端、从节点和运维人员
+      impact: 届时它会拒绝新的客户端、从节点和运维人员。
       fix:
         - 查看是哪个客户端占用了连接。
     buffer:
       message: "{node:node} 将在 {seconds_left:duration}内断开 {client_host} 上的 {kind} 客户端：它未读取的数据每分钟增长 {per_minute:bytes}"
-      impact: 订阅者会丢失这些消息，从节点可能需要全量同步
+      impact: 订阅者会丢失这些消息，从节点可能需要全量同步。
       fix:
         - 让客户端读得更快，或者减少发给它的数据。
         - 如果只是短暂的高峰且主机有空闲内存，请查看当前的上限，并提高 {kind} 客户端的上限。

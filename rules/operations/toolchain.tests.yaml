@@ -1,5 +1,5 @@
 tests:
-  - name: Ruby lacks the gem on one machine, and is missing on another with Alpine
+  - name: Ruby lacks the gem on one host, and is missing on another with Alpine
     given:
       node: [{ node: "h:1", flavour: redis, version_num: 40014 }]
       tool:
@@ -14,7 +14,7 @@ tests:
       - { machine: a, problem: no_gem }
       - { machine: c, problem: no_ruby, installer: apk, packages: ruby }
       - { machine: c, problem: no_client, installer: apk, packages: redis }
-  - name: a current redis-cli, a named user and a frozen node; another machine has only redis-trib.rb
+  - name: a current redis-cli, a named user and a frozen node; another host has only redis-trib.rb
     given:
       node: [{ node: "h:1", flavour: redis, version_num: 80203, user: admin }, { node: "h:2", state: unresponsive }]
       tool:

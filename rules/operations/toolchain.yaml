@@ -1,4 +1,4 @@
-title: A tool that this cluster needs is missing here, or does not work
+title: A tool that is needed to manage the cluster is missing or does not work
 severity: notice
 applies: ">=3.0"
 replaces: [operations/tool-too-old]
@@ -49,34 +49,36 @@ sql: |
       AS packages
   FROM found AS f
   JOIN installer AS i ON i.rank = f.rank
-message: "on {machine}: {problem}"
-impact: "the next step of setting up or repairing the cluster from this machine stops there"
+message: "On {machine}, {problem}"
+impact: "Commands that set up or repair the cluster with this tool will fail on this host."
 words:
   problem:
-    no_client: neither redis-cli nor valkey-cli is in the search path
-    no_server: neither redis-server nor valkey-server is in the search path or the folder
-    old_client: redis-cli here is older than 5.0 and has no --cluster, which servers of 5.0 or later need
-    old_manager: "{path} does not support servers on 5.0 or later"
-    no_ruby: redis-trib.rb needs Ruby, which is missing
-    old_ruby: "Ruby {version} is older than 2.2.2, which the redis gem needs"
-    no_openssl: "Ruby was built without OpenSSL, so gem can't fetch anything: \"Unable to require openssl\""
-    no_zlib: Ruby was built without zlib, so gem can't unpack anything
-    no_gem: "redis-trib.rb needs the redis gem: \"cannot load such file -- redis\""
-    new_gem: "the redis gem {version} lacks calls that redis-trib.rb makes: reshard and fix break half-way"
-    no_cluster_option: redis-cli --cluster, which replaces redis-trib.rb, came with 5.0
-    no_user_option: users other than default need the option --user, which came with 6.0
-    no_timeout_option: its --cluster commands wait forever for a node that does not answer; the option -t came with 7.4
-    only_trib: it refuses servers from 5.0 on, and has no password support
+    no_client: neither redis-cli nor valkey-cli is in PATH
+    no_server: neither redis-server nor valkey-server is in PATH or in the scanned directory
+    old_client: redis-cli is older than 5.0 and lacks the --cluster option, which is needed to manage Redis 5.0 or later
+    old_manager: "{path} does not support Redis 5.0 or later"
+    no_ruby: Ruby is not installed, but redis-trib.rb requires it
+    old_ruby: "Ruby {version} is too old for the redis gem, which requires 2.2.2 or later"
+    no_openssl: "Ruby was built without OpenSSL, so gems cannot be downloaded (\"Unable to require openssl\")"
+    no_zlib: Ruby was built without zlib, so gems cannot be unpacked
+    no_gem: "the redis gem is not installed, so redis-trib.rb fails with \"cannot load such file -- redis\""
+    new_gem: "the redis gem {version} is too new for redis-trib.rb, whose reshard and fix commands will fail partway
+      through"
+    no_cluster_option: the --cluster option, which replaces redis-trib.rb, requires version 5.0 or later
+    no_user_option: authenticating as an ACL user (--user) requires version 6.0 or later
+    no_timeout_option: its --cluster commands hang if a node does not respond. The timeout option -t requires version
+      7.4 or later
+    only_trib: it supports neither passwords nor Redis 5.0 or later
 explain: |
   Servers before 5.0 are managed by redis-trib.rb, a Ruby script that came with their source: it needs Ruby 2.2.2 or
   later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem. The redis gem 4.0 removed a call that
   redis-trib makes: create works with it, while reshard and fix stop with a slot half moved. From 5.0 on redis-cli
   --cluster does the same without Ruby. A newer redis-cli or valkey-cli works with older servers, an older one with
-  newer servers only as far as it knows their commands. rcdoctor asks the programs in the search path for their
-  versions, and starts nothing from an examined folder.
+  newer servers only as far as it knows their commands. rcdoctor checks the versions of the binaries in PATH, and never
+  runs a binary from a scanned directory.
 evidence: [{ source: "{machine}", text: "{problem}" }]
 falsepositives:
-  - "The cluster is managed from another machine, or by a Kubernetes operator."
+  - "The cluster is managed from another host, or by a Kubernetes operator."
   - "Another, newer tool is first in the operator's PATH."
 references: ["redis/redis#4288", "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
@@ -122,7 +124,7 @@ fix:
         if: problem = old_manager
 cases:
   too_old:
-    title: The command line tool here is too old for what this cluster needs
+    title: An installed command-line tool is too old for this cluster
     sql: |
       WITH newest AS (SELECT MAX(n.version_num) AS number FROM node AS n WHERE n.flavour = 'redis'),
       cli AS (SELECT * FROM tool AS t WHERE t.name = 'redis-cli'),
@@ -147,8 +149,8 @@ cases:
       SELECT f.machine AS machine, f.name AS tool, f.path AS path, COALESCE(f.version, 'unknown') AS version,
         f.problem AS problem
       FROM found AS f
-    message: "{tool} on {machine} is too old here: {problem}"
-    impact: "commands suggested by guides and rcdoctor fail there, or hang"
+    message: "{tool} on {machine} is too old for this cluster: {problem}"
+    impact: "Commands that rcdoctor or the Redis documentation suggests may fail or hang on this host."
     evidence: [{ source: "{machine} {path}", text: "version {version}" }]
     fix:
       - advice:
@@ -272,7 +274,7 @@ tests:
       tool: [{ machine: m, name: redis-trib.rb, path: /opt/redis-trib.rb }]
       node: [{ node: "h:1", flavour: redis, version_num: 60205, state: answered }]
     expect: [{ problem: only_trib }, { problem: no_client }]
-  - name: "new enough, and a second machine without any tool"
+  - name: "new enough, and a second host without any tool"
     given:
       tool:
         - { machine: m, name: redis-cli, path: /usr/bin/redis-cli, version: 7.0.15, version_num: 70015 }

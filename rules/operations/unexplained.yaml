@@ -1,4 +1,4 @@
-title: Something is unusual, and no other finding explains it
+title: A node reports an abnormal status that no other finding explains
 severity: notice
 applies: ">=3.0"
 replaces: [traffic/unexplained]
@@ -16,7 +16,7 @@ sql: |
   FROM anomaly AS o
   LEFT JOIN replication AS p ON p.node = o.node
   LEFT JOIN node AS s ON s.node = p.master_host || ':' || p.master_port
-  -- A link that is down is normal during a sync, or if the master is gone or has another address.
+  -- A link that is down is normal during a sync, or if the master is down or has another address.
   WHERE NOT (o.name = 'master_link_status' AND (
     COALESCE(p.syncing, 0) = 1 OR p.master_host IS NOT NULL AND COALESCE(s.state, '') <> 'answered'
     OR EXISTS (
@@ -25,8 +25,8 @@ sql: |
     )
   ))
   GROUP BY o.node, o.name
-message: "{node:node} reports something that healthy servers do not: {text}"
-impact: "unknown: rcdoctor has no rule for it, so it needs manual review"
+message: "{node:node} reports an abnormal status: {text}"
+impact: "The impact is unknown. No rule covers this status, so it needs manual review."
 words:
   times:
     undated: "{count:plural(time)}"
@@ -61,10 +61,9 @@ cases:
         AND e.code NOT IN ('(null)', 'BUSYGROUP', 'NOSCRIPT')
         AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS') AND e.optional IS NOT 1
       GROUP BY e.node, e.code
-    message: >-
-      {node:node} answers {command} with {name} to the end of the capture: {count:plural(time)}, first in frame
-      {first_frame}
-    impact: "these requests fail"
+    message: "{command} failed with {name} on {node:node} {count:plural(time)} and was still failing when the capture
+      ended (first in frame {first_frame})"
+    impact: "These requests fail."
     evidence: [{ source: "{node:node}", text: "-{name}: first in frame {first_frame}" }]
     fix:
       - advice:
@@ -84,15 +83,15 @@ cases:
       FROM log_warning AS w
       LEFT JOIN node AS n ON n.node = w.node
       LEFT JOIN run AS r ON r.kind = 'pasted'
-      -- A server that was examined tells better what is over, and how its links, members and machine are now.
+      -- A server that was examined tells better what is over, and how its links, members and host are now.
       WHERE r.kind IS NOT NULL OR NOT w.is_over AND w.kind NOT GLOB '*-warning' AND (
         n.state IS NOT 'answered' OR n.origin = 'predicted'
         OR w.age_seconds < MIN(600, COALESCE(n.uptime_seconds + 2, 600))
           AND COALESCE(w.topic, '') NOT IN (SELECT topic FROM asked)
       )
       ORDER BY w.last_at DESC
-    message: "{node:node} logged {times}: {text}"
-    impact: "unknown: rcdoctor can't tell the cause from these lines"
+    message: "{node:node} logged this warning {times}: {text}"
+    impact: "The impact is unknown. These log lines are not enough to determine the cause."
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
       - advice:
@@ -102,8 +101,8 @@ cases:
     title: A server had a problem earlier
     severity: notice
     key: [node, form]
-    message: "{node:node} logged earlier, {times}: {text}"
-    impact: "none that the end of the log shows"
+    message: "{node:node} had an earlier problem, logged {times}: {text}"
+    impact: "The end of the log shows no remaining impact."
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
       - advice:
@@ -117,7 +116,7 @@ tests:
   - name: a status that isn't ok
     given: { anomaly: [{ node: "h:1", name: some_new_status, source: "h:1 INFO x", text: "some_new_status:err" }] }
     expect: [{ node: "h:1", name: some_new_status }]
-  - name: a replica whose master is gone
+  - name: a replica whose master is down
     given:
       anomaly: [{ node: "h:2", name: master_link_status, source: h:2 INFO replication,
           text: "master_link_status:down" }]

@@ -1,4 +1,4 @@
-title: An append-only file is damaged
+title: An append-only file is corrupt
 severity: critical
 blocks_restart: node
 applies: ">=3.0"
@@ -42,17 +42,18 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated')
     )
-message: "the append-only file {path} of {node:node} is damaged: {problem}"
-impact: "{effect}; writes after the damage are lost on this node"
+message: "The append-only file {path} of {node:node} is corrupt: {problem}"
+impact: "{effect}. Writes after the point of corruption are lost on this node."
 words:
   problem: { not_loaded: the server could not load it }
-  effect: { no_start: the server does not start with it, no_restart: it will not restart with it }
+  effect: { no_start: The server can't start with this file, no_restart: The server will fail to restart with this file
+    }
 explain: |
   The AOF is a list of commands. After a crash its last command may be truncated: with aof-load-truncated yes, the
   default, the server drops that one and starts. Anything else (zero bytes after a power loss, a full file system, an
-  editor) gives "Bad file format reading the append only file" and the server exits. From 7.0 on the AOF is a folder,
-  and a file that its manifest names must be there. Only the head and the tail of each file are checked; damage in the
-  middle is found by redis-check-aof alone.
+  editor) gives "Bad file format reading the append only file" and the server exits. Since 7.0, the AOF is a directory,
+  and every file listed in its manifest must exist. Only the head and the tail of each file are checked; only
+  redis-check-aof finds corruption in the middle.
 breaks: [startup]
 explains: [topology/failover-stuck]
 evidence:
@@ -91,7 +92,7 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-corrupt'
     message: "{node:node} can't load its append-only file: {text}"
-    impact: "the server does not start"
+    impact: "The server can't start."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -106,7 +107,7 @@ tests:
         - { node: "h:9001", kind: aof, path: /d/appendonly.aof, state: corrupt,
             problem: what stands at its end is not a command }
     expect: [{ node: "h:9001", path: /d/appendonly.aof, effect: no_start, check_path: /d/appendonly.aof }]
-  - name: a part that the manifest names is gone, under a running node
+  - name: a part that the manifest names is missing, under a running node
     given:
       node: [{ node: "h:9001", state: answered }]
       data_file:

@@ -1,4 +1,4 @@
-title: Writes wait for the disk
+title: Slow AOF fsync calls are blocking writes
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -12,13 +12,15 @@ sql: |
     -- It happens right now, or once a minute and more often on the average.
     AND (r.difference > 0 OR p.aof_delayed_fsyncs * 60 > n.uptime_seconds)
 message: >-
-  {node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk did not keep up with the AOF
-impact: "each stall blocks all clients for up to two seconds; long ones make the others suspect the node"
+  {node:node} has stalled {delayed} times in {uptime_seconds:duration} because the disk could not keep up with AOF
+  writes
+impact: "Each stall blocks all clients for up to two seconds. During a long stall, other nodes may consider the node
+  down."
 explain: |
   With appendfsync everysec another thread calls fsync once a second. If the last fsync is not done after two seconds,
   the main thread waits for it with the next write: everything stops, pings of the cluster bus included. The counter
   aof_delayed_fsync rises each time. Usual reasons: a slow or shared disk, a rewrite or an RDB save that fills the
-  disk's queue, cloud volumes that have used up their burst.
+  disk's queue, cloud volumes that have used up their burst credits.
   By hand: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log, iostat -x 1 on
   the host.
 breaks: [speed]
@@ -27,7 +29,7 @@ evidence:
   - { node: node, config: appendfsync }
   - { node: node, config: no-appendfsync-on-rewrite }
 falsepositives:
-  - "A few from long ago: the counter runs from the start of the process."
+  - "A few old stalls. The counter is cumulative since startup."
 references:
   - "redis/redis#10287"
   - "redis/redis#3025"
@@ -46,7 +48,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-fsync-slow'
-    message: "{node:node} waited for its disk {count:plural(time)}: fsync of the AOF took over two seconds"
+    message: "{node:node} stalled {count:plural(time)} because an AOF fsync took more than two seconds"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice: *steps

@@ -1,4 +1,4 @@
-title: An append-only file is far larger than the data
+title: An append-only file is far larger than the dataset
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -12,12 +12,12 @@ sql: |
     AND p.aof_bytes > 67108864 AND p.aof_bytes > 8 * m.dataset_bytes
     AND (c.value = '0' OR CAST(c.value AS INTEGER) > 500)
 message: >-
-  the AOF of {node:node} is {aof_bytes:bytes} for {dataset_bytes:bytes} of data: it is never rewritten
-  (auto-aof-rewrite-percentage {percentage})
-impact: "it fills the disk, and after a restart the server reads all of it, minutes instead of seconds"
+  The AOF of {node:node} has grown to {aof_bytes:bytes} for {dataset_bytes:bytes} of data. It is not being rewritten,
+  because auto-aof-rewrite-percentage is {percentage}
+impact: "The AOF fills the disk, and loading it after a restart can take minutes instead of seconds."
 explain: |
-  The append-only file gets a line for each write. A rewrite makes a new one from the current data; the server starts it
-  when the file has grown by auto-aof-rewrite-percentage since the last one. With 0 it never does.
+  The append-only file grows with each write. A rewrite makes a new one from the current data; the server starts it when
+  the file has grown by auto-aof-rewrite-percentage since the last one. With 0 it never does.
   By hand: aof_current_size in INFO persistence versus used_memory_dataset.
 explains: [persistence/loading-long, persistence/disk-full]
 evidence:

@@ -9,12 +9,12 @@ sql: |
   FROM persistence AS p
   LEFT JOIN disk AS d ON d.node = p.node
   WHERE p.aof_enabled = 1 AND p.aof_rewrite_status = 'err' AND COALESCE(p.aof_rewriting, 0) = 0
-message: "the last AOF rewrite on {node:node} failed"
-impact: "the file grows with every write until the disk is full, and a restart takes ever longer"
+message: "The last AOF rewrite on {node:node} failed"
+impact: "The AOF grows until the disk is full, and restarts take longer as it grows."
 explain: |
   The AOF holds every write since the last rewrite. A rewrite forks the server and writes the data as it is now into a
   new file. It fails for lack of space (both files exist at once), of memory for the fork, or of write permission in the
-  folder. The server tries again when the file has grown by auto-aof-rewrite-percentage, with growing pauses after
+  directory. The server tries again when the file has grown by auto-aof-rewrite-percentage, with growing pauses after
   failures.
   By hand: aof_last_bgrewrite_status in INFO persistence is err; aof_current_size versus aof_base_size.
 symptom_of: [disk]

@@ -12,14 +12,14 @@ sql: |
   LEFT JOIN disk AS d ON d.node = p.node
   WHERE p.aof_enabled = 1 AND p.aof_write_status = 'err'
 message: "{node:node} cannot append to its AOF and {effect}"
-impact: "it refuses writes, yet the process is alive, so no replica takes over"
+impact: "The node refuses writes. There is no failover, because the process is still running."
 words:
-  effect: { refuses: refuses every write with MISCONF, not_persisted: cannot persist what its master sends }
+  effect: { refuses: refuses every write with MISCONF, not_persisted: cannot persist the writes from its master }
 explain: |
   Each write is appended to the AOF before it is acknowledged. If the system refuses (no space, a quota, a file size
-  limit, a read-only or broken file system), the server keeps trying and answers writes with "MISCONF Errors writing to
-  the AOF file". With appendfsync always it does not even stay up: it exits rather than break its guarantee. It recovers
-  by itself with the first append that succeeds.
+  limit, a read-only or broken file system), the server keeps trying and rejects writes with "MISCONF Errors writing to
+  the AOF file". With appendfsync always it exits rather than break its guarantee. It recovers by itself with the first
+  append that succeeds.
   By hand: aof_last_write_status in INFO persistence is err; the log says "Error writing to the AOF file: No space left
   on device".
 symptom_of: [disk]
@@ -31,7 +31,7 @@ evidence:
   - { node: node, config: dir }
   - { source: "{folder}", text: "{free_bytes:bytes} free" }
 falsepositives:
-  - "The AOF has been switched off meanwhile: then nobody is refused."
+  - "The AOF has since been disabled, so no writes are refused."
 references:
   - "redis/redis#12012"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"

@@ -1,4 +1,4 @@
-title: Every write waits for the disk
+title: A node calls fsync for every write
 severity: notice
 fix_kind: choice
 applies: ">=3.0"
@@ -9,24 +9,24 @@ sql: |
   FROM config AS c
   JOIN persistence AS p ON p.node = c.node AND p.aof_enabled = 1
   WHERE c.origin = 'live' AND c.name = 'appendfsync' AND c.value = 'always'
-message: "{node:node} runs with appendfsync always: it calls fsync before it answers a write"
-impact: "writes are as slow as the disk, one slow fsync blocks the whole node, and a full disk kills the process"
+message: "{node:node} runs with appendfsync always, so every write waits for an fsync"
+impact: "Disk speed limits writes, and one slow fsync blocks the whole node. The server exits if the disk is full."
 explain: |
-  appendfsync says when appended writes must have reached the disk: always before the answer, everysec by a thread once
-  a second, no when the system likes. always loses nothing when a host fails, but each turn of the event loop waits for
-  an fsync in the one thread that serves everybody, and if the append fails the server exits. In a cluster the other
-  copy of a write is on a replica; everysec and WAIT for the few writes that matter is usually the better trade-off.
+  appendfsync controls when the AOF is flushed to disk: before each reply (always), once a second in a background thread
+  (everysec), or when the operating system decides (no). With always, no writes are lost when a host fails, but the main
+  thread waits for an fsync in each iteration of the event loop, and the server exits if an append fails. In a cluster,
+  replicas also hold each write, so everysec with WAIT for critical writes is usually the better trade-off.
 breaks: [speed]
 evidence:
   - { node: node, config: appendfsync }
   - { node: node, info: aof_delayed_fsync }
 falsepositives:
   - "Chosen deliberately, on a disk with a battery-backed cache."
-  - "The AOF is off: then the setting has no effect."
+  - "The AOF is off. In that case, the setting has no effect."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
-  - title: call fsync once a second instead
+  - title: set appendfsync to everysec
     risk: disruptive
     on: node
     run: [CONFIG, SET, appendfsync, everysec]

@@ -14,19 +14,18 @@ sql: |
   WHERE f.state = 'missing' AND f.kind = CASE WHEN n.version_num >= 70000 THEN 'aof-manifest' ELSE 'aof' END
 message: "{node:node} writes to an append-only file that no longer exists: {path} was deleted while open"
 impact: >-
-  everything works until the next restart; then the node comes back without its {keys:plural(key)}, and its replicas are
-  emptied too
+  At the next restart, the node will lose its {keys:plural(key)}, and its replicas will be emptied too.
 explain: |
-  A deleted file lives on as long as a process has it open, so the server keeps writing, reports
-  aof_last_write_status:ok, and notices nothing. The name is gone, and with it the data as soon as the process ends.
-  Clean-up scripts and a mount over the data folder do that.
+  A deleted file remains writable as long as a process has it open, so the server keeps writing, reports
+  aof_last_write_status:ok, and detects no error. The data is lost as soon as the process exits.
+  Clean-up scripts and a mount over the data directory are the usual causes.
   By hand: ls -l /proc/PID/fd shows "(deleted)" after the file.
 evidence:
   - { source: "files of {node:node}", text: "{path} is missing" }
   - { node: node, config: appendonly }
   - { node: node, info: aof_last_write_status }
 falsepositives:
-  - "Persistence is off: then no such file is expected."
+  - "Persistence is off. In that case, no such file is expected."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
@@ -39,7 +38,7 @@ fix:
         rcdoctor: fix {all.seed} --drain {node}
       - text: Find out what deleted the file, such as a cleanup job.
 tests:
-  - name: the folder was deleted
+  - name: the directory was deleted
     given:
       data_file: [{ node: "h:1", kind: aof-manifest, path: /d/a.manifest, state: missing }]
       node: [{ node: "h:1", state: answered, version_num: 70015, keys: 5 }]

@@ -47,29 +47,29 @@ sql: |
   -- Otherwise its keys may have expired, or never been written.
   WHERE how IS NOT NULL
   GROUP BY e.node
-message: "{node:node} has lost its data, {keys:plural(key is|keys are)} left"
+message: "{node:node} has lost its data ({keys:plural(key is|keys are)} left)"
 cause: "{how}"
-impact: "some of the keys are gone, and its replicas have copied that; clients see misses, not errors"
+impact: "The keys are lost on the replicas too. Clients see missing keys rather than errors."
 words:
   how:
-    flushed: somebody emptied it with FLUSHALL or FLUSHDB
-    old_rdb: it was restarted from an old RDB, and has no AOF
-    no_persistence: it was restarted and keeps nothing on disk, and its replicas have copied the empty master
+    flushed: FLUSHALL or FLUSHDB was run on it
+    old_rdb: it restarted from an old RDB file and has no AOF
+    no_persistence: it restarted without persistence, and its replicas synced the empty dataset
     no_files: it was restarted without its data files
 explain: |
   A master loses its data by FLUSHALL, or by a restart without persistence. If systemd or a container platform restarts
-  it before a failover, it is empty and still the master, and its replicas copy that. In a cluster, keys are spread
-  over the slots by a hash, so a master with far less than its share stands out.
+  it before a failover, it is empty and still the master, and its replicas sync the empty dataset. In a cluster, keys
+  are spread over the slots by a hash, so a master with far less than its share stands out.
   By hand: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds of the master and its replicas.
 explains: [clients/lazyfree-off, slots/data-unbalanced, replication/master-restart-wipes-replicas,
   persistence/no-persistence-in-shard]
 evidence:
   - { source: "{node:node} INFO keyspace",
-      text: "{keys:plural(key)}; the other masters suggest about {expected:number}" }
+      text: "{keys:plural(key)}; about {expected:number} expected, based on the other masters" }
   - { source: "{node:node} INFO",
       text: "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}" }
 falsepositives:
-  - "Keys that all have one hash tag are on one master: then the others are the exception."
+  - "All keys share one hash tag and are on one master, so the other masters are empty."
   - "A cache that may start empty, or a new master for replicas that were started before it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
@@ -113,7 +113,7 @@ cases:
       WHERE n.cluster_enabled = 0 AND n.role = 'master'
       GROUP BY n.node
   restarted_empty:
-    title: A master came back empty, and its replicas copied that
+    title: A master restarted empty, and its replicas synced the empty dataset
     for: replication
     subjects: { node: shard }
     sql: |
@@ -135,9 +135,10 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM copy AS k WHERE k.in_master = 'lacking')
       GROUP BY m.node
     message: >-
-      {node:node} was restarted {uptime_seconds:duration} ago without any persistence, and {replicas:plural(replica)}
-      copied its empty data
-    impact: "everything written before is gone, from the replicas too ({keys:plural(key)} now)"
+      {node:node} was restarted {uptime_seconds:duration} ago without persistence, and {replicas:plural(replica)} synced
+      its empty dataset
+    impact: "All data written before the restart is lost, including on the replicas. The master now has
+      {keys:plural(key)}."
     evidence:
       - { node: node, info: uptime_in_seconds }
       - { node: node, config: save }
@@ -156,7 +157,7 @@ cases:
   # mark it as failed, so no election starts, and its replica syncs with the empty server. In Valkey 9.1.0 the replica
   # takes over first, and keeps its keys.
   copied_new_node:
-    title: A replica has replaced its data with an empty copy
+    title: A replica lost its data by syncing with an empty master
     for: cluster
     optional: [sequence]
     sql: |
@@ -182,7 +183,7 @@ cases:
         SELECT e.node, e.node, s.slot_count
         FROM emptied AS e
         JOIN shard AS s ON s.master = e.node
-        -- A share of a few keys may be empty by chance, and refused logins count as received bytes, too.
+        -- A share of a few keys may be empty by chance, and failed AUTHs count as received bytes, too.
         WHERE e.replid2 GLOB '*[^0]*' AND MAX(2 * e.keys, 10) * 16384
           < s.slot_count * (SELECT TOTAL(o.keys) FROM node AS o WHERE o.role = 'master')
       )
@@ -193,8 +194,8 @@ cases:
       WHERE l.replica NOT IN (SELECT q.node FROM sequence AS q WHERE q.kind = 'empty-copy')
       GROUP BY l.node
     message: >-
-      the data of {slots:plural(slot)} is lost: {replica:node} dropped its copy in a full sync with an empty master
-    impact: "earlier writes are only in backups, or in the former master's files; a failover does not restore them"
+      The data in {slots:plural(slot)} is lost: {replica:node} discarded its dataset in a full sync with an empty master
+    impact: "Earlier writes exist only in backups or in the former master's files. A failover will not restore them."
     evidence:
       - { source: "{replica:node} INFO", text: "{keys:plural(key)}, rdb_changes_since_last_save:{changes}" }
       - { source: "{replica:node} INFO", text: "total_net_repl_input_bytes:{received}, master_repl_offset:{offset}" }
@@ -215,11 +216,12 @@ cases:
       FROM sequence AS s
       -- A log that somebody brings is about its whole time, a scan of running nodes about now.
       WHERE s.kind = 'empty-copy' AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
-    message: "{node:node} had a new history and no keys at {at:time}, and {replica:node} copied that"
-    impact: "what was there before is only in backups, and in RDB or AOF files that have not been overwritten yet"
+    message: "{replica:node} synced an empty dataset at {at:time} from {node:node}, which had a new replication ID and
+      no keys"
+    impact: "The previous data exists only in backups, and in RDB or AOF files that have not been overwritten yet."
     evidence:
       - { source: "{node:node} to {replica:node}", text: "+FULLRESYNC with an empty file: frame {frame}" }
-      - { source: "{file}", text: "a full sync from another history, keys loaded: 0" }
+      - { source: "{file}", text: "full sync with a different replication ID, keys loaded: 0" }
     fix:
       - advice:
           - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync

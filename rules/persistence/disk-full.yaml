@@ -1,4 +1,4 @@
-title: A server can't save, because its disk is full
+title: A server can't save because its disk is full
 severity: critical
 blocks_restart: node
 applies: ">=3.0"
@@ -31,18 +31,18 @@ sql: |
     -- A short write names no reason in the log.
     OR d.free_bytes < 1048576 AND p.node IS NOT NULL
   GROUP BY n.node
-message: "the disk with {folder} {what}{used_by}, and {node:node} can't save"
-impact: "a master refuses writes until a save succeeds, and what was written since the last one is in memory only"
+message: "{node:node} can't save because the disk that holds {folder} {what}{used_by}"
+impact: "A master refuses writes until a save succeeds. Changes since the last successful save exist only in memory."
 words:
   what:
     full: is full
-    no_inodes: "has no inodes left: there are too many files on it"
+    no_inodes: "has no inodes left (too many files)"
     quota: has reached its quota
-    thin_pool: has room, but the storage below it (a thin pool) is full
+    thin_pool: is backed by a thin pool that is full
   used_by:
-    deleted_file: ", used by {largest_file}, which was deleted and is still held open by {holder}"
-    temp_files: ", used by old temp-* files of aborted saves"
-    large_file: ", used by {largest_file}"
+    deleted_file: ". The deleted file {largest_file} still uses space because {holder} has it open"
+    temp_files: ". Old temp-* files from aborted saves are using the space"
+    large_file: ". The largest file is {largest_file}"
     unknown: ""
 explain: |
   A save writes a new file next to the old one, so there must be room for both. When it fails, the new one is removed:
@@ -57,7 +57,7 @@ evidence:
   - { source: "{folder}", text: "{free_inodes:plural(inode)} free now" }
   - { source: "{largest_file}", text: "{largest_bytes:bytes}" }
 falsepositives:
-  - "A disk that was full once: it counts only while saves still fail."
+  - "A disk that was full earlier. It is reported only while saves still fail."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
@@ -89,7 +89,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'disk-full'
-    message: "the disk of {node:node} is full: {text}"
+    message: "The disk of {node:node} is full: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -12,7 +12,7 @@ tests:
         - { node: "h:2", kind: aof-manifest, state: missing }
         - { node: "h:3", kind: aof-incr, bytes: 900000, state: ok }
     expect: [{ node: "h:1", why: aof_empty }, { node: "h:2", why: aof_missing }]
-  - name: dbfilename was changed, and the file is in the folder that the server uses
+  - name: dbfilename was changed, and the file is in the directory that the server uses
     given:
       node: [{ node: "h:1", role: master, uptime_seconds: 8 }]
       persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 0 }]

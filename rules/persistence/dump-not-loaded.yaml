@@ -29,7 +29,7 @@ sql: |
         -- So an AOF that was begun before the dump needs only 14 bytes for each key, as in the shortest MSET.
         < COALESCE((SELECT MIN(14 * d.keys, d.bytes) FROM data_file AS b
           WHERE b.node = n.node AND b.kind = 'aof-base' AND b.age_seconds >= d.created_seconds), d.bytes)
-    -- Many folders hold backups: one counts only if nothing was loaded, and no other node uses it.
+    -- Many directories hold backups: one counts only if nothing was loaded, and no other node uses it.
     WHEN d.kind = 'other-rdb' THEN COALESCE(p.loaded_keys, CASE r.state WHEN 'missing' THEN 0 END) = 0
       AND (p.aof_enabled = 0 OR p.aof_base_bytes < 200)
       AND NOT EXISTS (SELECT 1 FROM data_file AS u WHERE u.path = d.path AND u.kind = 'rdb')
@@ -37,23 +37,23 @@ sql: |
       THEN p.aof_enabled = 0 AND (r.state = 'missing' OR r.age_seconds > d.age_seconds + 60)
     END
   GROUP BY n.node
-message: "{node:node} has not loaded {path} ({bytes:bytes})"
+message: "{node:node} did not load {path} ({bytes:bytes}) at startup"
 cause: "{why}"
-impact: "the data in that file is not served, and may be overwritten"
+impact: "The data in that file is not served, and may be overwritten."
 words:
   why:
-    relative_dir: dir is a relative path, and it was started in another folder
-    dbfilename: dbfilename names another file
-    aof_missing: with appendonly yes it reads only its AOF, and the AOF or its manifest is missing
-    aof_empty: with appendonly yes it reads only its AOF, and that was empty
-    aof_off: with appendonly no it reads only its RDB, which is older or missing
+    relative_dir: dir is a relative path, and the server was started in a different directory
+    dbfilename: dbfilename points to a different file
+    aof_missing: with appendonly yes, the server loads only the AOF, and the AOF or its manifest is missing
+    aof_empty: with appendonly yes, the server loads only the AOF, which was empty
+    aof_off: with appendonly no, the server loads only the RDB file, which is older or missing
 explain: |
-  A server reads one file when it starts: with appendonly yes its AOF, else the RDB that dbfilename names, in the folder
-  dir. If that one is missing it starts empty and says nothing. With appendonly yes it never looks at its RDB. Anyone
-  who restores a backup by copying dump.rdb into the folder gets an empty server, and after the first save an empty
-  dump.rdb as well. Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file gets
-  the old dump after the next start.
-  By hand: compare DBSIZE with the size of the file; the startup log does not say "DB loaded from disk".
+  A server reads one file when it starts: the AOF with appendonly yes, otherwise the RDB file set by dir and dbfilename.
+  If that file is missing, the server starts empty without a warning. With appendonly yes it never reads the RDB file.
+  Anyone who restores a backup by copying dump.rdb into the directory gets an empty server, and after the first save an
+  empty dump.rdb as well. Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file
+  gets the old dump after the next start.
+  By hand: compare DBSIZE with the size of the file; the startup log does not contain "DB loaded from disk".
 evidence:
   - { source: "{path}", text: "{bytes:bytes}, older than the process" }
   - { source: "{node:node} INFO persistence", text: "aof_base_size:{aof_bytes}" }
@@ -89,20 +89,21 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-created'
-    message: "{node:node} had data, and has restarted with a new, empty AOF: an RDB file is then not loaded"
+    message: "{node:node} had data, but restarted with a new, empty AOF. The RDB file is not loaded when the AOF is
+      enabled"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
           - text: Copy the RDB file to another directory now, because the next save overwrites it.
           - text: Start the server from that backup with appendonly no, then enable the AOF at runtime.
 tests:
-  - name: a backup was copied into the folder
+  - name: a backup was copied into the directory
     given:
       node: [{ node: "h:1", role: master, keys: 0, uptime_seconds: 8 }]
       persistence: [{ node: "h:1", aof_enabled: 1, aof_base_bytes: 88 }]
       data_file: [{ node: "h:1", kind: rdb, path: /d/dump.rdb, bytes: 209000, age_seconds: 8, state: ok }]
     expect: [{ node: "h:1", keys: 0, path: /d/dump.rdb, bytes: 209000 }]
-  - name: dir ./ in the file, and a start from another folder
+  - name: dir ./ in the file, and a start from another directory
     given:
       node: [{ node: "h:1", role: master, keys: 3, uptime_seconds: 8 }]
       persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 0 }]

@@ -12,16 +12,16 @@ sql: |
   JOIN memory AS m ON m.node = a.node
   JOIN node AS n ON n.node = a.node
   WHERE a.fork_us / 1000 * 4 > n.node_timeout_ms
-    -- 20 ms for each GB is what slow machines need.
+    -- 20 ms for each GB is what slow hosts need.
     OR (m.rss_bytes >= 1073741824 AND a.fork_us > 50000 AND a.fork_us > 20000.0 * m.rss_bytes / 1073741824)
-message: "the last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
+message: "The last fork of {node:node} took {fork_ms:number} ms for {rss_bytes:bytes} of memory"
 impact: >-
-  nobody is served during a fork{#cluster}; one that nears cluster-node-timeout ({node_timeout_ms:number} ms) makes the
-  others suspect the node with every save{/cluster}
+  All clients are blocked during a fork.{#cluster} If the fork time approaches cluster-node-timeout
+  ({node_timeout_ms:number} ms), every save can get the node marked PFAIL.{/cluster}
 explain: |
   To save, to rewrite the AOF and to give a replica a full sync, the server forks. The system must copy the page tables,
-  about 2 MB for each GB, and the process is blocked meanwhile. Physical machines need about 10 ms per GB; old Xen
-  instances many times that. Transparent huge pages make the fork faster and everything after it slower.
+  about 2 MB for each GB, and the process is blocked meanwhile. Physical hosts need about 10 ms per GB; old Xen
+  instances need many times as long. Transparent huge pages make the fork faster and everything after it slower.
   By hand: latest_fork_usec in INFO stats.
 breaks: [speed]
 evidence:
@@ -29,7 +29,7 @@ evidence:
   - { node: node, info: used_memory_rss }
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "The machine was overloaded at that moment: look again after the next save."
+  - "The host was overloaded at that moment: look again after the next save."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

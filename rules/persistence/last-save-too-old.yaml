@@ -1,4 +1,4 @@
-title: The last RDB is older than the save points allow
+title: An RDB save is overdue
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -16,9 +16,9 @@ sql: |
   WHERE p.changes_since_save >= e.changes AND COALESCE(p.saving, 0) = 0 AND p.save_status IS NOT 'err'
     AND c.unix_seconds - p.saved_at > 3 * e.seconds + 3600
 message: >-
-  {node:node} saved its RDB {age_seconds:duration} ago, though a save is due after {seconds:duration}
-  ({changes:plural(change)} since)
-impact: "a restart without an AOF rolls back that far"
+  {node:node} last saved its RDB file {age_seconds:duration} ago and has {changes:plural(change)} unsaved, although a
+  save is due after {seconds:duration}
+impact: "Without an AOF, the unsaved changes may be lost in a restart."
 explain: |
   Each save point (directive save: seconds and changes) starts a background save once both numbers are reached. When one
   is long overdue and none runs, something is blocking it: an AOF rewrite that never ends, a module's fork, or a clock
@@ -32,7 +32,7 @@ evidence:
 falsepositives:
   - "save is empty, or too few changes for a save."
   - "A save that takes hours is running."
-  - "The save failed: that is persistence/rdb-save-failing."
+  - "The save failed. See persistence/rdb-save-failing."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:

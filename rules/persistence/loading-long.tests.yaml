@@ -1,5 +1,5 @@
 tests:
-  - name: a client on a replica's machine, a PING from elsewhere, and a replica of another master are all refused
+  - name: a client on a replica's host, a PING from elsewhere, and a replica of another master are all refused
     given:
       traffic_error:
         - { client: b, node: "a:1", command: GET, code: LOADING, count: 1, seconds: 3.0 }

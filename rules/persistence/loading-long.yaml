@@ -14,17 +14,18 @@ sql: |
   LEFT JOIN sentinel_master AS s ON s.master = n.node AND s.down = 0
   WHERE n.state = 'loading' OR p.loading = 1
   GROUP BY n.node
-message: "{node:node} is loading its data from disk and answers LOADING until it is done"
-impact: "{effect}"
+message: "{node:node} is loading its data from disk and replies with LOADING errors until it finishes"
+impact: "{effect}."
 words:
   effect:
-    sentinel: "nobody is served meanwhile, and the Sentinels don't replace it: a LOADING reply counts as alive"
-    replica: this replica serves no reads meanwhile; that is normal after a full sync
-    master: nobody is served meanwhile, unless a replica has taken over
+    sentinel: "The node serves no requests while loading. The Sentinels do not fail it over, because they accept LOADING
+      as a valid reply"
+    replica: The replica serves no reads while loading. This is normal after a full sync
+    master: Requests fail until loading finishes, unless a replica has been promoted
 explain: |
-  After a start the server reads its RDB or AOF, and a replica that got a full sync reads that; a few seconds per GB. It
-  answers a few commands only, and rarely the cluster bus. If loading takes longer than cluster-node-timeout, the others
-  mark the node fail and its replica takes over, which is as it should be.
+  A server loads its RDB file or AOF at startup, and a replica loads an RDB file after a full sync. This takes a few
+  seconds per GB. Meanwhile the server accepts only a few commands, and rarely responds on the cluster bus. If loading
+  takes longer than cluster-node-timeout, the other nodes mark the node FAIL and its replica is promoted, as intended.
   By hand: loading_loaded_perc and loading_eta_seconds in INFO persistence.
 breaks: [replication]
 explains: [topology/node-slow]
@@ -49,7 +50,7 @@ fix:
 cases:
   capture:
     parameters:
-      seconds: { default: 1, unit: "s", meaning: "time for which a node in a capture may answer LOADING" }
+      seconds: { default: 1, unit: "s", meaning: "time for which a node in a capture may reply with LOADING" }
     sql: |
       SELECT e.node AS node, SUM(e.count) AS count, COUNT(DISTINCT e.client) AS clients,
         CAST(MAX(e.seconds) AS INTEGER) AS seconds, MIN(e.first_frame) AS first_frame, NULL AS sentinel, NULL AS name
@@ -60,8 +61,9 @@ cases:
       GROUP BY e.node
       HAVING MAX(e.seconds) >= :seconds
     message: >-
-      {node:node} has been loading for {seconds:duration} or more: {count:plural(refusal)}, first in frame {first_frame}
-    impact: "requests to this node fail until it has read its file"
+      {node:node} has been loading its data for at least {seconds:duration} ({count:plural(LOADING error)}, first in
+      frame {first_frame})
+    impact: "Requests to the node fail until loading finishes."
     evidence: [{ source: "{node:node}", text: "-LOADING for {clients:plural(client)}: first in frame {first_frame}" }]
 tests:
   - name: it answers LOADING

@@ -1,4 +1,4 @@
-title: No node in a shard has persistence
+title: A shard has persistence disabled on all its nodes
 severity: warning
 fix_kind: choice
 harm: later
@@ -39,12 +39,13 @@ sql: |
       -- If no shard saves, that is by design, unless the keys do not look like a cache.
       OR y.policy = 'noeviction' AND n.keys >= 100000 AND 2 * expires < n.keys
     )
-message: "no node of the shard of {master:node} writes an RDB or an AOF ({keys:plural(key)} in memory only)"
-impact: "if all nodes of the shard stop at once (a power cut, a wrong command on all hosts), its data is gone"
+message: "RDB and AOF persistence are disabled on every node in the shard of {master:node} ({keys:plural(key)} in memory
+  only)"
+impact: "The shard will lose its data if all its nodes stop at the same time, for example in a power outage."
 explain: |
   Replicas protect against the loss of one node, not against the loss of all: a rack without power, or a rolling restart
-  that is too quick. If the data can't be restored from elsewhere, at least one node per shard should save. For a cache
-  it is right to save nothing. Here either other shards of the same cluster do save, or the keys look like data: no
+  that is too quick. If the data can't be restored from elsewhere, at least one node per shard should save. A cache does
+  not need persistence. Here either other shards of the same cluster do save, or the keys look like permanent data: no
   eviction, many keys, most of them without a TTL.
 breaks: [equal_settings]
 evidence:
@@ -53,12 +54,12 @@ evidence:
   - { source: "{master:node} INFO keyspace", text: "{keys} keys, {expires} of them with a TTL" }
 falsepositives:
   - "A cache without persistence by design: no shard saves, and keys are evicted or expire."
-  - "A replica saves, which is enough for this (see replication/master-restart-wipes-replicas)."
+  - "A replica saves, which is enough for this rule (see replication/master-restart-wipes-replicas)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "turn on persistence: as on other shards, or else the AOF"
+  - title: "enable the same persistence as on other shards, or the AOF if they have none"
     risk: safe
     procedure: save-like-others
   - advice:

@@ -1,4 +1,4 @@
-title: A container keeps its state on no volume
+title: A container does not store its data on a persistent volume
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -11,17 +11,17 @@ sql: |
   FROM container AS c
   WHERE c.nodes_kept = 0 OR c.persists = 1 AND c.data_kept = 0 OR c.unused_volume IS NOT NULL
   GROUP BY c.deployment, what
-message: "{place}: {path} is on no persistent volume, for {nodes:plural(server)} such as {node:node}"
-impact: "a container that is created again {what}"
+message: "{place}: {path} is not on a persistent volume for {node:node} ({nodes:plural(server)} affected)"
+impact: "A recreated container {what}."
 words:
   what:
-    identity: "comes back as a new node without slots, and the others keep looking for the old one"
-    data: "starts empty, although the server saves its data"
+    identity: "starts as a new node without slots, while the other nodes keep trying to reach the old node"
+    data: "starts empty, although persistence is enabled"
 explain: |
-  Files in a container, in an anonymous volume or in an emptyDir are gone after docker compose down, or when the pod
-  moves. nodes.conf holds the node's id and slots, so a cluster node needs a volume even if it is only a cache.
+  Files in a container, in an anonymous volume or in an emptyDir are lost after docker compose down, or when the pod
+  moves. nodes.conf holds the node ID and slots, so a cluster node needs a volume even if it is only a cache.
 evidence: [{ source: "{place}", text: "no named volume, bind mount or claim holds {path}" }]
-falsepositives: ["A test cluster that is created from nothing each time."]
+falsepositives: ["A test cluster that is created from scratch each time."]
 references: ["https://docs.docker.com/engine/storage/volumes/"]
 fix:
   - advice:
@@ -30,14 +30,14 @@ fix:
           StatefulSet.
 cases:
   beside:
-    title: A volume is mounted where the server does not write
-    message: "{place}: {path} of {node:node} is on no persistent volume; one is mounted at {volume} instead"
+    title: A volume is not mounted at the server's data directory
+    message: "{place}: {node:node} writes to {path}, but its persistent volume is mounted at {volume}"
     fix:
       - advice:
           - text: Copy the files of the running servers to {volume} first, because recreating a container deletes them.
           - text: Then set dir to {volume}, or mount the volume so that it contains {path}.
 tests:
-  - name: a claim beside the data folder, with the default save points
+  - name: a claim beside the data directory, with the default save points
     given: { container: [{ node: "a:1", persists: 0, data_kept: 0, data_path: /data, unused_volume: /srv }] }
     expect: [{ case: beside, path: /data, volume: /srv }]
   - name: nodes.conf, and an AOF

@@ -21,7 +21,7 @@ sql: |
   LEFT JOIN host_process AS p ON p.node = a.node
   LEFT JOIN host_process AS q ON q.node = b.node
   WHERE a.kind IN ('rdb', 'aof', 'aof-manifest')
-    -- Files of two machines may have one path.
+    -- Files of two hosts may have one path.
     AND (f.host IS NULL OR g.host IS NULL OR f.host = g.host OR f.in_container = 1)
     AND (f.deployment = g.deployment) IS NOT 0
     -- A setting that is known only at startup may name another file.
@@ -29,19 +29,19 @@ sql: |
     AND (p.machine IS NULL OR q.machine IS NULL OR p.machine = q.machine)
   GROUP BY a.real_path
 message: "{node:node} and {other:node} write their data to the same file, {real_path}"
-impact: "each overwrites what the other saved; after a restart a node comes up with the keys of another, or not at all"
+impact: "The nodes overwrite each other's data. After a restart, a node loads the wrong keys or fails to start."
 explain: |
-  dir, dbfilename, appendfilename and appenddirname say where a node keeps its data. Two nodes with the same ones
-  overwrite each other: no lock guards an RDB or an AOF, as it does nodes.conf. Each replica that syncs writes its dump
-  there too, so it happens even where nothing is saved by design. In a cluster the slots of the foreign keys are not the
-  node's, and it starts with an error or takes slots that others have.
+  dir, dbfilename, appendfilename and appenddirname set where a node keeps its data. Two nodes with the same values
+  overwrite each other: unlike nodes.conf, these files are not locked. Each replica that syncs writes its dump there
+  too, so it happens even with persistence disabled. A cluster node that loads keys for slots that it does not own
+  reports an error at startup or claims the slots of other nodes.
 evidence:
   - { source: "{node:node}", text: "{kind} {path}" }
   - { source: "{other:node}", text: "{kind} {other_path}" }
 falsepositives:
   - >-
-    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
-    apart.
+    The files belong to different hosts. Set cluster-announce-ip or an address in bind so that rcdoctor can distinguish
+    them.
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
@@ -53,33 +53,33 @@ fix:
         if: in cluster
 cases:
   unsaved:
-    title: Two nodes have the same path for their dumps
+    title: Two nodes use the same RDB file path
     severity: warning
     harm: later
     message: >-
-      {node:node} and {other:node} have no save points, but would both write {real_path} if they sync or are told to
-      save
+      {node:node} and {other:node} have no save points, but would both write to {real_path} during a full sync or a
+      manual save
 tests:
-  - name: one folder for two
+  - name: one directory for two
     given:
       data_file:
         - { node: "h:9001", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: missing }
         - { node: "h:9002", kind: rdb, path: /link/dump.rdb, real_path: /d/dump.rdb, state: missing }
     expect: [{ node: "h:9001", other: "h:9002", real_path: /d/dump.rdb }]
-  - name: folders of their own
+  - name: directories of their own
     given:
       data_file:
         - { node: "h:9001", kind: rdb, path: /d/1/dump.rdb, real_path: /d/1/dump.rdb, state: ok }
         - { node: "h:9002", kind: rdb, path: /d/2/dump.rdb, real_path: /d/2/dump.rdb, state: ok }
     expect: []
-  - name: one path on two machines
+  - name: one path on two hosts
     given:
       data_file:
         - { node: "g:7000", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: missing }
         - { node: "h:7000", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: missing }
       config_file: [{ node: "g:7000", file: /c/g, host: g }, { node: "h:7000", file: /c/h, host: h }]
     expect: []
-  - name: the scan shows two machines
+  - name: the scan shows two hosts
     given:
       data_file:
         - { node: "g:7000", kind: rdb, path: /d/dump.rdb, real_path: /d/dump.rdb, state: missing }

@@ -1,4 +1,4 @@
-title: An RDB file is damaged
+title: An RDB file can't be loaded
 severity: critical
 blocks_restart: node
 applies: ">=3.0"
@@ -27,23 +27,24 @@ sql: |
   LEFT JOIN data_file AS f ON f.node = e.node AND f.kind = 'rdb'
   WHERE e.text NOT LIKE '%permission denied%' AND v.kind IS NULL AND e.node NOT IN (SELECT r.node FROM running AS r)
     AND COALESCE(f.state, 'ok') NOT IN ('corrupt', 'empty')
-message: "the RDB file {path} of {node:node} can't be loaded: {problem}"
-impact: "{effect}; if the file is damaged, its data is lost unless a replica or a backup has it"
+message: "The RDB file {path} of {node:node} can't be loaded: {problem}"
+impact: "{effect}. If the file is corrupt, its data can be recovered only from a replica or a backup."
 words:
-  problem: { empty: it is empty, not_loaded: the server could not load it }
-  effect: { no_start: the server does not start with it, no_restart: it will not restart with it }
+  problem: { empty: the file is empty, not_loaded: the server rejected it at startup }
+  effect: { no_start: The server can't start with this file, no_restart: The server will fail to restart with this file
+    }
 explain: |
-  An RDB is written next to the old one and renamed when it is complete, so a server does not leave half a file behind.
-  An interrupted copy, a disk that lost blocks, or a dump from another program does. The server says "Short read or OOM
-  loading DB" or "Wrong signature trying to load DB from file" and exits. Only the head and the tail are checked;
-  redis-check-rdb reads all of it.
+  An RDB is written next to the old one and renamed when it is complete, so a server does not leave a partial file.
+  Corruption comes from an interrupted copy, a disk that lost blocks, or a file written by another tool. The server logs
+  "Short read or OOM loading DB" or "Wrong signature trying to load DB from file" and exits. Only the head and the tail
+  are checked; redis-check-rdb reads all of it.
 breaks: [startup]
 explains: [topology/failover-stuck]
 evidence:
   - { source: "{path}", text: "{problem}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "The node keeps an AOF: then the RDB is not loaded, and this rule is silent."
+  - "The node keeps an AOF. In that case, the RDB is not loaded, and nothing is reported."
 references:
   - "redis/redis#3733"
 fix:
@@ -70,7 +71,7 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'rdb-corrupt'
     message: "{node:node} can't load its RDB file: {text}"
-    impact: "the server does not start"
+    impact: "The server can't start."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -92,7 +93,7 @@ tests:
       node: [{ node: "h:9001", state: answered }]
       data_file: [{ node: "h:9001", kind: rdb, path: /d/dump.rdb, state: empty }]
     expect: [{ problem: empty, effect: no_restart }]
-  - name: by the log of a node that is gone
+  - name: by the log of a node that is down
     given:
       config_file: [{ node: "h:9001", file: /c }]
       log_event:

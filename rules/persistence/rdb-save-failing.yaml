@@ -1,4 +1,4 @@
-title: A node cannot write its RDB
+title: A node cannot save its RDB file
 severity: critical
 applies: ">=3.0"
 replaces: [traffic/misconf]
@@ -22,12 +22,12 @@ sql: |
     LEFT JOIN config AS s ON s.node = p.node AND s.origin = 'live' AND s.name = 'stop-writes-on-bgsave-error'
     LEFT JOIN disk AS d ON d.node = p.node
     LEFT JOIN config AS f ON f.node = p.node AND f.origin = 'live' AND f.name = 'dir'
-    -- A server whose folder is gone reports an empty dir.
+    -- A server whose directory was deleted reports an empty dir.
     LEFT JOIN config AS w ON w.node = p.node AND w.origin <> 'live' AND w.name = 'dir' AND f.value = ''
     LEFT JOIN log_event AS l ON l.node = p.node AND l.age_seconds < 3600 AND l.since_start IS NOT 0
       AND (l.kind IN ('disk-full', 'fork-failed')
         OR l.kind = 'save-failed' AND (l.text NOT LIKE 'Background saving %' OR l.text LIKE '%by signal 9'))
-    -- The log may have been deleted with the folder.
+    -- The log may have been deleted with the directory.
     LEFT JOIN nodes_conf AS g ON g.node = p.node AND g.state = 'missing'
     WHERE p.save_status = 'err'
       -- With save "" the status is that of some BGSAVE long ago, and no write is refused because of it.
@@ -42,30 +42,30 @@ sql: |
       WHEN f.version < 70000 THEN 'set_dir' WHEN f.role = 'master' THEN 'restart_master'
       ELSE 'restart_replica' END AS "case"
   FROM failing AS f
-message: "{node:node} can't save its RDB, {why}: {effect}"
+message: "{node:node} can't save its RDB file {why}. {effect}"
 impact: >-
-  {changes:plural(change)} since the last good save would be lost in a restart; there is no failover, since the process
-  is alive
+  A restart would lose {changes:plural(change)} made since the last successful save. There is no failover, because the
+  process is still running.
 words:
   why:
-    disk_full: the disk is full
-    killed: the saving process was killed, usually for lack of memory
-    no_fork: the system refuses to fork
-    unwritable: its folder is not writable
-    folder_deleted: its folder was deleted
-    unknown: its log says why
+    disk_full: because the disk is full
+    killed: because the child process was killed, probably by the OOM killer
+    no_fork: because fork fails
+    unwritable: because its data directory is not writable
+    folder_deleted: because its data directory was deleted
+    unknown: "(see the server log for the reason)"
   effect:
-    refuses: it refuses every write with MISCONF until a save succeeds
-    memory_only: its changes are kept in memory only
+    refuses: The node refuses every write with MISCONF until a save succeeds
+    memory_only: Changes are kept only in memory
 explain: |
   A background save is a fork of the server that writes all data into a temporary file in dir and renames it. It fails
-  when the disk is full, the folder is not writable, or the fork gets no memory. With stop-writes-on-bgsave-error yes,
-  the default, the server then answers writes with "MISCONF Redis is configured to save RDB snapshots, but it's
-  currently unable to persist to disk", so that somebody notices. The cluster bus knows nothing of it: no replica takes
-  over. Switching stop-writes-on-bgsave-error off makes the message go away and the data unsafe; it is a stop-gap at
-  best.
-  By hand: rdb_last_bgsave_status in INFO persistence is err, and the log says why ("Failed opening the temp RDB file",
-  "Can't save in background: fork: Cannot allocate memory").
+  when the disk is full, the directory is not writable, or the fork gets no memory. With stop-writes-on-bgsave-error
+  yes, the default, the server then rejects writes with "MISCONF Redis is configured to save RDB snapshots, but it's
+  currently unable to persist to disk", so that the failure is noticed. The failure is not reported on the cluster bus,
+  so there is no failover. Switching stop-writes-on-bgsave-error off hides the error but leaves the data at risk; it is
+  a stop-gap at best.
+  By hand: rdb_last_bgsave_status in INFO persistence is err, and the log shows the reason ("Failed opening the temp RDB
+  file", "Can't save in background: fork: Cannot allocate memory").
 symptom_of: [disk]
 breaks: [commands]
 explains: [config/refused-by-server, sentinel/failover-failing, persistence/last-save-too-old]
@@ -181,9 +181,9 @@ cases:
       WHERE e.code = 'MISCONF'
       GROUP BY e.node
     message: >-
-      {node:node} can't write its data to disk and refuses writes: {count:plural(MISCONF error)}, first in frame
-      {first_frame}
-    impact: "all writes to its slots fail, and what is in memory is not on disk"
+      {node:node} can't write its data to disk and refuses writes ({count:plural(MISCONF error)}, first in frame
+      {first_frame})
+    impact: "All writes to the node fail, and its recent changes are not saved to disk."
     evidence: [{ source: "{node:node}", text: "-MISCONF for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
       - advice:
@@ -197,7 +197,8 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('save-failed', 'fork-failed')
     message: "{node:node} can't save: {text}"
-    impact: "by default it refuses writes (MISCONF) until a save succeeds, and replicas get no full sync"
+    impact: "By default, the node refuses writes with MISCONF until a save succeeds. Replicas can't complete a full
+      sync."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -210,13 +211,13 @@ cases:
           - text: Then save the dataset. A successful save clears the error.
             run: BGSAVE
 tests:
-  - name: its folder was deleted, with the log
+  - name: its directory was deleted, with the log
     given:
       node: [{ node: "h:9001", state: answered, role: master }]
       persistence: [{ node: "h:9001", save_status: err }]
       nodes_conf: [{ node: "h:9001", origin: live, file: /d/nodes.conf, state: missing }]
     expect: [{ node: "h:9001", why: folder_deleted }]
-  - name: its folder is gone, so no disk is known
+  - name: its directory was deleted, so no disk is known
     given:
       persistence: [{ node: "h:9001", save_status: err }]
       node: [{ node: "h:9001", role: master }]
@@ -227,7 +228,7 @@ tests:
         - { node: "h:9099", name: dir, value: /elsewhere, origin: live }
       save_point: [{ node: "h:9001", seconds: 3600, changes: 1 }]
     expect: [{ node: "h:9001", data_dir: /data/redis }]
-  - name: its folder was deleted, and only a new process can use a new one
+  - name: its directory was deleted, and only a new process can use a new one
     given:
       persistence:
         - { node: "h:1", save_status: err }
@@ -267,7 +268,7 @@ tests:
       node: [{ node: "h:1", role: master }]
       log_event: [{ node: "h:1", file: /l, kind: disk-full, count: 3, age_seconds: 9, text: No space left on device }]
     expect: [{ node: "h:1", case: disk_full }]
-  - name: a folder of root
+  - name: a directory of root
     given:
       persistence: [{ node: "h:1", save_status: err, changes_since_save: 5 }]
       node: [{ node: "h:1", role: master }]

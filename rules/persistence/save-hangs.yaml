@@ -14,14 +14,14 @@ sql: |
   WHERE MAX(p.saving_seconds, p.rewriting_seconds) > 20 + m.used_bytes / 5000000
     AND MAX(p.saving_seconds, p.rewriting_seconds) > 3 * p.save_seconds AND COALESCE(r.difference, 0) = 0
 message: >-
-  the {work} of {node:node} has run for {seconds:duration}, far too long for {bytes:bytes}: its child process hangs or
-  crawls
-impact: "no other save, rewrite or full sync can start, and memory grows with every write"
+  The {work} on {node:node} has been running for {seconds:duration}, which is too long for {bytes:bytes} of data. The
+  child process is hung or very slow
+impact: "No other save, rewrite or full sync can start, and memory grows with every write."
 words:
   work: { rdb: RDB save, aof: AOF rewrite }
 explain: |
   A server has one child process at a time. It may be stopped, wait for a disk or network file system, or send its RDB
-  to a replica that hardly reads. By hand: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO
+  to a replica that reads very slowly. By hand: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO
   persistence.
 breaks: [full_sync]
 explains: [persistence/last-save-too-old]
@@ -47,6 +47,6 @@ tests:
       persistence: &saving [{ node: "h:1", saving: 1, saving_seconds: 90, rewriting_seconds: -1, save_seconds: 1 }]
       memory: [{ node: "h:1", used_bytes: 25000000 }]
     expect: [{ work: rdb, seconds: 90 }]
-  - name: a large data set
+  - name: a large dataset
     given: { persistence: *saving, memory: [{ node: "h:1", used_bytes: 25000000000 }] }
     expect: []

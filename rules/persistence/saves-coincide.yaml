@@ -1,4 +1,4 @@
-title: The nodes on a machine save at the same time
+title: Several nodes on one host save at the same time
 severity: notice
 applies: ">=3.0"
 key: [machine]
@@ -25,18 +25,19 @@ sql: |
   GROUP BY s.machine
   HAVING COUNT(*) >= 2 AND SUM(s.used_bytes) * 4 > MAX(s.host_bytes)
 message: >-
-  {nodes:plural(node)} on {machine} save at the same time ({used_bytes:bytes} of data on {host_bytes:bytes} of memory)
+  {nodes:plural(node)} on {machine} save at the same time ({used_bytes:bytes} of data, {host_bytes:bytes} of host
+  memory)
 impact: >-
-  all forks copy changed pages at once: memory and disk load peak together, which is when the kernel kills a server
+  Copy-on-write memory and disk load peak on all these nodes at once, which can trigger the OOM killer.
 explain: |
   While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count
-  from startup, so nodes that were started together with the same settings save together forever. On one machine their
+  from startup, so nodes that were started together with the same settings save together forever. On one host their
   peaks add up.
 evidence:
   - { node: node, info: rdb_last_save_time }
   - { node: node, config: save }
 falsepositives:
-  - "Small data sets, which this rule leaves alone: together less than a quarter of the memory."
+  - "Small datasets. They are not reported if they total less than 25% of the host's memory."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
@@ -64,7 +65,7 @@ tests:
         - { node: "h:9001", used_bytes: 3000000000, host_bytes: 16000000000 }
         - { node: "h:9002", used_bytes: 3000000000, host_bytes: 16000000000 }
     expect: [{ machine: h, nodes: 2 }]
-  - name: small ones, other machines, other times, or no save yet
+  - name: small ones, other hosts, other times, or no save yet
     given:
       placement:
         - { node: "h:9001", machine: h }

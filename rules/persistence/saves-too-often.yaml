@@ -19,11 +19,10 @@ sql: |
     AND (s.seconds <= 2 OR p.save_seconds * CAST(i.value AS INTEGER) * 4 > n.uptime_seconds)
   GROUP BY s.node
 message: >-
-  {node:node} has written all its {dataset_bytes:bytes} of data to disk {saves} times in {uptime_seconds:duration}: a
-  save point triggers that after {changes:plural(change)} within {seconds:duration}
+  {node:node} has saved its {dataset_bytes:bytes} dataset {saves} times in {uptime_seconds:duration}, because a save
+  point triggers after only {seconds:duration} and {changes:plural(change)}
 impact: >-
-  it forks and writes continuously: clients wait during each fork, pages that change are copied, and the disk is always
-  busy
+  Each fork blocks clients, copy-on-write uses extra memory, and the disk is constantly busy.
 explain: |
   A save point "save SECONDS CHANGES" starts a background save when that many writes have occurred within that time.
   Each save writes everything, not only what has changed. If you can't lose more than a second, use the append-only

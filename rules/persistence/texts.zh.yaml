@@ -1,7 +1,7 @@
 aof-corrupt:
   title: AOF 文件已损坏
   message: "{node:node} 的 AOF 文件 {path} 已损坏：{problem}"
-  impact: "{effect}；损坏处之后写入的内容在这个节点上已丢失"
+  impact: "{effect}；损坏处之后写入的内容在这个节点上已丢失。"
   words:
     problem: { not_loaded: 服务器无法加载它 }
     effect: { no_start: 服务器带着它无法启动, no_restart: 带着它将无法再次启动 }
@@ -18,14 +18,14 @@ aof-corrupt:
   cases:
     reported:
       message: "{node:node} 无法加载 AOF 文件：{text}"
-      impact: "服务器无法启动"
+      impact: "服务器无法启动。"
       fix:
         - 如果某个从节点有数据，请提升该从节点。
         - 否则请在修复之前备份 AOF，因为修复会丢弃损坏处之后的全部内容。检查数据目录 DATA_DIR，了解会丢失多少数据。
 aof-fsync-stall:
   title: 写入在等待磁盘
   message: "{node:node} 在 {uptime_seconds:duration}内因磁盘跟不上 AOF 而停顿了 {delayed} 次"
-  impact: 每次停顿最长两秒内没有人得到应答；时间长的会使其他节点怀疑它
+  impact: 每次停顿最长两秒内没有人得到应答；时间长的会使其他节点怀疑它。
   explain: "在 appendfsync everysec 下，另一个线程每秒调用一次 fsync。如果上一次 fsync 两秒后仍未完成，\
     主线程会在下一次写入时等待它：一切都停下来，包括集群总线的 ping。每次都会使 aof_delayed_fsync 增加。常见原因：\
     慢速或共享的磁盘、AOF 重写或 RDB 保存占满磁盘队列、用完突发额度的云盘。手动查看：\
@@ -43,7 +43,7 @@ aof-fsync-stall:
 aof-rewrite-failing:
   title: 节点无法重写 AOF
   message: "{node:node} 上一次重写 AOF 失败"
-  impact: 文件随每次写入增长，直到磁盘被占满，重启所需的时间也越来越长
+  impact: 文件随每次写入增长，直到磁盘被占满，重启所需的时间也越来越长。
   explain: "AOF 保存上次重写以来的每次写入。重写会 fork 服务器，把当前数据写入新文件。\
     如果空间不足（两个文件同时存在）、fork 的内存不足，或没有目录的写权限，重写就会失败。\
     文件按 auto-aof-rewrite-percentage 增长后，服务器会再次尝试，失败后间隔越来越长。手动查看：\
@@ -60,7 +60,7 @@ aof-rewrite-failing:
 aof-write-failing:
   title: 节点无法写入 AOF
   message: "{node:node} 无法追加写入 AOF：{effect}"
-  impact: 它拒绝写入，但进程还活着，所以没有从节点接管
+  impact: 它拒绝写入，但进程还活着，所以没有从节点接管。
   words:
     effect: { refuses: 以 MISCONF 拒绝所有写入, not_persisted: 保存不了主节点发来的数据 }
   explain: "每次写入在确认之前都会追加到 AOF。如果系统拒绝（空间不足、配额、文件大小限制、只读或损坏的文件系统），\
@@ -79,7 +79,7 @@ aof-write-failing:
 appendfsync-always:
   title: 每次写入都要等磁盘
   message: "{node:node} 的 appendfsync 为 always：每次写入都要先 fsync 再应答"
-  impact: 写入和磁盘一样慢，一次慢的 fsync 会使整个节点停顿，磁盘满了进程就会退出
+  impact: 写入和磁盘一样慢，一次慢的 fsync 会使整个节点停顿，磁盘满了进程就会退出。
   explain: "appendfsync 决定追加的写入何时必须到达磁盘：always 在应答之前，everysec 由一个线程每秒一次，\
     no 由系统决定。always 在主机故障时不丢失数据，但服务所有人的线程在每一轮事件循环中都要等待 fsync，\
     而且追加失败时服务器会退出。在集群中，从节点上有另一份副本；通常 everysec 加上对少数重要写入使用 WAIT 更划算。"
@@ -89,7 +89,7 @@ appendfsync-always:
 data-file-gone:
   title: 运行中节点的 AOF 文件已被删除
   message: "{node:node} 正在写入一个已不存在的 AOF 文件：{path} 在它运行时被删除"
-  impact: 下次重启之前一切正常；之后节点会丢失它的 {keys:number} 个键，它的从节点也会随之清空
+  impact: 下次重启之前一切正常；之后节点会丢失它的 {keys:number} 个键，它的从节点也会随之清空。
   explain: "只要有进程打开着，被删除的文件就仍然存在，所以服务器会继续写入，报告 aof_last_write_status:ok，毫无察觉。\
     但文件名已经消失，进程一结束，数据也就没有了。清理脚本，或者在数据目录上挂载了别的文件系统，都会造成这种情况。\
     手动查看：ls -l /proc/PID/fd 会在该文件后面显示 “(deleted)”。"
@@ -101,7 +101,7 @@ data-lost:
   title: 一个主节点丢失了数据
   message: "{node:node} 丢失了数据，只剩 {keys:number} 个键"
   cause: "{how}"
-  impact: 一部分键已经丢失，它的从节点也复制了这个状态；客户端只看到未命中，看不到错误
+  impact: 一部分键已经丢失，它的从节点也复制了这个状态；客户端只看到未命中，看不到错误。
   words:
     how:
       flushed: 有人用 FLUSHALL 或 FLUSHDB 清空了它
@@ -125,7 +125,7 @@ data-lost:
     restarted_empty:
       title: 主节点重启后为空，从节点也复制了空数据
       message: "{node:node} 在 {uptime_seconds:duration} 前重启，没有任何持久化，{replicas:number} 个从节点复制了它的空数据"
-      impact: 此前写入的一切都已丢失，从节点上也一样（现在有 {keys:number} 个键）
+      impact: 此前写入的一切都已丢失，从节点上也一样（现在有 {keys:number} 个键）。
       fix:
         - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
           选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
@@ -134,14 +134,14 @@ data-lost:
     copied_new_node:
       title: 从节点用空副本替换了自己的数据
       message: "{slots:number} 个槽的数据已丢失：{replica:node} 与一个空的主节点全量同步，丢弃了自己的副本"
-      impact: 此前写入的数据只存在于备份或原主节点的文件中；故障转移无法恢复它
+      impact: 此前写入的数据只存在于备份或原主节点的文件中；故障转移无法恢复它。
       fix:
         - 找到原主节点的数据目录或卷，或者一份备份。先复制这些文件，再用它们恢复数据。
         - 把 nodes.conf 和数据文件放在持久存储上。
     timeline:
       title: 从节点的数据被空数据取代
-      message: "{node:node} 在 {at:time} 有了新的复制历史且没有任何键，{replica:node} 复制了它"
-      impact: 原来的数据只存在于备份，以及尚未被覆盖的 RDB 或 AOF 文件中
+      message: "{node:node} 在 {at:time} 有了新的复制 ID 且没有任何键，{replica:node} 复制了它"
+      impact: 原来的数据只存在于备份，以及尚未被覆盖的 RDB 或 AOF 文件中。
       fix:
         - "停止写入，并在保存或同步覆盖文件之前，备份该分片每个节点的 RDB 和 AOF 文件。\
           选择仍含有数据的最新文件或早先的备份，恢复到当前的主节点。"
@@ -149,7 +149,7 @@ data-lost:
 disk-full:
   title: 磁盘已满，服务器无法保存
   message: "{folder} 所在的磁盘{what}{used_by}，{node:node} 无法保存"
-  impact: 主节点在保存成功之前拒绝写入，上次保存之后写入的内容只在内存中
+  impact: 主节点在保存成功之前拒绝写入，上次保存之后写入的内容只在内存中。
   words:
     what:
       full: 已满
@@ -180,7 +180,8 @@ disk-full:
 fork-slow:
   title: 节点 fork 时停顿过久
   message: "{node:node} 上一次 fork 用了 {fork_ms:number} 毫秒，内存为 {rss_bytes:bytes}"
-  impact: fork 期间没有人得到服务{#cluster}；接近 cluster-node-timeout（{node_timeout_ms:number} 毫秒）时，每次保存都会使其他节点怀疑它{/cluster}
+  impact: "fork 期间没有人得到服务{#cluster}；接近 cluster-node-timeout（{node_timeout_ms:number} 毫秒）时，每次保存都\
+    会使其他节点怀疑它{/cluster}。"
   explain: "为了保存、重写 AOF 和向从节点发送全量副本，服务器会 fork。系统必须复制页表，每 GB 内存约 2 MB，\
     期间进程停顿。物理机每 GB 约需 10 毫秒，旧的 Xen 实例要多很多倍。透明大页使 fork 更快，使之后的一切更慢。手动查看：\
     INFO stats 中的 latest_fork_usec。"
@@ -190,7 +191,7 @@ fork-slow:
 last-save-too-old:
   title: 最近一次 RDB 比保存点允许的更旧
   message: "{node:node} 在 {age_seconds:duration}前保存了 RDB，而 {seconds:duration}后就该保存一次（此后有 {changes:number} 次变更）"
-  impact: 没有 AOF 时，重启会退回到那么久以前
+  impact: 没有 AOF 时，重启会退回到那么久以前。
   explain: "每个保存点（save 指令：秒数和修改次数）在两个条件都满足时启动后台保存。如果早已到期却没有保存在运行，\
     就有什么东西阻碍了它：永不结束的 AOF 重写、模块的 fork，或跳变的时钟。手动查看：\
     INFO persistence 中的 rdb_last_save_time 和 rdb_changes_since_last_save，CONFIG GET save。"
@@ -199,7 +200,7 @@ last-save-too-old:
 loading-long:
   title: 节点仍在加载数据
   message: "{node:node} 正在从磁盘加载数据，完成之前一直应答 LOADING"
-  impact: "{effect}"
+  impact: "{effect}。"
   words:
     effect:
       sentinel: 在此期间没有人得到服务，而 Sentinel 不会替换它：应答 LOADING 的服务器算作存活
@@ -214,11 +215,11 @@ loading-long:
   cases:
     capture:
       message: "{node:node} 加载数据至少已有 {seconds:duration}：拒绝 {count:number} 次，首次在第 {first_frame} 帧"
-      impact: 在它读完文件之前，发给这个节点的请求都会失败
+      impact: 在它读完文件之前，发给这个节点的请求都会失败。
 no-persistence-in-shard:
   title: 一个分片中没有任何节点把数据写到磁盘
   message: "{master:node} 所在分片没有节点写 RDB 或 AOF（{keys:number} 个键只在内存中）"
-  impact: 如果分片的所有节点同时停止（断电、在所有主机上执行了错误的命令），数据就没了
+  impact: 如果分片的所有节点同时停止（断电、在所有主机上执行了错误的命令），数据就没了。
   explain: "从节点只能防止单个节点失效造成的损失，防不住全部节点同时失效：机架断电，或者滚动重启太快。\
     如果数据无法从别处恢复，每个分片至少应有一个节点做持久化。对于缓存，不做持久化是正确的。\
     这里要么同一集群的其他分片做了持久化，要么这些键看起来不像缓存：没有淘汰，键很多，大多没有过期时间。"
@@ -228,7 +229,7 @@ no-persistence-in-shard:
 persistence-files-shared:
   title: 两个节点写同一个数据文件
   message: "{node:node} 和 {other:node} 把数据写进同一个文件 {real_path}"
-  impact: 它们互相覆盖对方保存的内容；重启后节点会带着别人的键启动，或者根本起不来
+  impact: 它们互相覆盖对方保存的内容；重启后节点会带着别人的键启动，或者根本起不来。
   explain: "dir、dbfilename、appendfilename 和 appenddirname 决定节点把数据放在哪里。设置相同的两个节点会互相覆盖：\
     RDB 和 AOF 没有 nodes.conf 那样的锁。每个正在同步的从节点也把转储写在那里，所以即使计划不保存任何数据也会发生。\
     在集群中，别人的键所在的槽不属于这个节点，它会报错启动失败，或占用其他节点的槽。"
@@ -241,9 +242,9 @@ persistence-files-shared:
       title: 两个节点的转储文件路径相同
       message: "{node:node} 和 {other:node} 没有保存点，但在同步或被要求保存时都会写 {real_path}"
 rdb-corrupt:
-  title: RDB 文件已损坏
+  title: RDB 文件无法加载
   message: "{node:node} 的 RDB 文件 {path} 无法加载：{problem}"
-  impact: "{effect}；如果文件已损坏，除非从节点或备份中有，否则数据已丢失"
+  impact: "{effect}；如果文件已损坏，除非从节点或备份中有，否则数据已丢失。"
   words:
     problem: { empty: 它是空文件, not_loaded: 服务器无法加载它 }
     effect: { no_start: 服务器带着它无法启动, no_restart: 带着它将无法再次启动 }
@@ -259,14 +260,14 @@ rdb-corrupt:
   cases:
     reported:
       message: "{node:node} 无法加载 RDB 文件：{text}"
-      impact: "服务器无法启动"
+      impact: "服务器无法启动。"
       fix:
         - 如果某个从节点有数据，请在此服务器空着启动之前提升该从节点。否则请从备份恢复。
         - 保留损坏的文件 RDB_FILE，并检查有多少内容可以读取。
 rdb-save-failing:
   title: 节点无法写入 RDB
   message: "{node:node} 无法保存 RDB（{why}）：{effect}"
-  impact: 重启会丢失上次成功保存以来的 {changes:number} 次变更；不会发生故障转移，因为进程还活着
+  impact: 重启会丢失上次成功保存以来的 {changes:number} 次变更；不会发生故障转移，因为进程还活着。
   words:
     why:
       disk_full: 磁盘已满
@@ -323,13 +324,13 @@ rdb-save-failing:
     capture:
       title: 节点因无法保存而拒绝写入
       message: "{node:node} 无法把数据写到磁盘，拒绝写入：{count:number} 次 MISCONF，首次在第 {first_frame} 帧"
-      impact: 对它的槽的写入全部失败，内存中的数据也没有保存到磁盘
+      impact: 对它的槽的写入全部失败，内存中的数据也没有保存到磁盘。
       fix:
         - 从日志中找出原因并排除。不要重启服务器，因为它最新的数据可能只在内存中。
         - 然后保存数据集。保存成功后错误即会消除。
     reported:
       message: "{node:node} 无法保存：{text}"
-      impact: "默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步"
+      impact: "默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步。"
       fix:
         - "不要重启服务器，因为它最新的数据只在内存中。如果错误是“Permission denied”，\
           请把数据目录的属主改为服务器的用户。"
@@ -338,7 +339,7 @@ rdb-save-failing:
 save-hangs:
   title: 后台保存一直没有结束
   message: "{node:node} 的{work}已进行 {seconds:duration}，对 {bytes:bytes} 来说太久了：它的子进程卡住了或极慢"
-  impact: 其他保存、重写和全量同步都无法开始，内存随每次写入增长
+  impact: 其他保存、重写和全量同步都无法开始，内存随每次写入增长。
   words:
     work: { rdb: " RDB 保存", aof: " AOF 重写" }
   explain: "服务器同一时间只有一个子进程。它可能被暂停，在等待磁盘或网络文件系统，\
@@ -348,17 +349,18 @@ save-hangs:
     - 查看子进程的状态。T 表示已暂停，D 表示在等待磁盘。
     - 如果子进程已暂停，请恢复它。不要杀死它，因为保存失败后服务器可能拒绝写入。
 saves-coincide:
-  title: 一台机器上的节点同时保存
+  title: 一台主机上的节点同时保存
   message: "{machine} 上的 {nodes:number} 个节点同时保存（数据 {used_bytes:bytes}，内存 {host_bytes:bytes}）"
-  impact: 所有的 fork 同时复制被修改的页：内存和磁盘一起达到峰值，内核正是在这时杀死服务器
-  explain: "保存期间，每个被写入的页都会被复制：最坏情况下数据存在两份。保存点从启动时开始计时，所以同时启动、设置相同的节点会一直同时保存。在同一台机器上，它们的内存峰值会叠加。"
+  impact: 所有的 fork 同时复制被修改的页：内存和磁盘一起达到峰值，内核正是在这时杀死服务器。
+  explain: "保存期间，每个被写入的页都会被复制：最坏情况下数据存在两份。保存点从启动时开始计时，所以同时启动、设置相同\
+    的节点会一直同时保存。在同一台主机上，它们的内存峰值会叠加。"
   fix:
     - 为这台主机上的各服务器设置不同的 save 间隔，或用 cron 安排它们依次保存。
 dump-not-loaded:
   title: 服务器启动时没有读取旁边的数据
   message: "{node:node} 没有加载 {path}（{bytes:bytes}）"
   cause: "{why}"
-  impact: 该文件中的数据没有提供服务，而且可能被覆盖
+  impact: 该文件中的数据没有提供服务，而且可能被覆盖。
   words:
     why:
       relative_dir: dir 是相对路径，而它是在另一个目录中启动的
@@ -390,7 +392,7 @@ saves-too-often:
   title: 服务器每隔几秒就把全部数据写到磁盘
   message: "{node:node} 在 {uptime_seconds:duration}内把全部 {dataset_bytes:bytes} 数据写盘 {saves} 次：\
     保存点规定 {seconds:duration}内有 {changes:number} 次变更就保存"
-  impact: 它不停地 fork 和写盘：每次 fork 期间客户端都要等待，被修改的页要复制，磁盘一直繁忙
+  impact: 它不停地 fork 和写盘：每次 fork 期间客户端都要等待，被修改的页要复制，磁盘一直繁忙。
   explain: "保存点 “save 秒数 变更数” 表示：在这段时间内有这么多写入时开始后台保存。每次保存都写入全部数据，\
     而不只是变化的部分。如果最多只能丢失一秒的数据，应使用只写入变更的 AOF。手动查看：CONFIG GET save；\
     INFO persistence 中的 rdb_saves（7.0 起）。"
@@ -400,7 +402,7 @@ aof-never-rewritten:
   title: AOF 远大于数据
   message: "{node:node} 的 AOF 有 {aof_bytes:bytes}，而数据只有 {dataset_bytes:bytes}：\
     它从不重写（auto-aof-rewrite-percentage {percentage}）"
-  impact: 它会占满磁盘；重启之后服务器要读取整个文件，需要几分钟而不是几秒
+  impact: 它会占满磁盘；重启之后服务器要读取整个文件，需要几分钟而不是几秒。
   explain: "每次写入都会在 AOF 中增加一行。重写会按数据现在的样子生成新文件；\
     当文件比上次重写后增长了 auto-aof-rewrite-percentage 时，服务器就开始重写。设为 0 则从不重写。手动查看：\
     INFO persistence 中的 aof_current_size 与 used_memory_dataset。"
@@ -409,7 +411,7 @@ aof-never-rewritten:
 no-volume:
   title: 容器的状态没有保存在卷上
   message: "{place}：{path} 不在持久卷上，涉及 {nodes:number} 个服务器，例如 {node:node}"
-  impact: 重新创建的容器{what}
+  impact: 重新创建的容器{what}。
   words:
     what:
       identity: 会成为没有槽的新节点，而其他节点仍在寻找旧节点

@@ -1,4 +1,4 @@
-title: A replica's data differs from its master's, though the link is up
+title: A replica's data differs from its master's although the link is up
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -22,31 +22,33 @@ sql: |
     AND COALESCE(a.lag_seconds, 0) < 3
     -- Writes in transit make a small difference.
     AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
-message: "{replica:node} has {keys:plural(key)}, its master {master:node} has {master_keys}, and the link is up"
+message: >-
+  {replica:node} has {keys:plural(key)} and its master {master:node} has {master_keys}, although the replication link is
+  up
 cause: "{how}"
-impact: "after a failover the replica's data wins: deleted keys reappear, or keys are missing"
+impact: "If the replica is promoted, deleted keys may reappear and other keys may be missing."
 words:
   how:
-    renamed: it does not know all commands that its master sends (renamed or disabled)
-    writable: it accepts direct writes (replica-read-only no)
-    evicts: it evicts keys at its own maxmemory (replica-ignore-maxmemory no)
-    other: a command from its master had no effect there
+    renamed: some commands that the master sends are renamed or disabled on the replica
+    writable: the replica accepts writes from clients (replica-read-only no)
+    evicts: the replica evicts keys at its own maxmemory (replica-ignore-maxmemory no)
+    other: a replicated command had no effect on the replica
 explain: |
-  A replica runs the commands that its master sends. One that it does not know (rename-command on the replicas only),
-  one that it may not run, or writes of its own let the two copies drift apart, and nothing repairs that until the next
-  full sync.
-  By hand: DBSIZE on both; "This replica is sending an error to its master" in the replica's log.
+  A replica runs the commands that its master sends. The datasets diverge if a command is unknown on the replica
+  (rename-command on the replicas only) or not permitted there, or if clients write to the replica. Nothing repairs that
+  until the next full sync.
+  To check manually: DBSIZE on both; "This replica is sending an error to its master" in the replica's log.
 breaks: [commands]
 explains: [replication/replica-writable, replication/replica-maxmemory-smaller, auth/renamed-commands]
 evidence:
   - { source: "{replica:node} DBSIZE", text: "{keys:plural(key)}" }
   - { source: "{master:node} DBSIZE", text: "{master_keys:plural(key)}" }
 falsepositives:
-  - "Many keys that expire at one time: the replica drops them when its master says so."
+  - "Many keys expire at the same time. The replica deletes them only when the master does."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: make it evict only what its master evicts, and run a full sync
+  - title: stop the replica from evicting keys on its own, and run a full sync
     risk: disruptive
     procedure: copy-again
   - advice:
@@ -72,7 +74,7 @@ cases:
     sql: |
       SELECT r.node AS replica, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'replication-error'
-    message: "{replica:node} has refused a command from its master, so their data differ"
+    message: "{replica:node} rejected a command from its master, so their datasets differ"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

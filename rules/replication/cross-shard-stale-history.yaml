@@ -1,4 +1,4 @@
-title: A replica that was moved still holds another shard's data
+title: A reassigned replica still holds another shard's data
 severity: warning
 applies: ">=4.0"
 key: [replica]
@@ -16,18 +16,20 @@ sql: |
   WHERE t.eligible = 1 AND r.replid <> w.replid AND r.replid <> w.replid2 AND COALESCE(r.syncing, 0) = 0
     -- A master that was restarted begins a new history; then the data is its own.
     AND COALESCE(m.uptime_seconds > l.down_seconds + 5, 1)
-message: "{replica:node} follows {master:node}, but the {keys:plural(key)} that it holds come from another history"
-impact: "if {master:node} fails before the first sync, this replica may be elected and serve another shard's keys"
+message: >-
+  {replica:node} is a replica of {master:node}, but still holds {keys:plural(key)} from another master (the replication
+  IDs differ)
+impact: "If {master:node} fails before the first sync, the replica may be promoted and serve another shard's keys."
 explain: |
-  Every master's data has a replication id, which its replicas share. This replica has another one, and its link has not
-  come up since it was assigned to this master. Servers up to a recent fix let such a replica stand for election.
-  By hand: master_replid in INFO replication of both.
+  Every master's data has a replication ID, which its replicas share. This replica has a different ID, and its link has
+  not come up since it was assigned to this master. Except in recent versions, such a replica can still win an election.
+  To check manually: master_replid in INFO replication on both servers.
 evidence:
   - { node: replica, info: master_replid }
   - { node: master, info: master_replid }
   - { node: replica, info: master_link_status }
 falsepositives:
-  - "A failover gave the master a new id: then the old one is its master_replid2."
+  - "The master got a new replication ID in a failover. The old ID is then in master_replid2."
   - "A sync is running."
 references:
   - "redis/redis#15680"

@@ -1,4 +1,4 @@
-title: FAILOVER waits for a replica, and writes are paused
+title: A FAILOVER command is stuck, and writes are paused
 severity: error
 client_effect: requests_hang
 applies: ">=3.0"
@@ -7,10 +7,10 @@ subjects: { node: shard }
 confirm: 2s
 sql: |
   SELECT r.node AS node, r.failover_state AS state FROM replication AS r WHERE r.failover_state <> 'no-failover'
-message: "a FAILOVER command on {node:node} does not finish ({state}): its target is behind or does not answer"
-impact: "writes hang until it ends; CLIENT UNPAUSE does not help"
+message: "A FAILOVER command on {node:node} is stuck ({state}): the target replica is lagging or not responding"
+impact: "Writes are blocked until the failover completes or is aborted. CLIENT UNPAUSE does not help."
 explain: |
-  FAILOVER pauses all writes until the chosen replica has caught up and taken over. Without TIMEOUT it waits
+  FAILOVER pauses all writes until the chosen replica has caught up and been promoted. Without TIMEOUT it waits
   indefinitely.
 explains: [clients/clients-paused]
 evidence:

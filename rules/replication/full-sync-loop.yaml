@@ -38,25 +38,26 @@ sql: |
     -- An older replica can't read what it is sent, whatever the buffer; a master of Valkey 9.1 writes for older ones.
     AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
 message: >-
-  {replica:node} fails to sync: {master:node} has started {full_syncs:plural(full sync)} in {uptime_seconds:duration},
-  {how}
-impact: "each round costs the master a fork, the network the whole data set, and this replica has no usable copy"
+  {replica:node} cannot complete a sync. Its master {master:node} has started {full_syncs:plural(full sync)} in
+  {uptime_seconds:duration}{how}
+impact: "The replica has no usable dataset. For each attempt, the master forks and sends its entire dataset."
 words:
   how:
-    repeats: and none lasts
-    cut_off: and disconnects it midway because client-output-buffer-limit is too small for writes during the sync
-  last: { synced: "; the last one succeeded" }
+    repeats: ", and the link is still down"
+    cut_off: ", and disconnects the replica because the writes during a sync exceed client-output-buffer-limit"
+  last: { synced: ". The last sync succeeded" }
   why:
     synced: ""
-    dropped: the replica drops each copy without acknowledging it, as when it can't load the file
-    timeout: each link is dropped for repl-timeout
-    buffer: the master drops it each time for its output buffer
+    dropped: the replica disconnects after each transfer without an ACK, possibly because it cannot load the RDB file
+    timeout: each sync exceeds repl-timeout
+    buffer: the master disconnects the replica each time at the output buffer limit
 explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
-  client-output-buffer-limit for replicas, the master disconnects the replica, and it starts over. With enough writes
-  that never ends. A backlog that is too small does the same after the sync. A sync is also repeated if repl-timeout
-  ends it, if the replica can't load the file, or if the master restarts.
-  By hand: sync_full in INFO stats of the master rises, and its log mentions "overcoming of output buffer limits".
+  client-output-buffer-limit for replicas, the master disconnects the replica, and the sync starts over. Under a heavy
+  write load, the sync never completes. A backlog that is too small has the same effect after the sync. A sync is also
+  repeated if repl-timeout ends it, if the replica can't load the file, or if the master restarts.
+  To check manually: sync_full in INFO stats of the master rises, and its log mentions "overcoming of output buffer
+  limits".
 symptom_of: [full_sync]
 breaks: [replication]
 explains: [replication/repl-backlog-too-small]
@@ -76,12 +77,12 @@ references:
   - "redis/redis#6999"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "give replicas of {master} enough buffer for one sync"
+  - title: "raise the replica output buffer limit on {master}"
     risk: safe
     on: tunable
     run: [CONFIG, SET, client-output-buffer-limit, "slave {wanted} {wanted_soft} 120"]
     undo: [CONFIG, SET, client-output-buffer-limit, "slave {limit_bytes} {soft_bytes} {soft_seconds}"]
-  - title: "and a backlog that covers a short outage"
+  - title: "enlarge the replication backlog to cover a short outage"
     risk: safe
     on: tunable
     run: [CONFIG, SET, repl-backlog-size, "{wanted_backlog}"]
@@ -122,10 +123,10 @@ cases:
       {replica:node} started a full sync from {master:node} {count:plural(time)} between {first_at:time} and
       {last_at:time}{last}
     cause: "{why}"
-    impact: "each round costs the master a fork, and the network the whole data set"
+    impact: "For each full sync, the master forks and sends its entire dataset."
     evidence:
       - { source: "{master:node} to {replica:node}", text: "+FULLRESYNC: frames {first_frame} to {last_frame}" }
-      - { source: "{file}", text: "{count} full syncs, less than two minutes after the one before" }
+      - { source: "{file}", text: "{count} full syncs, less than two minutes apart" }
       - { source: "{file}", text: "{text}" }
     fix:
       - advice:
@@ -150,7 +151,7 @@ cases:
           - on: replica
             server: log
   reported:
-    title: A replica is disconnected for the size of its output buffer
+    title: A replica was disconnected for exceeding its output buffer limit
     severity: error
     key: [node]
     subjects: [node]
@@ -158,7 +159,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'replica-buffer-overflow'
-    message: "{node:node} disconnected a replica {count:plural(time)}, because its output buffer grew beyond the limit"
+    message: "{node:node} disconnected a replica {count:plural(time)} for exceeding the output buffer limit"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

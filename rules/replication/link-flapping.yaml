@@ -16,26 +16,26 @@ sql: |
   WHERE r.role = 'master' AND r.replicas > 0 AND a.partial_syncs + a.full_syncs >= 8 + 2 * r.replicas
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
   GROUP BY r.node
-message: "{replicas:plural(replica)} of {node:node} connected {times} times in {uptime_seconds:duration}"
-impact: "each time the replica briefly falls behind, and if the backlog is too small the whole data set is sent again"
+message: "{replicas:plural(replica)} of {node:node} reconnected repeatedly ({times} syncs in {uptime_seconds:duration})"
+impact: "A replica falls behind at each disconnect, and needs a full sync if the backlog is too small."
 words:
   why:
-    master: the master disconnects
+    master: the master closes the connection
     timeout: >-
-      it disconnects while the master is silent, so its repl-timeout is too short for the master's
+      the replica disconnects when the link is idle, because its repl-timeout is too short for the master's
       repl-ping-replica-period
-    network: the connection breaks
+    network: the connection is interrupted
 explain: |
-  A replication link lasts for months. If it reconnects every minute, something breaks it: a timeout in a firewall or a
-  load balancer, repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT KILL. One
-  value may exceed that limit. An idle master pings every repl-ping-replica-period seconds (10); a replica with a
-  shorter repl-timeout mistakes the pause for a dead link.
-  By hand: sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
+  A replication link normally stays up for months. If it reconnects every minute, something breaks it: a timeout in a
+  firewall or a load balancer, repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT
+  KILL. A single large value can exceed the buffer limit. An idle master pings every repl-ping-replica-period seconds
+  (10); a replica with a shorter repl-timeout mistakes the pause for a dead link.
+  To check manually: sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
 symptom_of: [replication]
 breaks: [redundancy]
 explains: [replication/repl-backlog-too-small]
 evidence:
-  - { source: "{node:node} INFO stats", text: "sync_full and sync_partial_ok: {times} together" }
+  - { source: "{node:node} INFO stats", text: "sync_full + sync_partial_ok = {times}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "Tests that restart replicas all the time."
@@ -72,13 +72,13 @@ cases:
       WHERE r.answer = 'partial' AND (r.asked_replid = r.replid) IS NOT 0
       GROUP BY r.replica, r.replica_port, r.master
       HAVING COUNT(*) >= 3
-    message: "{replica:node} resumed replication from {master:node} {count:plural(time)} and lost the link again"
+    message: "{replica:node} lost its replication link to {master:node} and reconnected {count:plural(time)}"
     cause: "{why}"
     evidence:
       - source: "{master:node} to {replica:node}"
         text: >-
-          +CONTINUE {count:plural(time)}, {moved:bytes} further in all; {by_master} links closed by the master; frames
-          {first_frame} to {last_frame}
+          +CONTINUE {count:plural(time)}, offset advanced by {moved:bytes}, {by_master} links closed by the master:
+          frames {first_frame} to {last_frame}
     fix:
       - advice:
           - text: Raise the replica's timeout above the master's repl-ping-replica-period, which is 10 seconds by

@@ -35,31 +35,32 @@ sql: |
     )
   GROUP BY m.node
 message: "{node:node}, the master of {replicas:plural(replica)}, {how}"
-impact: "nothing can be written; {living:plural(replica)} could take over"
+impact: "Clients cannot write. {living:plural(replica is|replicas are)} available for promotion."
 words:
   how:
-    never_answered: "has never answered since somebody sent REPLICAOF with this address: a mistake or an attack"
-    unresolvable: has a name that does not resolve
+    never_answered: "has never responded. A client set this address with REPLICAOF, either by mistake or in an attack"
+    unresolvable: has a host name that does not resolve
     down: is down
-    silent: "does not answer: its machine is down or cut off, or it has a new address"
+    silent: "does not respond: its host is down or unreachable, or its address has changed"
 explain: |
-  Replicas don't take over by themselves. Sentinels promote one of them after down-after-milliseconds, if enough of them
-  agree and a replica may be promoted. Without Sentinels that is a manual task. "Connection refused" is proof that no
-  process listens on the port. Silence counts only when most of those who should hear from it don't, either.
-  By hand: master_link_status:down in INFO replication of its replicas.
+  Outside a cluster, replicas do not promote themselves. Sentinels promote one of them after down-after-milliseconds, if
+  enough Sentinels agree and a replica is eligible. Without Sentinels that is a manual task. "Connection refused" is
+  proof that no process listens on the port. A timeout counts only if most replicas and Sentinels cannot reach the
+  master either.
+  To check manually: master_link_status:down in INFO replication of its replicas.
 symptom_of: [sentinel_failover, startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
-  - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }
+  - { source: "replicas and Sentinels", text: "{fail_votes} of {observers} cannot reach the master" }
 falsepositives:
-  - "It was renamed or moved, and its replicas still have the old address: then correct that with REPLICAOF."
-  - "Unreachable for rcdoctor only, while the others hear from it."
+  - "The master was renamed or moved, and its replicas still have the old address. Correct it with REPLICAOF."
+  - "Only rcdoctor cannot reach the master."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -72,7 +73,8 @@ fix:
         run: CONFIG REWRITE
       - text: Find out who pointed the replicas at this address, and point them back at their real master.
         if: how = never_answered
-      - text: Find out why the master stopped answering. If the server is still running, check its address and its bind
+      - text: >-
+          Find out why the master stopped responding. If the server is still running, check its address and its bind
           setting.
         if: [not misled, not how = never_answered]
         server: log
@@ -88,11 +90,11 @@ fix:
         rcdoctor: fix {all.servers:words} --gone {node}
 cases:
   never_reached:
-    title: A replica has never reached the master that it is configured to follow
+    title: A replica has never reached its configured master
     severity: error
     client_effect: none
-    message: "{replica:node} has never synced, and no server answers at the address in its replicaof, {node}"
-    impact: "the replica is empty and read-only, and can't replace a master"
+    message: "{replica:node} has never synced, and no server responds at its replicaof address, {node}"
+    impact: "The replica is empty and read-only, and cannot replace a master."
     fix:
       - advice:
           - text: If {node} is the correct address, start the master there.
@@ -104,13 +106,13 @@ cases:
             run: CONFIG REWRITE
   reported:
     client_effect: none
-    title: A Sentinel takes the master to be down
+    title: A Sentinel considers the master down
     severity: error
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'master-down'
-    message: "a Sentinel gets no valid reply from the master {node:node}"
-    impact: "clients that ask this Sentinel may get no master"
+    message: "A Sentinel gets no valid reply from the master {node:node}"
+    impact: "Clients that query this Sentinel may not find a working master."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: A master is full, and its replicas may use more memory
+title: A master is full, and its maxmemory is lower than its replica's
 severity: critical
 fix_kind: choice
 applies: ">=3.0"
@@ -19,14 +19,14 @@ sql: |
     AND m.used_bytes - COALESCE(m.evictable_overhead_bytes, 0) >= m.limit_bytes
   GROUP BY s.node
 message: >-
-  {master:node} is full: its maxmemory is {limit_bytes:bytes}, that of its replica {replica:node} is
+  {master:node} has reached its maxmemory of {limit_bytes:bytes}, while maxmemory on its replica {replica:node} is
   {replica_limit_bytes:limit}
-impact: "it refuses writes with OOM or evicts keys, though the data would fit on its replica"
+impact: "The master rejects writes with OOM or evicts keys, although the data would fit within the replica's limit."
 explain: |
   Replicas ignore maxmemory (5.0+), so a limit that is too small shows only after a failover, when the replica has
   become the master. It is rarely intended: the setting was raised on one server only, or not written into the
   configuration file.
-  By hand: CONFIG GET maxmemory on both, and used_memory in INFO memory.
+  To check manually: CONFIG GET maxmemory on both, and used_memory in INFO memory.
 breaks: [memory, equal_settings]
 explains: [clients/commands-refused]
 evidence:
@@ -34,11 +34,11 @@ evidence:
   - { node: master, config: maxmemory }
   - { node: replica, config: maxmemory }
 falsepositives:
-  - "The replica has the larger limit because its machine is larger."
+  - "The replica has the larger limit because its host is larger."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "give {master} its replica's limit"
+  - title: "raise maxmemory on {master} to match its replica"
     risk: safe
     on: master
     run: [CONFIG, SET, maxmemory, "{replica_limit_bytes}"]

@@ -1,4 +1,4 @@
-title: A master came back on another address
+title: A master restarted with a different address
 severity: error
 applies: ">=3.0"
 for: replication
@@ -23,13 +23,13 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM member AS k WHERE k.node = n.node AND k.observers > 0)
   GROUP BY n.node
 message: >-
-  {node:node} is probably {old:address} on a new address: it runs as a master of its own, and the others still look
-  for it at the old one
-impact: "it has no replica; what clients write to it is missing on the others"
+  {node:node} is probably the server that ran at {old:address}. It now runs as a separate master, and the other servers
+  still use the old address
+impact: "The master has no replicas, so writes to it do not reach the other servers."
 explain: |
-  Replicas and Sentinels know a server only by its address. A container that is recreated gets a new one, and nobody
-  tells them. This server started after all others, has the port of one that is missing, and no server follows or
-  watches it.
+  Replicas and Sentinels know a server only by its address. A container that is recreated gets a new address, and they
+  are not notified. This server started after all others, has the port of a missing server, and has no replicas or
+  Sentinels.
 breaks: [address]
 explains: [replication/master-down, topology/replica-node-down]
 evidence:
@@ -41,16 +41,18 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#ip-addresses-and-dns-names"
 fix:
   - advice:
-      - text: Confirm that {node} is the server that ran at {old}. Back up any server before you make it follow another,
-          because the sync replaces its dataset.
+      - text: >-
+          Confirm that {node} is the server that ran at {old}. Back up any server before you make it a replica, because
+          the sync replaces its dataset.
       - text: If {node} has the current data, point each replica at the new address.
         if: [replica, not successor]
         on: replicas
         run: REPLICAOF {host} {port}
       - on: replicas
         run: CONFIG REWRITE
-      - text: The replica {fuller} has more keys than {node}. Promote the replica with the newest data, and make {node}
-          follow that server.
+      - text: >-
+          The replica {fuller} has more keys than {node}. Promote the replica with the newest data, and make {node} a
+          replica of that server.
         if: not successor
       - text: Make the server a replica of the current master, {successor}.
         run: REPLICAOF {successor.host} {successor.port}

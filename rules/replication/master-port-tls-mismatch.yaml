@@ -1,4 +1,4 @@
-title: A replica uses the wrong one of its master's two ports
+title: A replica uses a master port that does not match tls-replication
 severity: error
 applies: ">=6.0"
 key: [replica]
@@ -12,8 +12,10 @@ sql: |
   JOIN config AS c ON c.node = l.node AND c.origin = 'live' AND c.name = 'tls-replication'
   JOIN node AS m ON m.node = l.master AND r.master_port = IIF(c.value = 'yes', m.plain_port, m.tls_port)
   WHERE right_port IS NOT NULL
-message: "{replica:node} connects to port {port} of its master, but tls-replication {tls} needs port {right_port}"
-impact: "an existing link keeps working, but the replica can't reconnect"
+message: >-
+  {replica:node} connects to port {port} of its master, but must use port {right_port} because tls-replication is set to
+  {tls}
+impact: "An existing replication link keeps working, but the replica cannot reconnect."
 explain: |
   CONFIG SET tls-replication changes the protocol of the next connection to the master, but not its port (Redis 7.2.11
   and 8.8.0, Valkey 9.1.0). In a cluster, Redis picks the port again after CLUSTER REPLICATE, but Valkey ignores that

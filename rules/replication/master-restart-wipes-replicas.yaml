@@ -16,26 +16,27 @@ sql: |
   LEFT JOIN config AS d ON d.node = r.node AND d.origin = 'live' AND d.name = 'save'
   WHERE q.aof_enabled = 1 OR d.value <> ''
   GROUP BY s.master
-message: "{master:node} saves nothing, its replica {replica:node} does"
+message: "Persistence is disabled on the master {master:node}, but enabled on its replica {replica:node}"
 impact: >-
-  if the master is restarted before the others notice, it comes back empty and the replicas are wiped, files included
+  If the master restarts before a failover happens, it comes back empty. Its replicas then sync and lose all data,
+  including their RDB and AOF files.
 explain: |
-  Replicas follow their master in everything, even into an empty data set. A master without RDB and AOF that a
-  supervisor restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and
-  overwrite their files: the copy that was meant to survive is gone. Either the master saves as well, or it is restarted
-  only after the failover is over.
+  Replicas always copy their master's dataset, even an empty one. A master without RDB and AOF that a supervisor
+  restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and overwrite their
+  files, so the persisted data is lost. Either enable persistence on the master too, or restart the master only after
+  the failover completes.
 breaks: [saved_settings, equal_settings]
 evidence:
   - { node: master, config: save }
   - { node: master, config: appendonly }
   - { node: replica, config: appendonly }
 falsepositives:
-  - "A cache: nobody in the shard saves anything."
+  - "A cache in which no node of the shard uses persistence."
   - "The master is never restarted automatically."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "save as its replica does"
+  - title: "enable the same persistence on the master as on its replica"
     risk: safe
     procedure: save-like-others
   - advice:

@@ -1,4 +1,4 @@
-title: A node could not log in to a new master
+title: A node would fail to authenticate to a new master
 severity: warning
 fix_kind: repair
 harm: later
@@ -43,31 +43,32 @@ sql: |
     AND r.target <> s.node AND r.target IS NOT s.lost_master
   GROUP BY s.node
 message: >-
-  {node:node} could not replicate from {targets:plural(node)} if one became its master, for example {target:node}
-impact: "nothing fails yet; after the next failover or restart this node stops replicating"
+  {node:node} would fail to replicate from {targets:plural(node)}, such as {target:node}, because its masterauth does
+  not match
+impact: "Nothing is failing yet. The node will stop replicating after the next failover or restart."
 explain: |
   masterauth is the password that a node sends when it connects to its master. It is used only at that moment: a
   replication link that is already open stays open whatever happens to the passwords. So a wrong or missing masterauth
   stays hidden until a link breaks, a replica restarts or a failover makes another node the master. In a cluster any
-  node may become a replica, masters included: an old master that comes back after a failover follows the node that
-  replaced it. A node therefore needs a masterauth that works on every other node. A node without a password refuses
-  AUTH, so masterauth is harmful where the others have no requirepass.
-  By hand: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
+  node may become a replica, masters included: an old master that comes back after a failover becomes a replica of the
+  node that replaced it. A node therefore needs a masterauth that works on every other node. A node without a password
+  refuses AUTH, so masterauth is harmful where the others have no requirepass.
+  To check manually: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
 symptom_of: [saved_passwords]
 explains: [auth/password-not-persisted]
 evidence:
   - { node: node, config: masterauth }
   - { node: target, config: requirepass }
 falsepositives:
-  - "A node with a masteruser logs in as that ACL user, and requirepass does not matter to it."
-  - "The link to its present master is down already: that is masterauth-missing or masterauth-wrong."
+  - "A node with a masteruser authenticates as that ACL user, and requirepass does not matter to it."
+  - "The link to the current master is already down. See masterauth-missing and masterauth-wrong."
   - "The default user has its password from ACL SETUSER, so requirepass is empty although a password is required."
 references:
   - "bitnami/bitnami-docker-redis-sentinel#24"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
+  - title: "set the same passwords on all nodes (masterauth, then requirepass), and persist them"
     risk: disruptive
     procedure: align-passwords
   - advice:
@@ -137,7 +138,7 @@ tests:
         - { node: "h:9009", name: requirepass, is_set: 1, value_no: 9 }
         - { node: "h:9009", name: masterauth, is_set: 1, value_no: 9 }
     expect: []
-  - name: a node whose own password differs from its masterauth need not log in to itself
+  - name: a node whose own password differs from its masterauth need not authenticate to itself
     given:
       member: [{ node: "h:9001" }, { node: "h:9002" }]
       secret:
@@ -156,7 +157,7 @@ tests:
         - { node: "h:9002", name: requirepass, is_set: 0 }
         - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
     expect: []
-  - name: the nodes log in as a user of their own
+  - name: the nodes authenticate as a user of their own
     given:
       member: [{ node: "h:9001" }, { node: "h:9002" }]
       secret:

@@ -18,17 +18,18 @@ sql: |
   GROUP BY c.origin
 message: "{replica:node} cannot sync"
 cause: "{master:node} requires a password and the replica has no masterauth"
-impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
+impact: >-
+  The replica no longer receives writes from {master:node}. If the master fails, the replica may not be promoted.
 explain: |
   A replica fetches its data over an ordinary client connection to its master. requirepass is the password that a node
-  demands from others; masterauth is the password that it sends when it connects to a master itself. Setting only
+  requires from clients; masterauth is the password that it sends when it connects to a master itself. Setting only
   requirepass locks the replicas out. Replication links that are already open stay open, so nothing happens at first:
-  the fault shows when a link breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy all the while,
+  the fault shows when a link breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy throughout,
   because the cluster bus between the nodes uses no password. The replica keeps reconnecting: 7.0.15 without any pause
-  (3,500 connections a second), older ones once a second.
-  By hand: INFO replication on the replica says master_link_status:down, CONFIG GET masterauth there is empty, and its
-  log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both settings, with one
-  password.
+  (3,500 connections a second), older versions once a second.
+  To check manually: INFO replication on the replica shows master_link_status:down, CONFIG GET masterauth there is
+  empty, and its log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both
+  settings, with one password.
 breaks: [saved_passwords, replication_login, sessions]
 explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
@@ -46,7 +47,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
+  - title: "set the same passwords on all nodes (masterauth, then requirepass), and persist them"
     risk: disruptive
     procedure: align-passwords
   - advice:
@@ -70,13 +71,13 @@ cases:
           WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL
         ))
     message: >-
-      {replica:node} asks {master:node} for its data without a password: {attempts:plural(attempt)}, first in frame
-      {first_frame}
+      {replica:node} tries to sync with {master:node} without a password ({attempts:plural(attempt)}, first in frame
+      {first_frame})
     evidence:
       - source: "{replica:node} to {master:node}"
-        text: "{attempts:plural(attempt)} in {seconds:duration}, {per_second} a second"
+        text: "{attempts:plural(attempt)} in {seconds:duration}, {per_second} per second"
       - source: "{replica:node} to {master:node}, {first_at}"
-        text: "PSYNC answered -NOAUTH: frame {first_frame}, tcp.stream eq {stream}"
+        text: "PSYNC returned -NOAUTH: frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,

@@ -1,4 +1,4 @@
-title: A master refuses its replica's password
+title: A master rejects its replica's password
 severity: critical
 fix_kind: repair
 applies: ">=3.0"
@@ -18,22 +18,23 @@ sql: |
   WHERE c.purpose = 'replication' AND c.result IN ('wrong_password', 'no_password_wanted')
 message: "{replica:node} cannot sync"
 cause: "{master:node} {why}"
-impact: "it has stopped replicating from {master:node}; if that master fails, this replica may not take over"
+impact: >-
+  The replica no longer receives writes from {master:node}. If the master fails, the replica may not be promoted.
 words:
   why:
-    no_masteruser: refuses its login, as it lacks the masteruser that the other nodes have
-    master_is_open: has no requirepass, and refuses a replica that sends a password
-    wrong_password: "refuses its login: the password in masterauth is wrong, or the user is disabled"
+    no_masteruser: rejects the replica, which lacks the masteruser setting that the other nodes have
+    master_is_open: has no requirepass, so it rejects the password that the replica sends
+    wrong_password: "rejects the replica because masterauth is wrong or the user is disabled"
 explain: |
-  When a replica connects, it first sends AUTH with its masterauth, and gives up if the master answers with an error.
-  The master refuses when the password differs from its own requirepass. It also refuses any password when it has none
+  When a replica connects, it first sends AUTH with its masterauth, and gives up if the master replies with an error.
+  The master rejects a password that differs from its own requirepass. It also rejects any password when it has none
   itself: AUTH on an open node is an error, and the replica does not continue without it. This happens when a password
   was changed on some nodes only, or mistyped in one file. The cluster bus uses no password, so CLUSTER NODES and
   cluster_state still look healthy. In a capture each attempt ends with a RST, since the replica closes while replies
   are pending.
-  By hand: INFO replication on the replica says master_link_status:down, and its log repeats "Unable to AUTH to MASTER"
-  (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0 on the
-  master keeps the refused attempts in ACL LOG.
+  To check manually: INFO replication on the replica shows master_link_status:down, and its log repeats "Unable to AUTH
+  to MASTER" (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0
+  on the master keeps the refused attempts in ACL LOG.
 breaks: [saved_passwords, replication_login, sessions]
 explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
@@ -44,15 +45,15 @@ evidence:
   - { node: master, config: requirepass }
   - { node: master, info: errorstat_WRONGPASS }
 falsepositives:
-  - "A replica with a masteruser logs in as that user, so comparing its password with requirepass proves nothing."
-  - "The link is down and the password is right: the test login to the master was accepted."
+  - "A replica with a masteruser authenticates as that user, so comparing its password with requirepass proves nothing."
+  - "The link is down for another reason, and the master accepted the password in a test."
   - "The link is still up: masterauth-latent reports it."
 references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
   - "src/replication.c"
 fix:
-  - title: "give all nodes the same passwords: masterauth first, then requirepass, then the config files"
+  - title: "set the same passwords on all nodes (masterauth, then requirepass), and persist them"
     risk: disruptive
     procedure: align-passwords
   - advice:
@@ -83,11 +84,11 @@ cases:
           WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL
         ))
     message: >-
-      {replica:node} logs in to {master:node} with the wrong password: {attempts:plural(attempt)}, first in frame
-      {first_frame}
+      {replica:node} tries to sync with {master:node} using the wrong password ({attempts:plural(attempt)}, first in
+      frame {first_frame})
     evidence:
       - source: "{replica:node} to {master:node}, {first_at}"
-        text: "AUTH answered with an error: frame {first_frame}, tcp.stream eq {stream}"
+        text: "AUTH returned an error: frame {first_frame}, tcp.stream eq {stream}"
       - { source: "{replica:node} to {master:node}", text: "{attempts:plural(attempt)} in {seconds:duration}" }
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: Two servers follow each other, and neither is a master
+title: Two servers are replicas of each other, so there is no master
 severity: critical
 fix_kind: choice
 client_effect: writes_fail
@@ -17,12 +17,12 @@ sql: |
   LEFT JOIN node AS o ON o.node = b.node
   LEFT JOIN node AS w ON w.role = 'master'
     AND w.node = (SELECT IIF(COUNT(DISTINCT s.master) = 1, MIN(s.master), NULL) FROM sentinel_master AS s)
-message: "{one:node} is a replica of {other:node}, which follows it in turn: there is no master"
-impact: "all writes fail with READONLY"
+message: "{one:node} and {other:node} are replicas of each other, so there is no master"
+impact: "All writes fail with READONLY."
 explain: |
-  REPLICAOF does not check whether the new master follows this same server. It happens when a manual failover is done in
-  the wrong order, or when two scripts each make "the other one" the master.
-  By hand: role and master_host in INFO replication on both.
+  REPLICAOF does not check whether the new master is itself a replica of this server. A loop forms when a manual
+  failover is done in the wrong order, or when two scripts each make the other server the master.
+  To check manually: role and master_host in INFO replication on both.
 breaks: [replication, routing]
 evidence:
   - { node: one, info: role }
@@ -30,11 +30,11 @@ evidence:
   - { node: other, info: role }
   - { node: other, info: master_host }
 falsepositives:
-  - "A change of roles that is under way: each follows the other for a moment."
+  - "A role change is in progress, so each server is briefly a replica of the other."
 references:
   - "https://redis.io/docs/latest/commands/replicaof/"
 fix:
-  - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
+  - { title: "restore a single master for the shard", risk: disruptive, procedure: choose-master }
   - advice:
       - text: Compare the datasets of the two servers, and back up the one that you will give up.
         on: one
@@ -49,11 +49,11 @@ fix:
 cases:
   master_known:
     title: A server is a replica of itself
-    message: "{one:node} is a replica of itself; the Sentinels name {master:node} as the master"
-    impact: "it gets no data and can't take over; clients that are sent to it can't write"
+    message: "{one:node} is a replica of itself. The Sentinels report {master:node} as the master"
+    impact: "The server receives no data and cannot be promoted. Clients that connect to it cannot write."
     evidence: &itself [{ node: one, info: role }, { node: one, info: master_host }]
     fix:
-      - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
+      - { title: "restore a single master for the shard", risk: disruptive, procedure: choose-master }
       - advice:
           - text: Point the server at the current master. The sync replaces the server's dataset.
             on: one
@@ -63,9 +63,9 @@ cases:
   itself:
     title: A server is a replica of itself
     evidence: *itself
-    message: "{one:node} is a replica of itself, and so has no master"
+    message: "{one:node} is a replica of itself, so it has no master"
     fix:
-      - { title: "give the shard one master", risk: disruptive, procedure: choose-master }
+      - { title: "restore a single master for the shard", risk: disruptive, procedure: choose-master }
       - advice:
           - text: If the shard has a master, point the server at that master. Only if the shard has no master,
               promote the server.
@@ -76,15 +76,15 @@ cases:
             run: CONFIG REWRITE
   reported:
     client_effect: none
-    title: A replica follows a replica that has no master
+    title: A replica's master is itself a disconnected replica
     severity: error
     key: [node]
     subjects: { node: from, peer: to }
     sql: |
       SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'follows-replica'
-    message: "{node:node} cannot sync: its master {peer:node} is itself a replica, and is not connected to a master"
-    impact: "its data goes stale, and no server in this chain takes writes"
+    message: "{node:node} cannot sync: its master {peer:node} is itself a replica whose replication link is down"
+    impact: "The replica's data becomes stale, and no server in the replication chain accepts writes."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -100,7 +100,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'follows-itself'
-    message: "{node:node} is a replica of itself: it follows {peer:node}, its own address"
+    message: "{node:node} is a replica of itself: replicaof points to its own address, {peer:node}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -143,6 +143,6 @@ tests:
         - { node: "h:1", kind: follows-replica, peer: "m:1", text: x }
         - { node: "h:9", kind: other, peer: "m:1", text: x }
     expect: [{ case: reported, node: "h:1" }]
-  - name: a log in which it follows its own address
+  - name: a authenticate which it follows its own address
     given: { reported_fault: [{ node: a, kind: follows-itself, peer: m }, { node: b, kind: exits }] }
     expect: [{ node: a }]

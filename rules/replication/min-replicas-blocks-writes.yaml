@@ -1,4 +1,4 @@
-title: A master refuses writes, because too few replicas are in sync
+title: A master rejects writes because too few replicas are in sync
 severity: critical
 fix_kind: choice
 client_effect: writes_fail
@@ -21,21 +21,21 @@ sql: |
   WHERE r.role = 'master' AND r.good_replicas < CAST(c.value AS INTEGER)
     AND CAST(COALESCE(g.value, '10') AS INTEGER) > 0
 message: >-
-  {node:node} refuses all writes (NOREPLICAS): min-replicas-to-write is {wanted}, and it has {good:plural(replica)} in
-  sync
-impact: "nothing can be written there, although the server is healthy"
+  {node:node} rejects all writes with NOREPLICAS: min-replicas-to-write is {wanted}, but the master has
+  {good:plural(replica)} in sync
+impact: "Clients cannot write to this master, although the server itself is healthy."
 words:
   why:
-    replica_left: ", since a replica has left it and not come back"
+    replica_left: ". A replica disconnected and has not reconnected"
 explain: |
   min-replicas-to-write makes a master refuse writes unless that many replicas have acknowledged within
-  min-replicas-max-lag seconds. It limits what can be lost in a failover, and turns the loss of a replica into the loss
-  of writes.
-  By hand: min_slaves_good_slaves in INFO replication.
+  min-replicas-max-lag seconds. It limits what can be lost in a failover, but writes fail when too many replicas are
+  down.
+  To check manually: min_slaves_good_slaves in INFO replication.
 symptom_of: [redundancy]
 breaks: [commands, saved_settings]
 evidence:
-  - { source: "connect to {gone:node}", text: "a replica that is down" }
+  - { source: "connect to {gone:node}", text: "the replica is down" }
   - { node: node, info: min_slaves_good_slaves }
   - { node: node, config: min-replicas-to-write }
   - { node: node, config: min-replicas-max-lag }
@@ -45,7 +45,7 @@ references:
   - "helm/charts#11565"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "require only the replicas that exist"
+  - title: "lower min-replicas-to-write to the number of available replicas"
     risk: disruptive
     procedure: lower-min-replicas
   - advice:
@@ -73,7 +73,7 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM config_file AS f JOIN node AS o ON o.node = f.node WHERE f.role_unknown = 1)
       GROUP BY n.node
     message: >-
-      {node:node} will refuse all writes: min-replicas-to-write is {wanted}, and the files give it
+      {node:node} will reject all writes: min-replicas-to-write is {wanted}, but the files configure
       {replicas:plural(replica)}
     evidence: [{ node: node, config: min-replicas-to-write }]
     fix:
@@ -96,8 +96,8 @@ cases:
       WHERE e.code = 'NOREPLICAS'
       GROUP BY e.node
     message: >-
-      {node:node} has too few good replicas and refuses writes{why}: {count:plural(NOREPLICAS error)}, first in frame
-      {first_frame}
+      {node:node} rejects writes because too few replicas are in sync ({count:plural(NOREPLICAS error)}, first in frame
+      {first_frame}){why}
     evidence:
       - { source: "{replica} to {node:node}", text: "replication ended at {left_at}" }
       - { source: "{node:node}", text: "-NOREPLICAS for {clients:plural(client)}: first in frame {first_frame}" }

@@ -1,4 +1,4 @@
-title: A master acknowledges writes without a replica, unlike the others
+title: A master lacks the min-replicas-to-write setting that most masters have
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -16,18 +16,18 @@ sql: |
   -- 0 is the default and a choice; where most masters have another value it is an omission.
   WHERE s.least = 0 AND (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) * 2 > (SELECT COUNT(*) FROM setting)
 message: >-
-  {node:node} accepts writes without any replica; {masters_with} of {masters} masters require at least
-  {usual:plural(replica)}
-impact: "in a partition it keeps accepting writes that are lost when the other side promotes its replica"
+  {node:node} has min-replicas-to-write 0, while {masters_with} of {masters} masters require at least
+  {usual:plural(replica)} to accept writes
+impact: "During a network partition, the master keeps accepting writes. They are lost if its replica is promoted."
 explain: |
   With min-replicas-to-write N a master refuses writes while fewer than N replicas are connected and no more than
-  min-replicas-max-lag seconds behind. It limits what a partition can cost, at the price of availability. It is a policy
-  of the whole cluster: a shard without it, usually after a failover to a replica with another config, breaks the
+  min-replicas-max-lag seconds behind. It limits the writes lost in a partition, at the price of availability. It is a
+  policy of the whole cluster: a shard without it, usually after a failover to a replica with another config, breaks the
   guarantee for its keys.
 evidence:
   - { node: node, config: min-replicas-to-write }
 falsepositives:
-  - "Nobody uses it: that is the default and needs no remark."
+  - "No master uses the setting. That is the default, and is not reported."
 references:
   - "spotahome/redis-operator#299"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

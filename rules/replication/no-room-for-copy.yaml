@@ -1,4 +1,4 @@
-title: A replica can't store the RDB that its master sends
+title: A replica cannot store the RDB file that its master sends
 severity: critical
 applies: ">=3.0"
 key: [replica]
@@ -11,12 +11,12 @@ sql: |
   FROM broken_connection AS c
   LEFT JOIN disk AS d ON d.node = c.origin
   WHERE c.result = 'no_room'
-message: "{replica:node} gets a full sync from {master:node} and can't write it to its disk"
-impact: "the replica has no data and retries at once, which costs its master a full sync each time"
+message: "{replica:node} cannot write the RDB file to disk during a full sync from {master:node}"
+impact: "The replica has no data and retries immediately. Each retry costs the master another full sync."
 explain: |
-  A full sync is first written to a file in the replica's data folder, and loaded from there. If the disk is full, or
-  the folder is not writable, the replica gives up, and requests another full sync.
-  By hand: the replica's log mentions the "DB dump file needed for MASTER <-> REPLICA synchronization".
+  A full sync is first written to a file in the replica's data directory, and loaded from there. If the disk is full, or
+  the directory is not writable, the replica gives up, and requests another full sync.
+  To check manually: the replica's log mentions the "DB dump file needed for MASTER <-> REPLICA synchronization".
 symptom_of: [disk]
 breaks: [full_sync]
 explains: [host/disk-nearly-full]
@@ -34,14 +34,15 @@ fix:
         shell: df -h {replica.dir}
         read_only: true
       - text: "{replica.volume_advice}"
-      - text: As a workaround, let the replica load the snapshot without a file (6.0 and later). This works only while
-          the replica is empty.
+      - text: >-
+          As a workaround, let the replica load the dataset without a file (6.0 and later). This works only while the
+          replica is empty.
         on: replica
         run: CONFIG SET repl-diskless-load on-empty-db
 cases:
   unreadable:
-    title: A replica can't open the RDB file that it has received
-    message: "{replica:node} gets a full sync from {master:node}, and then can't open the RDB file"
+    title: A replica cannot open the RDB file that it received
+    message: "{replica:node} cannot open the RDB file that it received from {master:node} in a full sync"
     fix:
       - advice:
           - text: Check that the replica can read the files that it creates in its data directory (umask, SELinux, mount
@@ -49,8 +50,9 @@ cases:
             on: replica
             shell: ls -la {replica.dir}
             read_only: true
-          - text: As a workaround, let the replica load the snapshot without a file (6.0 and later). This works only
-              while the replica is empty.
+          - text: >-
+              As a workaround, let the replica load the dataset without a file (6.0 and later). This works only while
+              the replica is empty.
             on: replica
             run: CONFIG SET repl-diskless-load on-empty-db
 tests:

@@ -23,32 +23,35 @@ sql: |
     FROM copy AS a JOIN copy AS b ON b.node = a.master
   ) AS p ON p.node = c.node
   WHERE c.in_master = 'lacking'
-message: "{replica:node} ({keys:plural(key)}) {how} {master:node} ({master_keys:plural(key)}) lacks"
-impact: "only the broken link keeps that data: as soon as the replica reaches its master, a full sync replaces it"
+message: "The replica {replica:node} ({keys:plural(key)}) {how} its master {master:node} ({master_keys:plural(key)})"
+impact: >-
+  The data survives only while the replication link is down. As soon as the replica reconnects, a full sync will
+  overwrite it.
 words:
   how:
-    flushed: is cut off and so still has, until it syncs, the data that the flushed
-    unproved: may hold data that
-    only_copy: holds the only copy of data that
-    diverged: "has diverged from its master: it holds data that"
+    flushed: is disconnected, and still holds the data that was flushed from
+    unproved: may hold data that is missing from
+    only_copy: holds the only copy of data that is missing from
+    diverged: "has diverged, and holds data that is missing from"
 explain: |
   A replica that reconnects becomes an exact copy of its master, whatever either of them holds. A master that restarts
-  empty, or from an older snapshot, does not continue the history that the replica has followed. So repairing the
+  empty, or from an older RDB file, cannot continue from the replica's replication ID and offset. So repairing the
   password, the address or the firewall deletes the newest data, or all of it.
-  By hand: compare master_replid, master_replid2, second_repl_offset and master_repl_offset in INFO replication of both.
+  To check manually: compare master_replid, master_replid2, second_repl_offset and master_repl_offset in INFO
+  replication of both.
   Key counts prove nothing, as keys are deleted and expire.
 explains: [replication/cross-shard-stale-history, persistence/data-lost]
 evidence:
-  - { source: "{replica:node} INFO replication", text: "history {replid}, offset {offset}" }
-  - { source: "{master:node} INFO replication", text: "history {master_replid}, offset {master_offset}" }
-  - { source: "{master:node} INFO persistence", text: "loaded at its start: {loaded}" }
+  - { source: "{replica:node} INFO replication", text: "replication ID {replid}, offset {offset}" }
+  - { source: "{master:node} INFO replication", text: "replication ID {master_replid}, offset {master_offset}" }
+  - { source: "{master:node} INFO persistence", text: "loaded at startup: {loaded}" }
 falsepositives:
   - "A cache whose old contents nobody needs."
   - "A master that was restored from a backup on purpose."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "make the better copy the master, or save it"
+  - title: "promote the replica if it has the most complete data, or back up its dataset"
     risk: disruptive
     procedure: promote-best-copy
   - advice:

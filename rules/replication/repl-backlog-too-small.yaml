@@ -23,28 +23,29 @@ sql: |
       OR (a.partial_syncs_refused > 2 AND (p.uptime_seconds >= 3600 OR e.recent_count > 2)
         AND r.offset / p.uptime_seconds * 60 > r.backlog_bytes)
     )
-message: "{node:node} keeps {backlog_bytes:bytes} of its writes for replicas that were disconnected"
-impact: "after a short interruption a replica needs a full sync, which costs a fork and the transfer of all data"
+message: "The replication backlog of {node:node} is only {backlog_bytes:bytes} (repl-backlog-size)"
+impact: >-
+  After even a short disconnect, a replica needs a full sync. The master then forks and sends its entire dataset.
 explain: |
-  The backlog holds the newest writes. A replica that was away for a moment gets what it missed from there; if it missed
-  more than the backlog holds, all data is sent again. It should hold the writes of at least a minute. In a capture, a
-  PSYNC with the master's own replication id is then answered with FULLRESYNC.
-  By hand: sync_partial_err in INFO stats counts replicas that came too late.
+  The backlog holds the newest writes. A replica that was briefly disconnected gets the missed writes from the backlog.
+  If it missed more than the backlog holds, it needs a full sync. The backlog should hold at least one minute of writes.
+  In a capture, a PSYNC with the master's own replication ID is then answered with FULLRESYNC.
+  To check manually: sync_partial_err in INFO stats counts the rejected partial resyncs.
 breaks: [saved_settings, full_sync]
 evidence:
   - { node: node, info: repl_backlog_size }
   - { node: node, info: sync_partial_err }
-  - { source: "mean write rate since the start", text: "{rate:bytes} a second" }
+  - { source: "average write rate since startup", text: "{rate:bytes} per second" }
 falsepositives:
-  - "A refused partial sync at the first attachment of a replica."
+  - "A partial resync is rejected when a replica connects for the first time."
   - "A small backlog on a master that nobody writes to."
-  - "A master that was restarted: its id has changed."
+  - "The master was restarted, so its replication ID changed."
 references:
   - "redis/redis#13404"
   - "redis/redis#11534"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "keep {wanted:bytes} of writes on {node}"
+  - title: "set repl-backlog-size to {wanted:bytes} on {node}"
     risk: safe
     on: node
     run: [CONFIG, SET, repl-backlog-size, "{wanted}"]
@@ -62,11 +63,11 @@ cases:
       WHERE r.answer = 'full' AND r.asked_replid = r.replid AND r.asked_offset > 0
       GROUP BY r.master
     message: >-
-      {replica:node} asked {node:node} to resume but got a full sync: {missed:bytes} were missed, more than the backlog
-      held, frame {frame}
+      {replica:node} needed a full sync from {node:node} because it had missed {missed:bytes} of writes, more than the
+      backlog held (frame {frame})
     evidence:
       - source: "{replica:node} to {node:node}"
-        text: "PSYNC with the master's own id answered FULLRESYNC: frame {frame}, tcp.stream eq {stream}"
+        text: "PSYNC with the master's replication ID returned FULLRESYNC: frame {frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: If the master has memory to spare, enlarge the backlog to cover such an interruption.
@@ -76,7 +77,8 @@ cases:
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'backlog-too-short'
     message: >-
-      {node:node} refused a partial sync {count:plural(time)}: the replica had missed more than the backlog holds
+      {node:node} rejected a partial resync {count:plural(time)}: the replica had missed more writes than the backlog
+      holds
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -11,22 +11,22 @@ sql: |
   JOIN config AS p ON p.node = t.node AND p.origin = 'live' AND p.name = 'repl-ping-replica-period'
   WHERE t.origin = 'live' AND t.name = 'repl-timeout' AND CAST(t.value AS INTEGER) <= CAST(p.value AS INTEGER)
 message: >-
-  {node:node} drops a replication link after {timeout_seconds:duration}, but the master pings every
-  {ping_seconds:duration}
-impact: "on an idle link replication breaks and resumes all the time"
+  repl-timeout on {node:node} is {timeout_seconds:duration}, but replication pings are sent only every
+  {ping_seconds:duration} (repl-ping-replica-period)
+impact: "An idle replication link repeatedly times out and reconnects."
 explain: |
   A master without writes sends a ping every repl-ping-replica-period seconds. If repl-timeout is not longer, an idle
-  link is considered dead. It should be several times as long.
+  link is considered dead. The timeout should be several times the ping period.
 breaks: [replication, saved_settings, equal_settings]
 evidence:
   - { node: node, config: repl-timeout }
   - { node: node, config: repl-ping-replica-period }
 falsepositives:
-  - "A constant stream of writes hides it."
+  - "A constant stream of writes hides the problem."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "wait 60 s, the default, on {node}"
+  - title: "reset repl-timeout to the default of 60 s on {node}"
     risk: safe
     on: node
     run: [CONFIG, SET, repl-timeout, "60"]

@@ -17,8 +17,9 @@ sql: |
   JOIN node AS n ON n.node = m.node AND n.known_nodes > 1
   WHERE m.value <> c.value
     AND NOT (c.value IN ('', '0') AND m.value IN (n.host, CAST(n.port AS TEXT)))
-message: "{node:node} has {name} {value}, but {cluster_name} {cluster_value}"
-impact: "the master lists this replica under a different address than the cluster does, which confuses tools and people"
+message: "{name} on {node:node} is \"{value}\", but {cluster_name} is \"{cluster_value}\""
+impact: >-
+  INFO replication and CLUSTER NODES show different addresses for the replica, which can confuse tools and operators.
 explain: |
   In a cluster a node announces itself by cluster-announce-ip and -port. replica-announce-ip and -port are for
   replication without a cluster; here they change only what the master shows in INFO replication.

@@ -1,4 +1,4 @@
-title: The output buffer limit for replicas is below the backlog
+title: The replica output buffer limit is smaller than the replication backlog
 severity: warning
 fix_kind: choice
 harm: later
@@ -13,13 +13,15 @@ sql: |
   FROM output_limit AS o
   JOIN replication AS r ON r.node = o.node
   WHERE o.kind = 'replica' AND o.hard_bytes > 0 AND o.hard_bytes < r.backlog_bytes
-message: "{node:node} disconnects replicas at {limit_bytes:bytes}, but keeps a backlog of {backlog_bytes:bytes}"
-impact: "a replica is disconnected while it catches up from the backlog, and starts a full sync"
+message: >-
+  The replica output buffer limit on {node:node} ({limit_bytes:bytes}) is smaller than the replication backlog
+  ({backlog_bytes:bytes})
+impact: "A replica can be disconnected while it catches up from the backlog, and then needs a full sync."
 explain: |
-  client-output-buffer-limit for replicas limits the data queued for one of them. A replica that comes back gets up to a
-  whole backlog at once. If that exceeds the limit it is disconnected and comes back for a full sync, which fills the
-  buffer even more.
-  By hand: CONFIG GET client-output-buffer-limit and repl-backlog-size.
+  client-output-buffer-limit for replicas limits the data queued for each replica. A replica that reconnects may receive
+  the entire backlog at once. If that exceeds the limit, the replica is disconnected and requests a full sync, which
+  fills the buffer even more.
+  To check manually: CONFIG GET client-output-buffer-limit and repl-backlog-size.
 breaks: [full_sync, saved_settings, equal_settings]
 evidence:
   - { node: node, config: client-output-buffer-limit }
@@ -30,7 +32,7 @@ references:
   - "redis/redis#11666"
   - "redis/redis#11667"
 fix:
-  - title: "let replicas fall behind by twice the backlog on {node}"
+  - title: "raise the replica output buffer limit on {node} to at least twice the backlog size"
     risk: safe
     on: node
     run: [CONFIG, SET, client-output-buffer-limit, "slave {wanted} {wanted_soft} 60"]

@@ -1,4 +1,4 @@
-title: A replica falls behind its master
+title: A replica is lagging behind its master
 severity: warning
 applies: ">=3.0"
 replaces: [traffic/replica-silent, traffic/replica-lag]
@@ -6,20 +6,21 @@ key: [replica]
 subjects: { replica: from, master: to }
 confirm: 2s
 parameters:
-  bytes: { default: 67108864, unit: "B", meaning: "bytes of the stream from which a replica counts as behind" }
+  bytes: { default: 67108864, unit: "B", meaning: "replication lag, in bytes, at which a replica is reported" }
 sql: |
   SELECT a.replica AS replica, a.node AS master, a.lag_seconds AS lag_seconds, a.lag_bytes AS lag_bytes
   FROM attached_replica AS a
   WHERE a.state = 'online' AND a.member = 1
     -- It acknowledges once a second; 64 MB is what a slow link needs some seconds for.
     AND (a.lag_seconds >= 10 OR a.lag_bytes > :bytes)
-message: "{replica:node} is {lag_bytes:bytes} behind {master:node}, last ACK {lag_seconds:duration} ago"
-impact: "if it takes over now, the writes that it has not received are lost"
+message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (last ACK {lag_seconds:duration} ago)"
+impact: "If the replica is promoted now, the writes that it has not received will be lost."
 explain: |
-  A replica tells its master once a second what its offset is. This one is silent or far behind: it is
-  paused (a slow command, a fork, swap), its machine is overloaded, or the network is too slow for the writes.
+  A replica reports its replication offset to its master once a second. This replica has stopped reporting or is far
+  behind. It is paused (a slow command, a fork, swap), its host is overloaded, or the network is too slow for the
+  writes.
   In a capture the lag is known only for a link whose start was seen.
-  By hand: slave0: … offset= and lag= in INFO replication of the master.
+  To check manually: slave0: … offset= and lag= in INFO replication of the master.
 symptom_of: [redundancy]
 evidence:
   - source: "{master:node} INFO replication"
@@ -27,7 +28,7 @@ evidence:
 falsepositives:
   - "A full sync is running."
   - "One acknowledgement that came late."
-  - "A replica that loads its first sync sends empty lines instead."
+  - "A replica that is loading its first sync sends empty lines instead of ACKs."
   - "A capture with one direction of the link."
   - "A second's worth of heavy writing."
 references:
@@ -42,7 +43,7 @@ cases:
     title: A replica has stopped sending ACKs
     severity: error
     parameters:
-      seconds: { default: 5, unit: "s", meaning: "time of silence from which a replica counts as silent" }
+      seconds: { default: 5, unit: "s", meaning: "time without an ACK after which a replica is reported" }
     sql: |
       SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, f.stream AS stream,
         f.last_frame AS frame, r.acks AS acks,
@@ -58,9 +59,9 @@ cases:
           OR r.silent_seconds >= :seconds AND f.closed_by IS NULL
         )
     message: >-
-      {replica:node} rarely or no longer acknowledges what {master:node} sends: {acks:plural(time)} in
-      {seconds:duration}, stream {stream}
-    impact: "the master drops it after repl-timeout; it is behind, and may not take over"
+      {replica:node} sent {acks:plural(replication ACK)} to its master {master:node} in {seconds:duration}, instead of
+      one per second (TCP stream {stream})
+    impact: "The master disconnects the replica after repl-timeout. The replica is lagging and may not be promoted."
     evidence:
       - source: "{replica:node} to {master:node}"
         text: "REPLCONF ACK {acks:plural(time)} in {seconds:duration}: tcp.stream eq {stream}, last packet {frame}"
@@ -68,18 +69,18 @@ cases:
     breaks: [redundancy]
   capture:
     parameters:
-      bytes: { default: 1048576, unit: "B", meaning: "bytes of the stream from which a replica counts as behind" }
+      bytes: { default: 1048576, unit: "B", meaning: "replication lag, in bytes, at which a replica is reported" }
     sql: |
       SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master,
         MAX(r.lag_last_bytes) AS bytes, MAX(r.lag_max_bytes) AS most, MAX(r.acks) AS acks, MIN(r.stream) AS stream
       FROM resync AS r
       WHERE r.lag_last_bytes >= :bytes AND r.acks >= 2
       GROUP BY r.replica, r.replica_port, r.master
-    message: "{replica:node} is {bytes:bytes} behind {master:node} at its last ACK"
+    message: "{replica:node} was {bytes:bytes} behind its master {master:node} at the last ACK"
     evidence:
       - source: "{replica:node} to {master:node}"
         text: >-
-          REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last, {most:bytes} at most, tcp.stream eq
+          REPLCONF ACK {acks:plural(time)}: {bytes:bytes} behind at the last ACK, {most:bytes} at most, tcp.stream eq
           {stream}
     explains: [clients/wait-for-missing-replicas, traffic/keys-missing]
 tests:

@@ -1,4 +1,4 @@
-title: A replica may use less memory than its master
+title: A replica has a lower maxmemory than its master
 severity: warning
 fix_kind: choice
 harm: later
@@ -13,15 +13,14 @@ sql: |
   JOIN memory AS r ON r.node = m.node
   JOIN memory AS w ON w.node = m.master
   WHERE r.limit_bytes > 0 AND (w.limit_bytes = 0 OR w.limit_bytes > r.limit_bytes)
-message: >-
-  the maxmemory of {replica:node} is {limit_bytes:bytes}, that of its master {master:node} is {master_limit_bytes:limit}
+message: maxmemory is {limit_bytes:bytes} on {replica:node}, but {master_limit_bytes:limit} on its master {master:node}
 impact: >-
-  when it takes over it evicts keys or refuses writes at once; before 5.0, or with replica-ignore-maxmemory no, it
-  already evicts keys
+  Once promoted, the replica may immediately evict keys or reject writes. Before 5.0, or with replica-ignore-maxmemory
+  no, it evicts keys even as a replica.
 explain: |
-  A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as
-  it becomes the master. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
-  By hand: CONFIG GET maxmemory on both.
+  A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as it
+  becomes the master. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
+  To check manually: CONFIG GET maxmemory on both.
 breaks: [saved_settings]
 evidence:
   - { node: replica, config: maxmemory }
@@ -34,7 +33,7 @@ references:
   - "redis/redis#3865"
   - "redis/redis#5788"
 fix:
-  - title: "give {replica} its master's limit"
+  - title: "raise maxmemory on {replica} to match its master"
     risk: safe
     on: replica
     run: [CONFIG, SET, maxmemory, "{master_limit_bytes}"]

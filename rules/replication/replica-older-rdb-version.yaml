@@ -1,4 +1,4 @@
-title: A replica can't read what its newer master sends
+title: A replica cannot read the data format of its newer master
 severity: critical
 applies: ">=3.0"
 key: [replica]
@@ -35,23 +35,23 @@ sql: |
   FROM pair AS p
   WHERE p.unreadable OR p.status = 'up' AND p.rejected
   GROUP BY p.replica
-message: "{replica:node} ({replica_version}) cannot read all that {master:node} ({master_version}) sends"
+message: "{replica:node} ({replica_version}) is not fully compatible with its master {master:node} ({master_version})"
 cause: "{how}"
-impact: "the replica can't keep a complete copy, and a failover to it loses what it lacks"
+impact: "The replica cannot keep a complete dataset. If it is promoted, the missing data will be lost."
 words:
   how:
-    cannot_load: it cannot load the snapshot, and keeps requesting a full sync
-    marks: it has rejected commands, which may be only the markers of a slot migration
-    rejected: it has rejected writes, and acknowledged them anyway
+    cannot_load: the replica cannot load the RDB file, and keeps requesting a full sync
+    marks: the replica has rejected replicated commands, possibly only slot migration markers
+    rejected: the replica has rejected writes, but still acknowledged them
     next_sync: the link is up, but the next full sync will fail
 explain: |
-  A full sync is an RDB, and an RDB has a version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with 7.2 and Valkey
-  to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older ones and no newer one:
-  "Can't handle RDB format version". Valkey reads none from 12 to 79. Valkey 9.1 writes version 11 for older replicas,
-  until one hash field has a TTL. A link that is up proves little: after a failover it needs no snapshot, and a replica
-  that does not know a command or an option skips it and still advances its offset. By hand: unexpected_error_replies in
-  INFO stats of the replica. In an upgrade it comes from upgrading the masters first, or from a failover to a new node
-  while old replicas remain.
+  A full sync transfers an RDB file, which has a format version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with
+  7.2 and Valkey to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older formats, but
+  not newer ones: "Can't handle RDB format version". Valkey cannot read versions 12 to 79. Valkey 9.1 writes version 11
+  for older replicas, until one hash field has a TTL. A link that is up proves little: after a failover it needs no full
+  sync, and a replica that does not know a command or an option skips it and still advances its offset. To check
+  manually: unexpected_error_replies in INFO stats of the replica. During an upgrade, the problem results from upgrading
+  the masters first, or from a failover to a new node while old replicas remain.
 breaks: [full_sync, commands]
 explains: [replication/copy-differs]
 evidence:
@@ -61,7 +61,7 @@ evidence:
   - { source: "{replica:node} INFO stats", text: "unexpected_error_replies:{rejected}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "The link is down for another reason in the middle of a rolling upgrade that goes the right way round."
+  - "The link is down for another reason in the middle of a rolling upgrade that upgrades the replicas first."
   - >-
     A full sync has replaced the replica's data since it rejected the writes: the counter stays until CONFIG RESETSTAT.
 references:
@@ -79,7 +79,7 @@ cases:
     sql: |
       SELECT r.node AS replica, r.peer AS master, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'rdb-version-too-new'
-    message: "{replica:node} can't load the data of its master {master:node}: {text}"
+    message: "{replica:node} cannot load the RDB file from its master {master:node}: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: A replica without its master refuses reads
+title: A replica rejects reads while its replication link is down
 severity: warning
 client_effect: requests_fail
 applies: ">=3.0"
@@ -12,11 +12,11 @@ sql: |
   FROM replica_link AS l
   JOIN config AS c ON c.node = l.node AND c.origin = 'live' AND c.name = 'replica-serve-stale-data' AND c.value = 'no'
   WHERE l.status = 'down'
-message: "{replica:node} answers reads with MASTERDOWN while {master:node} is unreachable"
-impact: "clients that read from replicas get errors from this one"
+message: "{replica:node} rejects reads with MASTERDOWN because the link to its master {master:node} is down"
+impact: "Clients that read from this replica get errors."
 explain: |
-  With replica-serve-stale-data no, a replica whose link is down answers nearly everything with MASTERDOWN instead of
-  old values. That is a choice; it hurts clients that read from replicas (READONLY).
+  With replica-serve-stale-data no, a replica whose link is down rejects almost all commands with MASTERDOWN instead of
+  returning stale values. This may be intended, but it affects clients that read from replicas (READONLY).
 symptom_of: [redundancy]
 breaks: [commands, saved_settings, equal_settings]
 evidence:
@@ -55,8 +55,8 @@ cases:
           OR host_of(e.node) NOT IN (SELECT f.client_host FROM flow AS f WHERE f.cut_packets > 0))
       GROUP BY e.node
     message: >-
-      the replica {replica:node} has lost its master and refuses reads (replica-serve-stale-data no):
-      {count:plural(MASTERDOWN error)}, first in frame {first_frame}
+      {replica:node} rejects reads because its replication link is down and replica-serve-stale-data is disabled
+      ({count:plural(MASTERDOWN error)}, first in frame {first_frame})
     evidence:
       - { source: "{replica:node}", text: "-MASTERDOWN for {clients:plural(client)}: first in frame {first_frame}" }
 tests:

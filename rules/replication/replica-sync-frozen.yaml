@@ -11,12 +11,12 @@ sql: |
   WHERE r.syncing = 1
     -- Half of repl-timeout's default.
     AND r.sync_silent_seconds >= 30
-message: "the full sync of {replica:node} from {master:node} has stalled for {silent_seconds:duration}"
-impact: "the replica has no data until it finishes; after repl-timeout it starts over"
+message: "The full sync from {master:node} to {replica:node} has made no progress for {silent_seconds:duration}"
+impact: "The replica has no data until the sync completes. The sync starts over after repl-timeout."
 explain: |
   The replica is in the middle of a full sync and gets no more bytes. The master is writing to a slow disk, is frozen,
   or the network between them lets small packets through and drops big ones (MTU).
-  By hand: master_sync_last_io_seconds_ago in INFO replication grows.
+  To check manually: master_sync_last_io_seconds_ago in INFO replication grows.
 symptom_of: [full_sync]
 breaks: [replication]
 evidence:
@@ -24,13 +24,13 @@ evidence:
   - { node: replica, info: master_sync_last_io_seconds_ago }
   - { node: replica, info: master_sync_left_bytes }
 falsepositives:
-  - "A large data set in transit: bytes arrive every second."
+  - "A large dataset in transit: bytes arrive every second."
   - "Before the first byte, while the master writes its file."
 references:
   - "redis/redis#13517"
 fix:
   - advice:
-      - text: Check whether the master is still writing the snapshot.
+      - text: Check whether the master is still writing the RDB file.
         on: master
         run: INFO persistence
       - on: master
@@ -51,8 +51,8 @@ cases:
       FROM replica_link AS l
       JOIN node AS m ON m.node = l.master AND m.keys > 0
       WHERE l.never_connected = 1 AND l.attached_state <> 'online'
-    message: "{replica:node} is still waiting for the data of {master:node}"
-    impact: "it can't take over until the full sync has ended"
+    message: "{replica:node} is still waiting for its first full sync from {master:node}"
+    impact: "The replica cannot be promoted until the full sync completes."
     evidence:
       - { node: replica, info: master_link_status }
       - { node: master, config: repl-diskless-sync-delay }

@@ -8,11 +8,11 @@ sql: |
   SELECT r.node AS node
   FROM replication AS r
   WHERE r.read_only = 0
-message: "{node:node} is a replica with replica-read-only no"
-impact: "writes to it exist nowhere else and are lost at the next full sync"
+message: "The replica {node:node} is writable (replica-read-only no)"
+impact: "Writes to the replica are not replicated, and are lost at the next full sync."
 explain: |
-  In cluster mode a replica redirects writes to its master all the same, so this is rarely noticed. Scripts and modules
-  that bypass that leave values that only this node has.
+  In cluster mode a replica redirects writes to its master anyway, so this is rarely noticed. Scripts and modules that
+  bypass the redirect create values that only this node has.
 breaks: [saved_settings]
 evidence:
   - { node: node, info: slave_read_only }

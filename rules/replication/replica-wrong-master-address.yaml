@@ -1,4 +1,4 @@
-title: A replica looks for its master at the wrong address
+title: A replica uses the wrong address for its master
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -22,15 +22,15 @@ sql: |
     AND (v.master_host, v.master_port, n.port) IS NOT (n.host, n.tls_port, n.plain_port)
     AND l.status = 'down' AND l.syncing = 0 AND l.attached IS NOT 1
     AND (l.down_seconds >= 10 OR l.down_seconds IS NULL)
-message: "{replica:node} connects to {host}:{port}, but its master answers at {master:address}"
-impact: "replication has stopped, although the master is healthy and the cluster bus works"
+message: "{replica:node} tries to replicate from {host}:{port}, but its master is at {master:address}"
+impact: "Replication has stopped, although the master is healthy and the cluster bus works."
 explain: |
   A replica takes its master's address from the cluster's gossip: it is what the master announces. If that is wrong
   (cluster-announce-ip or -port), or has changed meanwhile, the replica uses the wrong address. The bus has its own
-  connections, so nothing shows in CLUSTER NODES. If another node answers there (a reused address, a wrong port
+  connections, so nothing shows in CLUSTER NODES. If another node listens there (a reused address, a wrong port
   forward), the replica copies that node's data.
-  By hand: master_host and master_port in INFO replication of the replica, versus the address at which the master
-  answers.
+  To check manually: master_host and master_port in INFO replication of the replica, versus the address at which the
+  master responds.
 symptom_of: [address]
 breaks: [replication]
 evidence:
@@ -74,12 +74,11 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM resync AS o WHERE o.replica = r.replica AND o.replica_port = r.replica_port
           AND o.frame > r.frame)
     message: >-
-      {replica:node} replicates from {master:node}, but its cluster says that its master is {rightful:node}: frame
-      {frame}
-    impact: "after a failover it would serve the data of another shard"
+      {replica:node} replicates from {master:node}, but the cluster lists {rightful:node} as its master (frame {frame})
+    impact: "If promoted, the replica would serve the data of another shard."
     evidence:
       - source: "{replica:node} to {master:node}"
-        text: "PSYNC answered here: frame {frame}, tcp.stream eq {stream}"
+        text: "PSYNC accepted: frame {frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Compare the address that the replica connects to with the real address of {rightful}. Correct

@@ -1,4 +1,4 @@
-title: Two replicas give their master the same address
+title: Several replicas announce the same address to their master
 severity: error
 applies: ">=3.0"
 for: replication
@@ -13,12 +13,12 @@ sql: |
   GROUP BY a.node, a.host, a.port
   HAVING COUNT(*) > 1
 message: >-
-  {count} replicas of {master:node} announce one address, {address}: Sentinels and clients know only one of them
-impact: "the hidden replica can't be promoted, and requests for it reach the other one"
+  {count} replicas of {master:node} announce the same address, {address}, so Sentinels and clients see only one of them
+impact: "The hidden replica cannot be promoted, and requests for it go to another replica."
 explain: |
   replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. In a
-  configuration file that was copied from another machine they name that machine.
-  By hand: INFO replication of the master shows two lines with the same ip and port.
+  configuration file that was copied from another host they name that host.
+  To check manually: INFO replication of the master shows two lines with the same ip and port.
 explains: [sentinel/replica-address-wrong]
 evidence:
   - { source: "{master:node} INFO replication", text: "{count} lines with {address}" }

@@ -1,4 +1,4 @@
-title: A replica has lost its master
+title: A replica is disconnected from its master
 severity: error
 applies: ">=3.0"
 proved_by_files: true
@@ -41,36 +41,37 @@ sql: |
 message: "{replica:node} is not connected to its master {master:node}"
 cause: "{how}"
 impact: >-
-  its data goes stale{#cluster}; once it is older than cluster-node-timeout x cluster-replica-validity-factor allows, it
-  may not take over{/cluster}
+  The replica's data becomes stale.{#cluster} After cluster-node-timeout x cluster-replica-validity-factor, the replica
+  is no longer eligible for automatic failover.{/cluster}
 words:
   how:
-    timed_out: its packets get no answer
-    silent: nothing passes between them, as when a firewall or the network drops the packets
+    timed_out: the connection times out
+    silent: no traffic passes between them, possibly because a firewall or the network drops packets
     refused: the connection is refused
     unresponsive: the master accepts the connection but does not reply
     tls: their TLS settings differ
-    refused_step: the master does not know the replication commands (rename-command)
+    refused_step: the replication commands are renamed or disabled on the master (rename-command)
     down: ""
   candidates:
     refused: "the master is not running, or listens on another address or port"
-    no_answer: "the master's machine is down or has a new address, or a firewall drops the packets"
-    silent: "the master is frozen or too slow for repl-timeout, or the network has stopped passing packets"
-    closed: "something accepts the connection and closes it: a proxy or mesh without a master behind it, a TLS port, or
-      a master that restarts"
-    cut: "the master ends the transfer (output buffer limit, repl-timeout, a failed save), or it restarts"
+    no_answer: "the master's host is down or has a new address, or a firewall drops the packets"
+    silent: "the master is frozen or too slow for repl-timeout, or the network drops the packets"
+    closed: >-
+      the connection is accepted and then closed. The address may be a TLS port or a proxy without a backend, or the
+      master may be restarting
+    cut: "the master restarts or aborts the transfer (output buffer limit, repl-timeout or a failed save)"
     loading: "the master is still loading its data"
     tls: their TLS settings differ
     unknown: ""
 explain: |
   A replica holds one long-lived connection to its master and receives every write through it. Here the connection is
-  gone and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
+  down and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
   link that stays down has a persistent cause.
   Frequent causes: the master is down or frozen, a firewall, a wrong announced address, a full sync that keeps failing,
   or a password. Where rcdoctor has found one, this finding appears below it.
-  By hand: INFO replication on the replica says master_link_status:down, INFO replication on the master does not list
-  the replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it describes
-  the cluster bus, not replication.
+  To check manually: INFO replication on the replica shows master_link_status:down, INFO replication on the master does
+  not list the replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it
+  describes the cluster bus, not replication.
 symptom_of: [replication]
 breaks: [redundancy]
 evidence:
@@ -81,7 +82,7 @@ evidence:
   - { node: replica, info: master_port }
   - { node: master, info: connected_slaves }
 falsepositives:
-  - "A full sync is running: bytes are moving."
+  - "A full sync is running and making progress."
   - "Right after a replica was attached its master lists it as wait_bgsave for some seconds before the first sync."
   - "The link broke only seconds ago and is reconnecting."
 references:
@@ -112,17 +113,17 @@ fix:
 cases:
   predicted:
     title: A replica will not reach its master
-    message: "with these files, {replica:node} can't replicate from its master {master:node}: {text}"
-    impact: "once started, the replica stays empty or stale, and can't take over"
+    message: "As configured, {replica:node} cannot replicate from its master {master:node}: {text}"
+    impact: "Once started, the replica will stay empty or stale, and cannot be promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
           - text: Make the replica's replicaof match the master's bind address and port, and use the same TLS settings
               on both servers.
   logged:
-    message: "{replica:node} has not synced with its master {master:node} in {attempts:plural(attempt)}"
+    message: "{replica:node} failed to sync with its master {master:node} after {attempts:plural(attempt)}"
     cause: "{candidates}"
-    impact: "its data goes stale"
+    impact: "The replica's data becomes stale."
     evidence: [{ source: "{source}", text: "{logged}" }]
     fix:
       - advice:
@@ -152,7 +153,7 @@ tests:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: packets, result: timed_out,
             since_seconds: 42 }
     expect: [{ replica: "h:9004", master: "h:9001" }]
-  - name: a login that is refused has its own rules
+  - name: a failed authentication has its own rules
     given:
       broken_connection:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: wrong_password,

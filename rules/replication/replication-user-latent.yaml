@@ -1,4 +1,4 @@
-title: A node could not log in to a new master with its replication user
+title: A node's replication user would be rejected by a new master
 severity: warning
 fix_kind: choice
 harm: later
@@ -12,18 +12,18 @@ sql: |
   WHERE t.user IS NOT NULL AND t.result IN ('unknown_user', 'no_permission') AND l.node IS NULL
   GROUP BY t.node
 message: >-
-  {node:node} would log in as {user} to {targets:plural(node)} of its shard, where that user {result}, for example
+  {node:node} replicates as user {user}, but that user {result} on {targets:plural(node)} in its shard, such as
   {target:node}
-impact: "nothing fails yet; after the next failover or reconnection this node stops replicating"
+impact: "Nothing is failing yet. The node will stop replicating after the next failover or reconnect."
 words:
   result:
     unknown_user: does not exist
-    no_permission: may not replicate
+    no_permission: lacks replication permissions
 explain: |
   masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a
   shard may become the master of the others, so each must have that user, enabled, with psync, replconf and ping.
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
-  By hand: ACL GETUSER on each node of the shard.
+  To check manually: ACL GETUSER on each node of the shard.
 explains: [auth/acl-not-persisted]
 evidence:
   - { node: node, config: masteruser }
@@ -35,7 +35,7 @@ references:
   - "redis/redis#7988"
   - "redis/redis#7144"
 fix:
-  - title: "let the user replicate on every node"
+  - title: "allow the replication user to replicate on every node"
     risk: safe
     procedure: grant-replication
   - advice:

@@ -1,4 +1,4 @@
-title: The replication user is missing, disabled, or may not replicate
+title: The replication user is missing, is disabled or lacks permissions
 severity: critical
 fix_kind: choice
 applies: ">=6.0"
@@ -15,20 +15,20 @@ sql: |
   FROM broken_connection AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
-message: "{replica:node} logs in to {master:node} as user {account}, which {result} there"
-impact: "replication has stopped; the replica goes stale and can't take over safely"
+message: "{replica:node} cannot sync: the user \"{account}\" {result} on its master {master:node}"
+impact: "Replication has stopped. The replica's data becomes stale, so promoting it is not safe."
 words:
   result:
     unknown_user: does not exist
-    user_off: may not log in
-    no_permission: may not replicate
+    user_off: is disabled
+    no_permission: lacks replication permissions
 explain: |
-  A replica logs in as the ACL user in its masteruser, or as default if that is empty. The user must exist and be
+  A replica authenticates as the ACL user in its masteruser, or as default if that is empty. The user must exist and be
   enabled on the master, and be allowed psync, replconf and ping. If you disable the default user, give the replicas
-  another one. The master answers a missing or disabled user with WRONGPASS, as if the password were wrong, and a
+  another user. The master rejects a missing or disabled user with WRONGPASS, as if the password were wrong, and a
   forbidden command with NOPERM; its ACL LOG tells them apart.
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
-  By hand: ACL LOG and ACL GETUSER on the master.
+  To check manually: ACL LOG and ACL GETUSER on the master.
 breaks: [replication_login, commands, sessions]
 explains: [auth/acl-users-drift, clients/rights-missing]
 evidence:
@@ -43,7 +43,7 @@ references:
   - "bitnami/bitnami-docker-redis#228"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:
-  - title: "let the user replicate on every node"
+  - title: "allow the replication user to replicate on every node"
     risk: safe
     procedure: grant-replication
   - advice:
@@ -84,11 +84,11 @@ cases:
           WHERE k.client = l.client AND k.node = l.node AND k.outcome = l.outcome AND k.replica IS NOT NULL
         ))
     message: >-
-      {replica:node} logs in to {master:node} but may not replicate: {attempts:plural(attempt)}, first in frame
-      {first_frame}
+      {replica:node} authenticates to {master:node} as a user that lacks replication permissions
+      ({attempts:plural(attempt)}, first in frame {first_frame})
     evidence:
       - source: "{replica:node} to {master:node}, {first_at}"
-        text: "answered -NOPERM: frame {first_frame}, tcp.stream eq {stream}"
+        text: "rejected with -NOPERM: frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Allow REPLICATION_USER, the replica's masteruser, to replicate. Every node that can become a master
@@ -98,7 +98,7 @@ cases:
           - on: master.shard
             run: ACL SAVE
   logged:
-    message: "{replica:node} logs in to {master:node} as a user that may not replicate there"
+    message: "{replica:node} authenticates to {master:node} as a user that lacks replication permissions"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -13,20 +13,19 @@ sql: |
     AND EXISTS (SELECT 1 FROM member AS m WHERE m.observers > 0)
     -- A member that we reach through a forwarded port goes by another address among the nodes.
     AND a.replica NOT IN (SELECT c.address FROM address_claim AS c)
-message: "{replica} replicates all data of {node:node}, and is not a member of the cluster"
-impact: "somebody has a copy of this shard's data, intended or not; it also counts toward min-replicas-to-write"
+message: "{replica} replicates from {node:node}, but is not a member of the cluster"
+impact: "A server outside the cluster receives all data of this shard. It also counts toward min-replicas-to-write."
 explain: |
-  Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not know it:
-  it can't take over, and nobody watches it. Migration and capture tools do this on purpose.
-  By hand: the slave0… lines in INFO replication versus CLUSTER NODES.
+  Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not monitor
+  such a replica and cannot promote it. Migration and capture tools do this on purpose.
+  To check manually: the slave0… lines in INFO replication versus CLUSTER NODES.
 explains: [topology/orphaned-master]
 evidence:
   - { source: "{node:node} INFO replication", text: "{replica}, {state}" }
 falsepositives:
-  - >-
-    A member that was forgotten by all others (from 7.2 on CLUSTER FORGET is passed on to all) does count: introduce it
-    again.
-  - "A declared copy for disaster recovery, or a tool that reads changes: mute this finding for it."
+  - A node that was removed with CLUSTER FORGET (which propagates to all nodes since 7.2) is also reported. Add it again
+    with CLUSTER MEET.
+  - "A known disaster recovery replica or change data capture tool. Mute the finding for that address."
   - "Behind NAT a member may be listed with an internal address."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -1,4 +1,4 @@
-title: A replica's syncs never complete
+title: A replica's full sync fails repeatedly
 severity: critical
 applies: ">=3.0"
 replaces: [traffic/transfer-cut]
@@ -27,15 +27,15 @@ sql: |
     AND e.recent_count >= 2 AND e.age_seconds < 300
   WHERE l.status = 'down'
   GROUP BY l.node
-impact: "the shard has no usable copy, and each round costs the master a fork and the network the whole data set"
+impact: "The replica has no usable dataset. For each attempt, the master forks and sends its entire dataset."
 words:
   why:
-    no_rdb: ", before any data: the master can't write the RDB file or can't fork"
-    master: ", closed by the master"
-    timeout: ", since the replica waits no longer than its repl-timeout for the first data"
+    no_rdb: ": the master sent no data because it cannot fork or cannot write the RDB file"
+    master: ": the master closed the connection"
+    timeout: ": the replica's repl-timeout expired before any data arrived"
 explain: |
   A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica. The
-  master closes the link when the replica's output buffer overflows or its child process dies; the replica closes it
+  master closes the link when the replica's output buffer overflows or its child process fails; the replica closes it
   when nothing arrives for repl-timeout.
 symptom_of: [full_sync]
 breaks: [replication]
@@ -44,8 +44,8 @@ evidence:
   - { source: "{file}", text: "{text}" }
   - { node: replica, info: master_link_status }
 falsepositives:
-  - "The reason is gone, and the current sync will complete."
-  - "A gap in the capture: then the end of the file may be in it."
+  - "The cause has been resolved, and the current sync will complete."
+  - "The capture has a gap, which may hide the end of the transfer."
 references:
   - "valkey-io/valkey#4103"
   - "valkey-io/valkey#3044"
@@ -60,9 +60,8 @@ fix:
         server: log
 cases:
   old_format:
-    message: "{replica:node} never finishes its sync with {master:node}"
-    cause: >-
-      the master has data (expiring hash fields, for example) that does not fit the format that this replica asks for
+    message: "{replica:node} cannot complete a full sync from {master:node}"
+    cause: the replica requests an RDB format that is too old for some of the data, such as hash fields with a TTL
     fix:
       - advice:
           - text: If the replica runs an older version than the master, upgrade the replica.
@@ -70,7 +69,7 @@ cases:
             on: replica
             set: dual-channel-replication-enabled no
   replica_disk:
-    message: "{replica:node} never finishes its sync with {master:node}"
+    message: "{replica:node} cannot complete a full sync from {master:node}"
     cause: "the replica's disk is full"
     fix:
       - advice:
@@ -80,16 +79,16 @@ cases:
             read_only: true
           - text: "{replica.volume_advice}"
   master_disk:
-    message: "{replica:node} never finishes its sync with {master:node}"
+    message: "{replica:node} cannot complete a full sync from {master:node}"
     cause: "the master's disk is full"
     fix:
       - advice:
-          - text: Let the master send the snapshot without writing a file, and then free space on its disk.
+          - text: Let the master send the dataset without writing a file, and then free space on its disk.
             on: master
             set: repl-diskless-sync yes
           - text: "{master.volume_advice}"
   fork:
-    message: "{replica:node} never finishes its sync with {master:node}"
+    message: "{replica:node} cannot complete a full sync from {master:node}"
     cause: "the master cannot fork"
     fix:
       - advice:
@@ -98,7 +97,7 @@ cases:
             shell: sysctl -w vm.overcommit_memory=1
             where: host
   buffer:
-    message: "{replica:node} never finishes its sync with {master:node}"
+    message: "{replica:node} cannot complete a full sync from {master:node}"
     cause: "writes during the sync overflow the replica output buffer"
     fix:
       - advice:
@@ -108,8 +107,8 @@ cases:
             set: client-output-buffer-limit "slave 1gb 512mb 120"
           - text: If the buffer still overflows, reduce the write load until the sync completes.
   timeout:
-    message: "{replica:node} never finishes its sync with {master:node}"
-    cause: "it takes longer than repl-timeout allows"
+    message: "{replica:node} cannot complete a full sync from {master:node}"
+    cause: "the sync exceeds repl-timeout"
     fix:
       - advice:
           - text: Raise the timeout on both servers above the time that a full sync takes.
@@ -136,10 +135,11 @@ cases:
       JOIN flow AS f ON f.stream = r.stream AND f.holes = 0 AND f.one_sided = 0
       WHERE r.answer IN ('full', 'sync') AND r.transfer_finished = 0
       GROUP BY r.replica, r.replica_port, r.master
-    message: "the full sync from {master:node} to {replica:node} ended early{why}: {count:plural(time)}, frame {frame}"
+    message: >-
+      The full sync from {master:node} to {replica:node} was interrupted {count:plural(time)} (frame {frame}){why}
     evidence:
       - source: "{master:node} to {replica:node}"
-        text: "the link ended after {seen:bytes} of the file: tcp.stream eq {stream}"
+        text: "connection closed after {seen:bytes} of the RDB file: tcp.stream eq {stream}"
     fix:
       - advice:
           - text: Find out from the logs of both servers why the sync fails.

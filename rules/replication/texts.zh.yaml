@@ -2,7 +2,7 @@ copy-differs:
   title: 从节点的数据与主节点不同，而链路正常
   message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常"
   cause: "{how}"
-  impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失
+  impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失。
   words:
     how:
       renamed: 它不认识主节点发来的全部命令（被改名或去掉）
@@ -25,8 +25,8 @@ copy-differs:
         - 让从节点的版本、模块、数据库数量和改名的命令与主节点一致。之后还需要一次全量同步，数据才会重新一致。
 cross-shard-stale-history:
   title: 被移动过的从节点仍持有另一个分片的数据
-  message: "{replica:node} 跟随 {master:node}，但它持有的 {keys:number} 个键来自另一段复制历史"
-  impact: 如果 {master:node} 在第一次同步之前失效，这个从节点可能会当选，并提供别的分片的键
+  message: "{replica:node} 是 {master:node} 的从节点，但仍持有来自另一个主节点的 {keys:number} 个键（复制 ID 不同）"
+  impact: 如果 {master:node} 在第一次同步之前失效，这个从节点可能会当选，并提供别的分片的键。
   explain: "每个主节点的数据都有一个复制 ID（replid），它的从节点与它相同。这个从节点的复制 ID 却不同，而且自从改为跟随这个主节点以来，复制连接一直没有建立。直到最近的修复之前，服务器仍允许这样的从节点参加选举。\
     手动查看：比较两边 INFO replication 中的 master_replid。"
   fix:
@@ -35,7 +35,7 @@ cross-shard-stale-history:
 full-sync-loop:
   title: 从节点的全量同步一再重新开始
   message: "{replica:node} 无法完成同步：{master:node} 在 {uptime_seconds:duration} 内开始了 {full_syncs:number} 次全量同步，{how}"
-  impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而该从节点没有可用的数据
+  impact: 每一轮都要主节点 fork 一次、网络传输全部数据，而该从节点没有可用的数据。
   words:
     how:
       repeats: 没有一次成功
@@ -59,7 +59,7 @@ full-sync-loop:
     timeline:
       message: "{replica:node} 在 {first_at:time} 至 {last_at:time} 之间从 {master:node} 开始了 {count:number} 次全量同步{last}"
       cause: "{why}"
-      impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据
+      impact: 每一轮都让主节点 fork 一次，并通过网络传输全部数据。
       fix:
         - 如果主节点内存充足，让它为从节点缓存更多写入。如果当前配置已达到以下数值，请选用更大的值。
         - 在两台服务器上把超时时间调到一次全量同步的耗时以上。
@@ -73,7 +73,7 @@ full-sync-loop:
 link-flapping:
   title: 从节点的链路反复断开又重建
   message: "{node:node} 的 {replicas:number} 个从节点在 {uptime_seconds:duration} 内连接了 {times} 次"
-  impact: 每次从节点都会落后片刻；如果积压缓冲区太短，还要重新发送全部数据
+  impact: 每次从节点都会落后片刻；如果积压缓冲区太短，还要重新发送全部数据。
   words:
     why:
       master: 主节点断开连接
@@ -97,13 +97,13 @@ link-flapping:
 master-down:
   title: 主节点宕机
   message: "{node:node} {how}，它是 {replicas:number} 个从节点的主节点"
-  impact: 无法写入任何数据；{living:number} 个从节点可以接管
+  impact: 无法写入任何数据；{living:number} 个从节点可以接管。
   words:
     how:
       never_answered: 自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击
       unresolvable: 的名称无法解析
       down: 宕机
-      silent: 没有回应：它的机器宕机或断网，或者它换了地址
+      silent: 没有回应：它的主机宕机或断网，或者它换了地址
   explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel 同意，并且有可以提升的从节点。没有 Sentinel 时，\
     只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
     master_link_status:down。"
@@ -119,14 +119,14 @@ master-down:
     never_reached:
       title: 从节点从未连上为它配置的主节点
       message: "{replica:node} 从未同步过，它的 replicaof 中的地址 {node} 上没有服务器应答"
-      impact: 该从节点是空的且只读，不能取代主节点
+      impact: 该从节点是空的且只读，不能取代主节点。
       fix:
         - 如果 {node} 是正确的地址，请在那里启动主节点。
         - 否则，让从节点指向真正的主节点（MASTER_HOST 和 MASTER_PORT）。同步会替换从节点的数据。
     reported:
       title: Sentinel 认为主节点已下线
       message: "Sentinel 收不到主节点 {node:node} 的有效应答"
-      impact: "询问该 Sentinel 的客户端可能得不到主节点"
+      impact: "询问该 Sentinel 的客户端可能得不到主节点。"
       fix:
         - "从 Sentinel 所在主机测试主节点。如果主节点在运行，请检查 Sentinel 的 auth-pass、防火墙，以及主节点的 bind \
           和 protected-mode。"
@@ -134,7 +134,7 @@ master-down:
 master-maxmemory-smaller:
   title: 主节点已满，而它的从节点可以使用更多内存
   message: "{master:node} 已满：它的 maxmemory 为 {limit_bytes:bytes}，从节点 {replica:node} 为 {replica_limit_bytes:limit}"
-  impact: 它以 OOM 拒绝写入或丢弃键，而从节点放得下这些数据
+  impact: 它以 OOM 拒绝写入或丢弃键，而从节点放得下这些数据。
   explain: "从节点忽略 maxmemory（5.0 起），所以过小的上限要到故障转移之后、从节点成为主节点时才显现。这很少是有意的：只在一个服务器上调高过，或者没有写入配置文件。手动查看：\
     两边的 CONFIG GET maxmemory，以及 INFO memory 中的 used_memory。"
   fix:
@@ -144,7 +144,7 @@ master-maxmemory-smaller:
 master-moved:
   title: 主节点换了地址回来
   message: "{node:node} 很可能就是换了地址的 {old:address}：它独自作为主节点运行，而其他服务器还在旧地址上找它"
-  impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有
+  impact: 它没有从节点；客户端写入它的数据在其他服务器上都没有。
   explain: 从节点和 Sentinel 只按地址认识一台服务器。重新创建的容器会得到新地址，却没有人通知它们。这台服务器比其他所有服务器启动得晚，端口与一台失踪的服务器相同，也没有服务器跟随或监视它。
   fix:
     - 确认 {node} 就是原先位于 {old} 的服务器。同步会替换数据，因此让任何服务器跟随其他节点之前都要先备份。
@@ -155,7 +155,7 @@ master-moved:
 master-restart-wipes-replicas:
   title: 主节点不持久化，而它的从节点持久化
   message: "{master:node} 不保存任何数据，它的从节点 {replica:node} 保存"
-  impact: 如果主节点重启得比其他节点察觉得更快，它回来时是空的，从节点会把空数据连同文件一起复制过去
+  impact: 如果主节点重启得比其他节点察觉得更快，它回来时是空的，从节点会把空数据连同文件一起复制过去。
   explain: "从节点完全照搬主节点的数据，主节点是空的，它们也会变空。既没有 RDB 也没有 AOF 的主节点，如果在 cluster-node-timeout 之内被进程管理程序重新拉起，它仍然是主节点，只是没有了数据。\
     从节点与它同步，并覆盖自己的文件：本该留存的那份副本就没有了。要么让主节点也持久化，要么等故障转移结束之后再重启它。"
   fix:
@@ -164,12 +164,14 @@ master-restart-wipes-replicas:
     - 把数据目录放在不随容器删除的卷上。
     - 如果主节点不能开启持久化，请改为把其 systemd 单元的 RestartSec 设得明显大于 cluster-node-timeout。
 masterauth-latent:
-  title: 节点将无法登录到新的主节点
-  message: 如果 {targets:number} 个节点之一成为 {node:node} 的主节点，它将无法复制，例如 {target:node}
-  impact: 现在还没有失败；下次故障转移或重启之后，这个节点的副本就不再跟随主节点
-  explain: "masterauth 是节点连接主节点时发送的密码，只在建立连接的那一刻使用：已经建立的复制连接不受之后修改密码的影响。所以 masterauth 错误或缺失时，问题会一直潜伏，直到连接断开、从节点重启，\
-    或者故障转移后换了主节点。集群中任何节点都可能成为从节点，主节点也不例外：故障转移后恢复的旧主节点会跟随取代它的节点。因此，每个节点的 masterauth 都必须能登录其他所有节点。没有密码的节点会拒绝 AUTH，\
-    所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。手动查看：把每个节点的 CONFIG GET masterauth 与其他所有节点的 CONFIG GET requirepass 对比。"
+  title: 节点将无法认证到新的主节点
+  message: "{node:node} 的 masterauth 不匹配，将无法从 {targets:number} 个节点复制，例如 {target:node}"
+  impact: 现在还没有失败；下次故障转移或重启之后，这个节点的副本就不再跟随主节点。
+  explain: "masterauth 是节点连接主节点时发送的密码，只在建立连接的那一刻使用：已经建立的复制连接不受之后修改密码的影\
+    响。所以 masterauth 错误或缺失时，问题会一直潜伏，直到连接断开、从节点重启，或者故障转移后换了主节点。集群中任何节\
+    点都可能成为从节点，主节点也不例外：故障转移后恢复的旧主节点会跟随取代它的节点。因此，每个节点的 masterauth 都必须\
+    能认证到其他所有节点。没有密码的节点会拒绝 AUTH，所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。\
+    手动查看：把每个节点的 CONFIG GET masterauth 与其他所有节点的 CONFIG GET requirepass 对比。"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - 把 masterauth 设为其他节点要求的密码 MASTER_PASSWORD。
@@ -178,7 +180,7 @@ masterauth-missing:
   title: 从节点没有主节点的密码
   message: "{replica:node} 无法同步"
   cause: "{master:node} 要求密码，而从节点没有设置 masterauth"
-  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管
+  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管。
   explain: "从节点通过一条普通的客户端连接从主节点获取数据。requirepass 是节点要求别人提供的密码；masterauth 是节点自己连接主节点时发送的密码。只设置 requirepass，就会把从节点挡在门外。\
     已经建立的复制连接不会断开，所以一开始什么也不会发生：等到连接断开或从节点重启，问题才会暴露。在此期间 CLUSTER NODES 和 cluster_state 看起来一切正常，因为节点之间的集群总线不使用密码。\
     从节点会不断重连：7.0.15 没有任何停顿（每秒 3500 个连接），更旧的版本每秒一次。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
@@ -192,20 +194,21 @@ masterauth-missing:
       fix:
         - 把 masterauth 设为主节点的密码 MASTER_PASSWORD。故障转移会改变角色，因此分片中的每个节点都需要该配置。
 masterauth-wrong:
-  title: 从节点的密码登录不了主节点
+  title: 从节点的密码无法通过主节点的认证
   message: "{replica:node} 无法同步"
   cause: "{master:node} {why}"
-  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管
+  impact: 它的副本已不再跟随 {master:node}；如果该主节点失效，这个从节点可能无法接管。
   words:
     why:
-      no_masteruser: 拒绝它的登录，因为它缺少其他节点都有的 masteruser
+      no_masteruser: 拒绝它的认证，因为它缺少其他节点都有的 masteruser
       master_is_open: 没有 requirepass，会拒绝发送密码的从节点
-      wrong_password: "拒绝它登录：masterauth 中的密码错误，或该用户已被禁用"
-  explain: "从节点连接时，先用 masterauth 发送 AUTH；如果主节点返回错误，就放弃连接。密码与主节点的 requirepass 不同时，主节点会拒绝。主节点自己没有密码时，也会拒绝任何密码：\
-    对没有密码的节点执行 AUTH 会报错，从节点也就不再继续。这种情况多半是只改了部分节点的密码，或者某个文件里写错了。集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 仍然看起来正常。在抓包中，\
-    每次尝试都以 RST 结束，因为从节点在应答还没有收完时就关闭了连接。手动查看：从节点上 INFO replication 显示 master_link_status:down，\
-    日志反复出现 “Unable to AUTH to MASTER”（Valkey 8 起为 PRIMARY），并带有 WRONGPASS、“invalid password” 或 “no password is set”。\
-    Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的登录。"
+      wrong_password: "拒绝它认证：masterauth 中的密码错误，或该用户已被禁用"
+  explain: "从节点连接时，先用 masterauth 发送 AUTH；如果主节点返回错误，就放弃连接。密码与主节点的 requirepass 不同\
+    时，主节点会拒绝。主节点自己没有密码时，也会拒绝任何密码：对没有密码的节点执行 AUTH 会报错，从节点也就不再继续。这\
+    种情况多半是只改了部分节点的密码，或者某个文件里写错了。集群总线不使用密码，所以 CLUSTER NODES 和 cluster_state 仍\
+    然看起来正常。在抓包中，每次尝试都以 RST 结束，因为从节点在应答还没有收完时就关闭了连接。手动查看：从节点上 INFO \
+    replication 显示 master_link_status:down，日志反复出现 “Unable to AUTH to MASTER”（Valkey 8 起为 PRIMARY），并带\
+    有 WRONGPASS、“invalid password” 或 “no password is set”。Redis 6.0 起，主节点的 ACL LOG 中保留着被拒绝的认证。"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - 把 masterauth 设为主节点要求的密码 MASTER_PASSWORD。在配置文件及其包含的文件中，以最后一行 masterauth 为准。
@@ -213,13 +216,13 @@ masterauth-wrong:
     - 清空从节点的 masterauth。如果主节点本应要求密码，则应恢复它的 requirepass。
   cases:
     capture:
-      message: "{replica:node} 用错误的密码登录 {master:node}：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
+      message: "{replica:node} 用错误的密码向 {master:node} 认证：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
       fix:
         - 把 masterauth 设为主节点的密码 MASTER_PASSWORD。故障转移会改变角色，因此分片中的每个节点都需要该配置。
 masters-follow-each-other:
   title: 两个服务器互相跟随，都不是主节点
   message: "{one:node} 是 {other:node} 的从节点，而后者又跟随它：没有主节点"
-  impact: 没有节点接受写入，写入都得到 READONLY
+  impact: 没有节点接受写入，写入都得到 READONLY。
   explain: "REPLICAOF 不检查新的主节点是否正在跟随本服务器。手动故障转移时步骤颠倒，或者两个脚本各自把“对方”设为主节点，就会出现这种情况。手动查看：两边 INFO replication 中的 role 和 \
     master_host。"
   fix:
@@ -235,7 +238,7 @@ masters-follow-each-other:
     master_known:
       title: 服务器是它自己的从节点
       message: "{one:node} 是它自己的从节点；Sentinel 认定的主节点是 {master:node}"
-      impact: 它得不到数据，也无法接管；被引向它的客户端无法写入
+      impact: 它得不到数据，也无法接管；被引向它的客户端无法写入。
       fix:
         - 让该分片只有一个主节点
         - 让该服务器指向当前的主节点。同步会替换该服务器的数据。
@@ -248,13 +251,13 @@ masters-follow-each-other:
     reported:
       title: 从节点跟随了一个没有主节点的从节点
       message: "{node:node} 无法同步：它的主节点 {peer:node} 本身是从节点，而且没有连上主节点"
-      impact: "它的数据逐渐过时，这条链上没有服务器接受写入"
+      impact: "它的数据逐渐过时，这条链上没有服务器接受写入。"
       fix:
         - 沿着 master_host 逐台查看，直到发现宕机的主节点或循环。提升某台服务器之前，先比较复制偏移量。
 min-replicas-blocks-writes:
   title: 已同步的从节点太少，主节点拒绝写入
   message: "{node:node} 拒绝所有写入（NOREPLICAS）：min-replicas-to-write 为 {wanted}，而已同步的从节点有 {good:number} 个"
-  impact: 虽然服务器本身正常，但无法写入
+  impact: 虽然服务器本身正常，但无法写入。
   words:
     why:
       replica_left: ，因为一个从节点已离开且没有回来
@@ -279,7 +282,7 @@ min-replicas-blocks-writes:
 min-replicas-unset:
   title: 主节点没有从节点也确认写入，与其他主节点不同
   message: "{node:node} 没有任何从节点也接受写入；{masters} 个主节点中有 {masters_with} 个要求至少 {usual:number} 个从节点"
-  impact: 网络分区时它继续接受写入，当另一侧提升了它的从节点，这些写入就会丢失
+  impact: 网络分区时它继续接受写入，当另一侧提升了它的从节点，这些写入就会丢失。
   explain: "设置 min-replicas-to-write N 后，如果已连接且落后不超过 min-replicas-max-lag 秒的从节点少于 N 个，主节点就拒绝写入。它以可用性为代价，限制网络分区可能造成的损失。\
     这是整个集群的策略：某个分片没有设置（多半是故障转移到了配置不同的从节点），它的键就得不到这层保障。"
   fix:
@@ -287,7 +290,7 @@ min-replicas-unset:
 no-room-for-copy:
   title: 从节点存不下主节点发来的副本
   message: "{replica:node} 从 {master:node} 得到完整副本，却无法写入磁盘"
-  impact: 从节点没有数据，并立即重新开始；每次都让主节点发送全部数据
+  impact: 从节点没有数据，并立即重新开始；每次都让主节点发送全部数据。
   explain: "从节点先把收到的完整副本写入自己数据目录中的一个文件，再从文件加载。如果磁盘已满，或者目录不可写，从节点就会放弃，然后再次请求全量同步。手动查看：从节点的日志中提到 “DB dump file needed \
     for MASTER <-> REPLICA synchronization”。"
   fix:
@@ -304,7 +307,7 @@ no-room-for-copy:
 repl-backlog-too-small:
   title: 复制积压缓冲区太小，经不起短暂的中断
   message: "{node:node} 为断开的从节点保留 {backlog_bytes:bytes} 的写入"
-  impact: 短暂中断之后从节点就需要全量同步，要付出一次 fork 和传输全部数据的代价
+  impact: 短暂中断之后从节点就需要全量同步，要付出一次 fork 和传输全部数据的代价。
   explain: "复制积压缓冲区保存最新的写入。短暂断开的从节点可以从中补上错过的部分；如果错过的超过了它的容量，就要重新发送全部数据。它至少应当能容纳一分钟的写入。在抓包中，这表现为带着主节点自己的复制 ID 的 PSYNC \
     得到了 FULLRESYNC。手动查看：INFO stats 中的 sync_partial_err 统计了来得太迟的从节点。"
   fix:
@@ -322,7 +325,7 @@ repl-backlog-too-small:
 repl-timeout-too-low:
   title: 复制连接在下一次 ping 之前就超时
   message: "{node:node} 在 {timeout_seconds:duration}后放弃复制连接，而主节点每 {ping_seconds:duration}才 ping 一次"
-  impact: 没有写入时，复制会不停地断开又恢复
+  impact: 没有写入时，复制会不停地断开又恢复。
   explain: 没有写入时，主节点每隔 repl-ping-replica-period 秒发送一次 ping。如果 repl-timeout 不比它长，空闲的复制连接就会被当成已断开。repl-timeout 应当是它的好几倍。
   fix:
     - 在 {node} 上等待 60 秒（默认值）
@@ -330,7 +333,7 @@ repl-timeout-too-low:
 replica-announce-conflict:
   title: 从节点以两种不同的方式宣告自己
   message: "{node:node} 的 {name} 为 {value}，而 {cluster_name} 为 {cluster_value}"
-  impact: 主节点列出这个从节点的地址与集群中的不同，工具和人都会被弄糊涂
+  impact: 主节点列出这个从节点的地址与集群中的不同，工具和人都会被弄糊涂。
   explain: "在集群中，节点通过 cluster-announce-ip 和 cluster-announce-port 宣告自己的地址。replica-announce-ip 和 replica-announce-port \
     用于非集群的复制；在集群中，它们只影响主节点在 INFO replication 中显示的内容。"
   fix:
@@ -341,7 +344,7 @@ replica-announce-conflict:
 replica-buffer-limit-risky:
   title: 从节点的输出缓冲区上限低于复制积压缓冲区
   message: "{node:node} 在 {limit_bytes:bytes} 处断开从节点，却保留了 {backlog_bytes:bytes} 的复制积压缓冲区"
-  impact: 有资格取得积压内容的从节点会在接收途中被断开，然后开始全量同步
+  impact: 有资格取得积压内容的从节点会在接收途中被断开，然后开始全量同步。
   explain: "client-output-buffer-limit 中 replica 一类限制等待发送给单个从节点的数据量。重新连上的从节点可能一次收到整个复制积压缓冲区的内容。如果超过上限，它就会被断开，\
     再回来时只能做全量同步，缓冲区会占用得更多。手动查看：CONFIG GET client-output-buffer-limit 和 repl-backlog-size。"
   fix:
@@ -351,9 +354,10 @@ replica-buffer-limit-risky:
 replica-lagging:
   title: 从节点落后于主节点
   message: "{replica:node} 落后 {master:node} {lag_bytes:bytes}，最近一次消息在 {lag_seconds:duration}前"
-  impact: 如果它现在接管，还没有收到的写入就会丢失
-  explain: "从节点每秒向主节点报告一次自己的复制进度。这个从节点没有回应，或者落后很多：可能是它停顿了（慢命令、fork、使用交换区），机器过载，或者网络太慢，跟不上写入。在抓包中，只有看到了连接的开始，才能知道它落后多少。\
-    手动查看：主节点 INFO replication 中 slave0: … 一行的 offset= 和 lag=。"
+  impact: 如果它现在接管，还没有收到的写入就会丢失。
+  explain: "从节点每秒向主节点报告一次自己的复制进度。这个从节点没有回应，或者落后很多：可能是它停顿了（慢命令、fork、\
+    使用交换区），主机过载，或者网络太慢，跟不上写入。在抓包中，只有看到了连接的开始，才能知道它落后多少。手动查看：主\
+    节点 INFO replication 中 slave0: … 一行的 offset= 和 lag=。"
   fix:
     - 查明从节点变慢的原因。
     - 如果从节点并不繁忙，请检查它与主节点之间的网络是否丢包或带宽不足。
@@ -361,13 +365,13 @@ replica-lagging:
     silent:
       title: 从节点不再确认
       message: "{replica:node} 很少或不再确认 {master:node} 发送的数据：{seconds:duration}内 {acks:number} 次，流 {stream}"
-      impact: 超过 repl-timeout 后主节点会断开它；它已落后，可能没有资格接管
+      impact: 超过 repl-timeout 后主节点会断开它；它已落后，可能没有资格接管。
     capture:
       message: "{replica:node} 最后一次报告时落后 {master:node} {bytes:bytes}"
 replica-maxmemory-smaller:
   title: 从节点可用的内存比主节点少
   message: "{replica:node} 的 maxmemory 为 {limit_bytes:bytes}，它的主节点 {master:node} 为 {master_limit_bytes:limit}"
-  impact: 它一旦接管，会立即淘汰键或拒绝写入；5.0 之前，或 replica-ignore-maxmemory 为 no 时，现在就已经在丢弃键
+  impact: 它一旦接管，会立即淘汰键或拒绝写入；5.0 之前，或 replica-ignore-maxmemory 为 no 时，现在就已经在丢弃键。
   explain: "从节点忽略 maxmemory（5.0 起），以便与主节点保有相同的键。从它成为主节点的那一刻起，上限才生效。如果上限小于数据量，故障转移之后就会淘汰键，或者出现 OOM 错误。手动查看：\
     两边的 CONFIG GET maxmemory。"
   fix:
@@ -378,7 +382,7 @@ replica-older-rdb-version:
   title: 从节点读不了较新的主节点发来的数据
   message: "{replica:node}（{replica_version}）无法完整读取 {master:node}（{master_version}）发来的数据"
   cause: "{how}"
-  impact: 从节点无法保持完整的副本，故障转移到它会丢失它缺少的数据
+  impact: 从节点无法保持完整的副本，故障转移到它会丢失它缺少的数据。
   words:
     how:
       cannot_load: 它无法加载快照，并且一再请求全量同步
@@ -400,7 +404,7 @@ replica-older-rdb-version:
 replica-refuses-stale-reads:
   title: 失去主节点的从节点拒绝读取
   message: 在到达不了 {master:node} 期间，{replica:node} 以 MASTERDOWN 应答读取
-  impact: 从从节点读取的客户端会从这里得到错误
+  impact: 从从节点读取的客户端会从这里得到错误。
   explain: replica-serve-stale-data 为 no 时，复制连接断开的从节点不返回旧值，而是对几乎所有命令应答 MASTERDOWN。这是一种取舍，受影响的是从从节点读取（READONLY）的客户端。
   fix:
     - 查看从节点的日志，查明复制连接断开的原因。
@@ -412,7 +416,7 @@ replica-refuses-stale-reads:
 replica-sync-frozen:
   title: 全量同步停住了
   message: "{replica:node} 从 {master:node} 的全量同步已停顿 {silent_seconds:duration}"
-  impact: 同步结束之前从节点没有数据；超过 repl-timeout 后会重新开始
+  impact: 同步结束之前从节点没有数据；超过 repl-timeout 后会重新开始。
   explain: "从节点正在全量同步，却不再收到数据。可能是主节点正在写慢速磁盘，或者已经僵住，也可能是两者之间的网络放行小包、丢弃大包（MTU）。手动查看：INFO replication 中的 \
     master_sync_last_io_seconds_ago 不断增加。"
   fix:
@@ -422,13 +426,13 @@ replica-sync-frozen:
     first_sync:
       title: 从节点尚未完成首次同步
       message: "{replica:node} 仍在等待 {master:node} 的数据"
-      impact: 全量同步结束之前它无法接管
+      impact: 全量同步结束之前它无法接管。
       fix:
         - 请稍后重新扫描。主节点会在 repl-diskless-sync-delay 之后、且没有保存或 AOF 重写在进行时开始同步。
 replica-writable:
   title: 从节点接受写入
   message: "{node:node} 是从节点，而 replica-read-only 为 no"
-  impact: 写在那里的内容不在任何其他副本中，下次全量同步就会消失
+  impact: 写在那里的内容不在任何其他副本中，下次全量同步就会消失。
   explain: 在集群模式下，从节点仍会把写入重定向到主节点，所以这个问题很少被发现。绕过重定向写入的脚本和模块，会留下只有这个节点才有的数据。
   fix:
     - 让 {node} 变为只读
@@ -436,7 +440,7 @@ replica-writable:
 replica-wrong-master-address:
   title: 从节点到错误的地址去找主节点
   message: "{replica:node} 连接的是 {host}:{port}，而它的主节点在 {master:address} 应答"
-  impact: 复制已停止，尽管主节点正常，集群总线也正常
+  impact: 复制已停止，尽管主节点正常，集群总线也正常。
   explain: "从节点通过集群的 gossip 得知主节点的地址，也就是主节点自己宣告的地址。如果这个地址不对（cluster-announce-ip 或 cluster-announce-port），或者后来变了，\
     从节点就会连到错误的地方。集群总线使用自己的连接，所以在 CLUSTER NODES 中看不出来。如果在那个地址上应答的是另一个节点（地址被重复使用，或者端口转发有误），从节点就会复制那个节点的数据。手动查看：\
     把从节点 INFO replication 中的 master_host 和 master_port 与主节点实际应答的地址对比。"
@@ -447,15 +451,15 @@ replica-wrong-master-address:
   cases:
     capture:
       message: "{replica:node} 从 {master:node} 复制，而它的集群说它的主节点是 {rightful:node}：第 {frame} 帧"
-      impact: 故障转移之后它会提供另一个分片的数据
+      impact: 故障转移之后它会提供另一个分片的数据。
       fix:
         - 比较从节点连接的地址与 {rightful} 的实际地址，并改正该主节点的 cluster-announce-ip 和 cluster-announce-port。
 replicas-share-address:
   title: 两个从节点向主节点宣告同一个地址
   message: "{master:node} 有 {count} 个从节点宣告同一个地址 {address}：Sentinel 和客户端只认识其中一个"
-  impact: 没有人看得到的副本无法被提升，而询问它的人得到的是另一个
-  explain: "replica-announce-ip 和 replica-announce-port 取代主节点列出从节点时使用的地址。如果配置文件是从另一台机器复制来的，它们就指向那台机器。手动查看：\
-    主节点的 INFO replication 中有两行的 ip 和 port 相同。"
+  impact: 没有人看得到的副本无法被提升，而询问它的人得到的是另一个。
+  explain: "replica-announce-ip 和 replica-announce-port 取代主节点列出从节点时使用的地址。如果配置文件是从另一台主机\
+    复制来的，它们就指向那台主机。手动查看：主节点的 INFO replication 中有两行的 ip 和 port 相同。"
   fix:
     - 列出各从节点实际从哪些主机发起连接。
     - 在实际地址不是 {address} 的从节点 WRONG_REPLICA 上清除通告地址。修改会在从节点重新连接时生效。
@@ -463,11 +467,12 @@ replication-link-down:
   title: 从节点失去了主节点
   message: "{replica:node} 没有连上它的主节点 {master:node}"
   cause: "{how}"
-  impact: 它的副本越来越旧{#cluster}；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，就不能接管{/cluster}
+  impact: "它的副本越来越旧{#cluster}；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，\
+    就不能接管{/cluster}。"
   words:
     candidates:
       refused: 主节点没有运行，或监听在别的地址或端口
-      no_answer: 主节点的机器宕机或换了地址，或者防火墙丢弃了数据包
+      no_answer: 主节点的主机宕机或换了地址，或者防火墙丢弃了数据包
       silent: 主节点卡住或慢得超过 repl-timeout，或者网络不再传递数据包
       closed: 有东西接受连接后又将其关闭：后面没有主节点的代理或服务网格、TLS 端口，或正在重启的主节点
       cut: 主节点中止了传输（输出缓冲区上限、repl-timeout、保存失败），或者它在重启
@@ -486,14 +491,14 @@ replication-link-down:
     logged:
       message: "{replica:node} 尝试了 {attempts:number} 次，仍未与主节点 {master:node} 完成同步"
       cause: "{candidates}"
-      impact: 它的副本越来越旧
+      impact: 它的副本越来越旧。
       fix:
         - 在从节点所在主机上测试主节点。没有应答说明主节点已宕机，或者地址、网络、TLS 配置有误。
         - 如果主节点有应答，请从它的日志中查明同步中断的原因，并检查从节点的磁盘空间。
     predicted:
       title: 从节点将无法连上主节点
       message: "按照这些文件，{replica:node} 无法从它的主节点 {master:node} 复制：{text}"
-      impact: 启动之后，从节点将一直为空或数据过期，也不能接管
+      impact: 启动之后，从节点将一直为空或数据过期，也不能接管。
       fix:
         - 让从节点的 replicaof 与主节点的 bind 地址和端口一致，并让两台服务器使用相同的 TLS 配置。
   explain: "从节点与主节点之间有一条长连接，所有写入都通过它传来。现在这条连接已断开，而从节点并不在全量同步途中。它会自行重试，大约每秒一次或更频繁；如果一直连不上，说明原因不会自行消失。常见原因：主节点宕机或僵住、防火墙、\
@@ -507,9 +512,9 @@ replication-link-down:
     - "删除主节点上针对 PSYNC、SYNC 和 REPLCONF 的 rename-command 配置。这需要重启，因此请先保存主节点的数据，并确认可\
       以安全停止。"
 replication-user-latent:
-  title: 节点将无法用它的复制用户登录到新的主节点
-  message: "{node:node} 会以用户 {user} 登录本分片的 {targets:number} 个节点，而在那里{result}，例如 {target:node}"
-  impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随
+  title: 节点将无法用它的复制用户认证到新的主节点
+  message: "{node:node} 会以用户 {user} 认证到本分片的 {targets:number} 个节点，而在那里{result}，例如 {target:node}"
+  impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随。
   words:
     result:
       unknown_user: 没有这个用户
@@ -521,17 +526,18 @@ replication-user-latent:
     - 在分片的每个节点上授予该用户复制权限。
     - 在分片的每个节点上创建该用户。MASTER_PASSWORD 是 masterauth 中的密码。
 replication-user-noperm:
-  title: 从节点登录所用的用户不存在、被停用或无权复制
-  message: "{replica:node} 以用户 {account} 登录 {master:node}，而该用户在那里{result}"
-  impact: 复制已停止；副本越来越旧，不能安全地接管
+  title: 从节点认证所用的用户不存在、被停用或无权复制
+  message: "{replica:node} 以用户 {account} 向 {master:node} 认证，而该用户在那里{result}"
+  impact: 复制已停止；副本越来越旧，不能安全地接管。
   words:
     result:
       unknown_user: 不存在
       user_off: 被停用
       no_permission: 无权复制
-  explain: "从节点以 masteruser 指定的 ACL 用户登录；没有设置时，使用 default。该用户在主节点上必须存在并已启用，还要有 psync、replconf 和 ping 的权限。\
-    停用 default 用户的人，必须给从节点另外准备一个用户。用户不存在或被停用时，主节点返回 WRONGPASS，看起来像是密码错误，命令没有权限时返回 NOPERM；主节点的 ACL LOG 才能区分。手动查看：\
-    主节点上的 ACL LOG 和 ACL GETUSER。"
+  explain: "从节点以 masteruser 指定的 ACL 用户认证；没有设置时，使用 default。该用户在主节点上必须存在并已启用，还要\
+    有 psync、replconf 和 ping 的权限。停用 default 用户的人，必须给从节点另外准备一个用户。用户不存在或被停用时，主节\
+    点返回 WRONGPASS，看起来像是密码错误，命令没有权限时返回 NOPERM；主节点的 ACL LOG 才能区分。手动查看：主节点上的 \
+    ACL LOG 和 ACL GETUSER。"
   fix:
     - 让该用户在每个节点上都能复制
     - 在分片的每个节点上授予该用户复制权限。
@@ -540,17 +546,17 @@ replication-user-noperm:
     - 让从节点以该用户身份认证。
   cases:
     logged:
-      message: "{replica:node} 登录 {master:node} 所用的用户在那里无权复制"
+      message: "{replica:node} 向 {master:node} 认证所用的用户在那里无权复制"
       fix:
         - 为从节点的 masteruser（REPLICATION_USER）授予复制权限。每个可能成为主节点的节点都需要这些权限。
     capture:
-      message: "{replica:node} 能登录 {master:node}，却无权复制：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
+      message: "{replica:node} 能向 {master:node} 认证，却无权复制：{attempts:number} 次尝试，首次在第 {first_frame} 帧"
       fix:
         - 为从节点的 masteruser（REPLICATION_USER）授予复制权限。每个可能成为主节点的节点都需要这些权限。
 rogue-replica:
   title: 有集群之外的服务器在复制节点的数据
   message: "{replica} 在复制 {node:node} 的全部数据，而它不是集群成员"
-  impact: 有人得到了这个分片数据的完整副本，无论是否有意；它还会被计入 min-replicas-to-write
+  impact: 有人得到了这个分片数据的完整副本，无论是否有意；它还会被计入 min-replicas-to-write。
   explain: "任何知道密码的服务器都可以用 REPLICAOF 连上来，得到全部数据。集群不认识它：它不能接管，也没有人监控它。迁移和数据捕获工具会有意这样做。手动查看：把 INFO replication 中的 \
     slave0… 各行与 CLUSTER NODES 对比。"
   fix:
@@ -558,7 +564,7 @@ rogue-replica:
     - 如果该从节点未经授权，请先修改所有节点的密码，再关闭它的连接。CLIENT_ID 是它在上述列表中的 id。
 sync-breaks-off:
   title: 从节点的同步总是中途中断
-  impact: 该分片没有可用的副本，每一轮都要主节点 fork 一次，并通过网络传输全部数据
+  impact: 该分片没有可用的副本，每一轮都要主节点 fork 一次，并通过网络传输全部数据。
   words:
     why:
       no_rdb: ，且尚未发送任何数据：主节点无法写入 RDB 文件或无法 fork
@@ -614,7 +620,7 @@ sync-breaks-off:
 two-masters:
   title: 同一组中有两个服务器接受写入
   message: "{other:node} 原来是 {master:node} 的从节点，现在自己也是主节点，而 {master:node} 仍在接受写入{how}"
-  impact: 两边都有写入；当其中一个重新成为另一个的从节点时，它自己的写入会被丢弃
+  impact: 两边都有写入；当其中一个重新成为另一个的从节点时，它自己的写入会被丢弃。
   words:
     how:
       diverged: ，两者的数据已经分叉
@@ -638,14 +644,14 @@ two-masters:
     reported:
       title: 一台服务器在同组服务器之外自成主节点
       message: "{other:node} 是没有从节点的主节点，而旁边的 {master:node} 有从节点"
-      impact: 如果它们本应是一组，连到它的客户端会看到不同的数据
+      impact: 如果它们本应是一组，连到它的客户端会看到不同的数据。
       fix:
         - 检查 {other} 上是否有需要保留的键，并先备份。之后才能让它成为 {master} 的从节点，这会替换它的数据。
         - 如果该服务器总是以主节点身份启动，请让它的启动脚本向 Sentinel 查询当前的主节点。
 failover-hangs:
   title: FAILOVER 在等待从节点，写入被暂停
   message: "{node:node} 上的 FAILOVER 命令迟迟不能完成（{state}）：目标节点落后或没有响应"
-  impact: 写入会一直挂起，直到它结束；CLIENT UNPAUSE 没有用
+  impact: 写入会一直挂起，直到它结束；CLIENT UNPAUSE 没有用。
   explain: FAILOVER 会暂停所有写入，直到选定的从节点追上并接管。不带 TIMEOUT 时它会无限等待。
   fix:
     - 中止故障转移。下次请使用 FAILOVER 的 TIMEOUT 选项。
@@ -653,7 +659,7 @@ failover-hangs:
 only-copy:
   title: "从节点保存着主节点所没有的数据"
   message: "{replica:node}（{keys:number} 个键）{how}，{master:node}（{master_keys:number} 个键）没有这些数据"
-  impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们
+  impact: 这些数据只因复制连接中断才得以保留：从节点一旦连上主节点，全量同步就会覆盖它们。
   words:
     how:
       flushed: 因连接中断，在下次同步之前仍持有被清空的数据
@@ -670,7 +676,7 @@ only-copy:
 master-port-tls-mismatch:
   title: 从节点用错了主节点两个端口中的一个
   message: "{replica:node} 连接的是主节点的端口 {port}，但 tls-replication {tls} 需要端口 {right_port}"
-  impact: 已有的连接仍然有效，但从节点无法重连
+  impact: 已有的连接仍然有效，但从节点无法重连。
   explain: "CONFIG SET tls-replication 会改变下一次连接主节点所用的协议，但不会改变端口（Redis 7.2.11 和 8.8.0，Valkey \
     9.1.0）。在集群中，Redis 会在 CLUSTER REPLICATE 之后重新选择端口，而 Valkey 在主节点不变时会忽略该命令。7.2 之前，\
     tls-replication 和 tls-cluster 的值必须相同。"

@@ -1,4 +1,4 @@
-title: Two servers in one group accept writes
+title: Two masters in the same replication group accept writes
 severity: error
 harm: loss
 applies: ">=3.0"
@@ -33,21 +33,21 @@ sql: |
   JOIN node AS o ON o.node = p.other AND o.role IS NOT 'replica'
   LEFT JOIN copy AS c ON c.node = p.master AND c.master = p.other
   GROUP BY p.master, p.other
-message: >-
-  {other:node} was a replica of {master:node} and is now a master, while {master:node} still accepts writes{how}
-impact: "writes go to both; when one becomes a replica of the other again, its own are discarded"
+message: "{other:node} was promoted to master, but its former master {master:node} still accepts writes{how}"
+impact: >-
+  Clients can write to both masters. When one becomes a replica again, the writes that only it received will be lost.
 words:
   how:
-    diverged: ", and they have diverged"
+    diverged: ". Their datasets have diverged"
   reason:
-    by_hand: REPLICAOF NO ONE was sent to it
-    sentinel: Sentinel made it the master
+    by_hand: REPLICAOF NO ONE
+    sentinel: Sentinel
 explain: |
-  One of the two was a replica of the other and continues its history as a master of its own. That is what REPLICAOF NO
-  ONE does, a restart without the replicaof line, or a failover while the old master could not be reached. Sentinels
-  turn an old master into a replica as soon as they reach it. Nothing tells the clients of the old master: their
-  connections keep working.
-  By hand: master_replid2 of the one in INFO replication is master_replid of the other.
+  One server was a replica of the other and is now an independent master. This happens after REPLICAOF NO ONE, a restart
+  without the replicaof line, or a failover while the old master could not be reached. Sentinels turn an old master into
+  a replica as soon as they reach it. The clients of the old master are not notified, and their connections keep
+  working.
+  To check manually: in INFO replication, master_replid2 of the new master equals master_replid of the old master.
 breaks: [routing]
 explains: [sentinel/masters-differ, sentinel/no-replica-to-promote, traffic/dangerous-command, traffic/keys-missing]
 evidence:
@@ -55,7 +55,7 @@ evidence:
   - { node: other, info: role }
   - { node: other, info: master_replid2 }
 falsepositives:
-  - "A copy that was detached on purpose, for a test or a migration."
+  - "A replica that was detached on purpose, for a test or a migration."
   - "A failover a few seconds ago."
   - "Clients that switch to the new master within a moment."
 references:
@@ -122,11 +122,11 @@ cases:
         WHERE m.replica || ':' || m.replica_port = p.node AND m.frame > p.frame)
       GROUP BY p.node, p.other
     message: >-
-      {node:node} became a master at {at:time}, and its former master {other:node} still accepts writes, too: their data
-      diverges ({reason})
+      {node:node} was promoted by {reason} at {at:time}, but its former master {other:node} still accepts writes. Their
+      datasets are diverging
     evidence:
-      - { source: "{node:node}, {at}", text: "{reason}: frame {frame}" }
-      - { source: "{client} to {other:node}", text: "writes that still succeed after that" }
+      - { source: "{node:node}, {at}", text: "promoted by {reason}: frame {frame}" }
+      - { source: "{client} to {other:node}", text: "writes still succeed after the promotion" }
     fix:
       - advice:
           - text: Decide which dataset to keep, and move all clients to that server.
@@ -140,13 +140,13 @@ cases:
           - on: DEMOTED_SERVER
             run: CONFIG REWRITE
   reported:
-    title: A server is a master of its own beside its siblings
+    title: A server runs as a separate master without replicas
     severity: warning
     sql: |
       SELECT r.peer AS master, r.node AS other, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'lone-master'
-    message: "{other:node} is a master without replicas, beside {master:node}, which has some"
-    impact: "if they are meant to be one group, clients that reach it see other data"
+    message: "{other:node} runs as a separate master without replicas, while {master:node} is a master with replicas"
+    impact: "If both servers belong to the same replication group, their clients see different data."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

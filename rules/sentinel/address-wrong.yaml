@@ -1,4 +1,4 @@
-title: A Sentinel watches an address where no master has ever answered
+title: A Sentinel monitors an address where no master has ever responded
 severity: error
 client_effect: wrong_address
 applies: ">=3.0"
@@ -13,20 +13,21 @@ sql: |
   JOIN node AS s ON s.node = m.node
   -- It counts from its own start, as it does for one that it has never heard.
   WHERE m.down = 1 AND m.replicas = 0 AND m.ok_reply_age_ms + 5000 > s.uptime_seconds * 1000
-message: "{node:node} watches {master:node} as {name}; nothing has answered there since it started"
-impact: >-
-  clients that ask it for the master get an address with no master, and it takes no part in a failover of the real one
+message: >-
+  The Sentinel {node:node} monitors {name} at {master:node}, but has had no response from that address since startup
+impact: The Sentinel sends clients to an address with no master, and does not take part in failovers of the real master.
 explain: |
-  A Sentinel keeps the address that it was given with sentinel monitor until it learns of a failover. One that never
-  reached a master knows no replicas and no other Sentinels either: a typo, an old address, or a firewall.
-  By hand: SENTINEL MASTER NAME shows num-slaves 0 and s_down.
+  A Sentinel keeps the address that it was given with sentinel monitor until it learns of a failover. A Sentinel that
+  never reached a master knows no replicas and no other Sentinels either. The usual causes are a typo, an old address,
+  or a firewall.
+  To check manually: SENTINEL MASTER NAME shows num-slaves 0 and s_down.
 breaks: [sentinel_discovery]
 explains: [sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "s_down, num-slaves 0" }
   - { source: "connect to {master:node}", text: "{state}" }
 falsepositives:
-  - "Both were started together, and the master does not come up."
+  - "The Sentinel and the master were started together, and the master failed to start."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -38,12 +39,12 @@ fix:
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 cases:
   in_files:
-    title: A Sentinel can't connect to the master that it monitors
+    title: A Sentinel cannot connect to the master that it monitors
     sql: |
       SELECT m.node AS node, m.name AS name, m.master AS master, m.source AS place, m.obstacle AS obstacle
       FROM sentinel_monitor AS m
       WHERE m.obstacle IS NOT NULL
-    message: "{place}: {node:node} can't connect to {master:node}: {obstacle}"
+    message: "The Sentinel {node:node} ({place}) cannot connect to the master {master:node}: {obstacle}"
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: A server refuses commands that Sentinels need
+title: A server rejects commands that Sentinels need
 severity: error
 applies: ">=3.0"
 for: replication
@@ -38,21 +38,21 @@ sql: |
   LEFT JOIN member AS b ON b.node = n.node
   WHERE l.node IS NOT NULL OR (g.node IS NOT NULL AND (v.node IS NOT NULL OR m.node IS NOT NULL OR r.node IS NOT NULL))
   GROUP BY n.node
-message: "{server:node} refuses commands that Sentinels need"
-cause: "their user {user} lacks {permissions}"
-impact: "they can't promote a replica: every failover is aborted"
+message: "{server:node} rejects commands that Sentinels need"
+cause: "their ACL user \"{user}\" lacks {permissions}"
+impact: "The Sentinels cannot promote a replica, so every failover is aborted."
 explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC; if one of them is
   refused, nothing happens. Sentinels find each other through the channel __sentinel__:hello of the servers; since Redis
   7.0 a new user has no channel access by default.
-  By hand: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a Sentinel's
-  log.
+  To check manually: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a
+  Sentinel's log.
 breaks: [sentinel_discovery]
 explains: [clients/rights-missing, auth/renamed-commands, sentinel/login-refused]
 evidence:
   - { source: "{server:node} ACL LIST", text: "user {user} lacks {permissions}" }
 falsepositives:
-  - "Sentinels that were told the new names (sentinel rename-command), in a file that could not be read."
+  - "Sentinels that are configured with the new names (sentinel rename-command), in a file that could not be read."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -64,11 +64,11 @@ fix:
         run: ACL SAVE
 cases:
   no_channels:
-    impact: "they can't discover each other or agree on a failover"
+    impact: "The Sentinels cannot discover each other or agree on a failover."
   renamed:
-    message: "{server:node} refuses commands that Sentinels need"
-    cause: "it has no {commands} (rename-command)"
-    impact: "unless they have been told the new names, every failover is aborted"
+    message: "{server:node} rejects commands that Sentinels need"
+    cause: "rename-command has renamed or disabled {commands}"
+    impact: "Every failover is aborted unless the Sentinels are configured with the new command names."
     evidence:
       - { source: "{server:node} COMMAND INFO {command}", text: "unknown" }
     fix:

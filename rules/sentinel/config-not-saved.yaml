@@ -1,4 +1,4 @@
-title: A server can't write its configuration file
+title: A server cannot write its config file
 severity: error
 applies: ">=3.0"
 for: replication
@@ -19,17 +19,20 @@ sql: |
     AND (s.node IS NOT NULL OR EXISTS (SELECT 1 FROM sentinel_master AS w WHERE w.master = l.node)
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = l.node))
   GROUP BY l.node
-message: "{node:node} can't write its configuration file, where it records who is master"
-impact: "a restart restores its old role: a former master comes back as a master, or a new one as a replica"
+message: "{node:node} cannot write its config file, so the result of a failover is not persisted"
+impact: >-
+  After a restart, the server returns to its old role. A former master starts as a master, and a promoted replica starts
+  as a replica.
 explain: |
-  A Sentinel records in its configuration file who the master is, whom it knows, and for which epoch it has voted.
+  A Sentinel records in its configuration file the current master, the known replicas and Sentinels, and the epoch of
+  its last vote.
   During a failover it makes the servers save their new roles, too (CONFIG REWRITE). For that they need write access to
-  the folder. A Kubernetes ConfigMap and a root-owned file under /etc are the usual obstacles.
-  By hand: "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the log.
+  the directory. A Kubernetes ConfigMap and a root-owned file under /etc are the usual obstacles.
+  To check manually: "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the log.
 evidence:
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:
-  - "It was repaired since, and nothing has changed that had to be written."
+  - "The problem has been fixed, but the file has not needed a rewrite since."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -47,14 +50,14 @@ fix:
         run: CONFIG REWRITE
 cases:
   sentinel:
-    impact: "after a restart it sends clients to an old master, and has forgotten its votes"
+    impact: "After a restart, the Sentinel sends clients to an old master and has no record of its votes."
   reported:
     severity: warning
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'config-rewrite-failed'
-    message: "{node:node} can't rewrite its config file: {text}"
+    message: "{node:node} cannot rewrite its config file: {text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -65,14 +68,14 @@ cases:
     subjects: [node]
     sql: |
       SELECT m.node AS node, m.source AS place FROM sentinel_monitor AS m WHERE m.file_mounted_alone = 1
-    message: "{node:node} won't be able to save its configuration file"
-    cause: "a file that is mounted alone can't be replaced"
-    evidence: [{ source: "{place}", text: "the volume is this file, not its folder" }]
+    message: "{node:node} will not be able to save its config file"
+    cause: "the file is mounted on its own, so it cannot be replaced"
+    evidence: [{ source: "{place}", text: "the volume mounts this file instead of its directory" }]
     fix:
       - advice:
           - text: Mount a separate directory for each Sentinel, or copy the config file to a volume at startup.
 tests:
-  - name: a folder of root
+  - name: a directory of root
     given:
       sentinel: [{ node: "s:1" }]
       log_event: [{ node: "s:1", kind: config-rewrite-failed, since_start: 1, text: not able to save }]

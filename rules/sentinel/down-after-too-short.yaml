@@ -1,4 +1,4 @@
-title: Sentinels consider a busy master down
+title: A slow command can make the Sentinels consider the master down
 severity: error
 applies: ">=3.0"
 key: [name]
@@ -29,13 +29,14 @@ sql: |
   LEFT JOIN happened AS h ON h.node = m.node
   GROUP BY m.name
 message: >-
-  Sentinels consider the master of {name} down after {down_after_ms:number} ms, but {command} keeps {server:node} busy
-  for {pause_ms:number} ms
-impact: "each such command may cause an unnecessary failover, which loses writes"
+  {command} blocked {server:node} for {pause_ms:number} ms, but the Sentinels consider {name} down after
+  {down_after_ms:number} ms (down-after-milliseconds)
+impact: "Each such command may cause an unnecessary failover, which loses writes."
 explain: |
-  A server runs one command at a time and answers no PING meanwhile. If that lasts longer than down-after-milliseconds,
-  the Sentinels agree that the master is down, and promote a replica, although nothing is broken.
-  By hand: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in a Sentinel's log.
+  A server runs one command at a time and does not reply to PING meanwhile. If that lasts longer than
+  down-after-milliseconds, the Sentinels agree that the master is down, and promote a replica, although nothing is
+  broken.
+  To check manually: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in a Sentinel's log.
 breaks: [sentinel_failover, routing]
 explains: [clients/slow-commands, clients/event-loop-blocked, topology/node-unresponsive,
   replication/replication-link-down, sentinel/failovers-often, sentinel/masters-differ, sentinel/server-out-of-reach]
@@ -44,7 +45,7 @@ evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {down_after_ms}" }
   - { source: "{node:node} log", text: "+switch-master {times} times" }
 falsepositives:
-  - "A command that ran once, by hand."
+  - "A command that an operator ran only once."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -57,7 +58,7 @@ fix:
         run: SLOWLOG GET 20
 cases:
   failed_over:
-    impact: "{times:plural(failover)} within ten minutes, and each loses writes"
+    impact: "The Sentinels performed {times:plural(failover)} within ten minutes. Each failover loses writes."
 tests:
   - name: a script of two seconds, and a timeout of half a second
     given:

@@ -6,7 +6,7 @@ tests:
             last_frame: 90 }
       connect_failure: [{ client: b, server: "a:6379", outcome: refused, count: 9, seconds: 9.0, first_frame: 5 }]
     expect: [{ master: "a:6379", sentinels: 1, epoch: 2, config_epoch: 0, attempts: 9 }]
-  - name: in a capture, the machine of the master had two of three Sentinels
+  - name: in a capture, the host of the master had two of three Sentinels
     given:
       traffic_sentinel:
         - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,
@@ -49,7 +49,7 @@ tests:
         - { client: b, server: "f:6379", outcome: refused, count: 9, seconds: 2.0, first_frame: 5 }
       flow: [{ client_host: b, server: "a:6379", handshake: answered, first_frame: 60 }]
     expect: []
-  - name: in a capture, a Sentinel that was silent since then is gone
+  - name: in a capture, a Sentinel that was silent since then is down
     given:
       traffic_sentinel:
         - { sentinel: "b:26379", name: shop, master: "a:6379", epoch: 0, config_epoch: 0, down_queries: 0,

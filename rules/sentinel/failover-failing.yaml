@@ -1,4 +1,4 @@
-title: The Sentinels don't replace a dead master
+title: The Sentinels cannot complete a failover
 severity: error
 applies: ">=3.0"
 replaces: [traffic/sentinel-no-failover]
@@ -23,24 +23,24 @@ sql: |
   WHERE m.agreed_down = 1 AND m.down_ms > 10000 + m.down_after_ms / 10
   GROUP BY m.name, m.master
 message: >-
-  the Sentinels have agreed for {seconds:duration} that {master:node} is down, and have not replaced it: {why}; they
-  retry only after {pause_seconds:duration}
-impact: "nothing can be written to {name}"
+  The master {master:node} has been down for {seconds:duration}, but the Sentinels have not completed a failover: {why}.
+  They retry only every {pause_seconds:duration}
+impact: "Clients cannot write to {name}."
 words:
   why:
     no_replica: no replica can be promoted
-    not_promoted: the replica did not become a master when it was told to
-    not_elected: no Sentinel got the votes of a majority
-    unknown: their logs say why
+    not_promoted: the selected replica did not become a master
+    not_elected: no Sentinel won a majority of the votes
+    unknown: see their logs for the reason
   reason:
-    no_majority: most Sentinels are gone, too, so there is no majority
-    election: the election got no majority, or no replica may be promoted (replica-priority 0, stale data)
-    no_quorum: too few agree that it is down, so the quorum is not reached
+    no_majority: too many Sentinels are also down to form a majority
+    election: no Sentinel won a majority, or no replica is eligible (replica-priority 0 or stale data)
+    no_quorum: too few Sentinels consider it down to reach the quorum
 explain: |
   One Sentinel is elected, picks a replica, and tells it to become the master. If a step fails it gives up, and the next
   attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels, including
   those that are down, whatever the quorum is.
-  By hand: "-failover-abort-…" in the logs of the Sentinels.
+  To check manually: "-failover-abort-…" in the logs of the Sentinels.
 symptom_of: [sentinel_failover]
 breaks: [sessions]
 explains: [replication/master-down, traffic/server-gone, traffic/connect-unanswered,
@@ -49,7 +49,7 @@ evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "o_down" }
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:
-  - "A failover in progress: it is checked twice."
+  - "A failover is in progress. rcdoctor checks twice to rule this out."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -76,7 +76,7 @@ cases:
     severity: critical
     subjects: [master, sentinel]
     parameters:
-      seconds: { default: 3, unit: "s", meaning: "time for which the master must have been gone" }
+      seconds: { default: 3, unit: "s", meaning: "time for which the master must have been down" }
     sql: |
       WITH failure AS (SELECT c.* FROM connect_failure AS c WHERE c.outcome = 'refused' OR c.syns >= 2),
       gone AS (
@@ -85,7 +85,7 @@ cases:
         GROUP BY c.server
         HAVING MAX(c.seconds) >= :seconds
       ),
-      -- What a Sentinel can't reach at its own port, or on the master's machine, is a Sentinel and not a replica.
+      -- What a Sentinel can't reach at its own port, or on the master's host, is a Sentinel and not a replica.
       lost AS (
         SELECT s.master AS master, COUNT(DISTINCT c.server) AS count
         FROM traffic_sentinel AS s
@@ -119,11 +119,11 @@ cases:
           WHERE f.server = s.master AND f.handshake = 'answered' AND f.first_frame > g.frame)
       GROUP BY s.master
     message: >-
-      the master {master:node} is gone and Sentinel does not replace it: {reason}; {sentinels:plural(Sentinel)} seen,
-      {sentinel:node} among them
+      The master {master:node} is down and has not been failed over: {reason}. The capture shows
+      {sentinels:plural(Sentinel)}, including {sentinel:node}
     evidence:
       - source: "{sentinel:node}"
-        text: "names {master} as the master to the end, frame {last_frame}: epoch {epoch}, last failover {config_epoch}"
+        text: "still reports {master} as the master in frame {last_frame}: epoch {epoch}, config epoch {config_epoch}"
       - { source: "{master:node}, {at}", text: "{attempts:plural(attempt)} to connect failed: first in frame {frame}" }
     fix:
       - advice:
@@ -145,8 +145,8 @@ cases:
         CASE WHEN r.text LIKE '%no-good-slave%' THEN 'no_replica' WHEN r.text LIKE '%slave-timeout%' THEN 'not_promoted'
           WHEN r.text LIKE '%not-elected%' THEN 'not_elected' ELSE 'unknown' END AS why
       FROM reported_fault AS r WHERE r.kind = 'sentinel-failover-aborted'
-    message: "{node:node} has not replaced the master in {count:plural(attempt)}: {text}"
-    impact: "the master is not replaced"
+    message: "The Sentinel {node:node} aborted {count:plural(failover attempt)}: {text}"
+    impact: "No replica is promoted to replace the master."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

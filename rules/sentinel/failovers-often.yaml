@@ -12,13 +12,13 @@ sql: |
   JOIN sentinel_master AS m ON m.node = l.node
   WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600 AND l.recent_count >= 3
   GROUP BY m.master
-message: "the master of {name} has changed {times} times within ten minutes"
-impact: "each failover costs a few seconds of downtime and the writes that were not replicated yet"
+message: "The Sentinels have failed over {name} {times} times within ten minutes"
+impact: "Each failover causes a few seconds of downtime, and loses the writes that were not yet replicated."
 explain: |
-  When failovers keep happening, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a
-  virtual machine that is migrated) longer than down-after-milliseconds, or a network that loses packets. Or a script
-  triggers them.
-  By hand: grep -e +sdown -e +switch-master in a Sentinel's log.
+  When failovers keep happening, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a VM
+  that is migrated) longer than down-after-milliseconds, or a network that loses packets. A script may also be
+  triggering the failovers.
+  To check manually: grep -e +sdown -e +switch-master in a Sentinel's log.
 breaks: [routing]
 explains: [replication/two-masters]
 evidence:

@@ -1,4 +1,4 @@
-title: A server refuses the Sentinels that watch it
+title: Sentinels cannot authenticate to a server that they monitor
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -43,30 +43,31 @@ sql: |
     AND (s.role = 'master'
       OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master'))
   GROUP BY s.server
-message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}"
+message: "{sentinels:plural(Sentinel)}, including {node:node}, cannot authenticate to the {role} {server:node}"
 cause: "the password is wrong, or permissions are missing"
-impact: "they consider a healthy server down: unnecessary failovers, or none when one is needed"
+impact: >-
+  The Sentinels consider a healthy server down. They may fail over unnecessarily, or be unable to fail over when needed.
 words:
   role:
     master: master
     replica: replica
 explain: |
-  A Sentinel logs in with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without them, or with an old
-  password, every PING is answered with NOAUTH, and after down-after-milliseconds the server counts as down. It has to
-  be the same password on the master and all replicas, because roles change.
-  By hand: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the server
-  names the user.
+  A Sentinel authenticates with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without them, or with
+  an old password, every PING fails with NOAUTH, and after down-after-milliseconds the server counts as down. The
+  password must be the same on the master and all replicas, because roles change.
+  To check manually: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the
+  server names the user.
 breaks: [sentinel_discovery]
 explains: [auth/logins-refused, auth/acl-not-persisted]
 evidence:
   - source: "{node:node} SENTINEL MASTERS and REPLICAS"
-    text: "the last PONG is {seconds} s old, the last answer younger"
+    text: "last PONG {seconds} s ago, only errors since then"
 falsepositives:
-  - "A server that is loading data, or a replica without its master, says so and counts as alive."
+  - "A server that replies with LOADING or MASTERDOWN is still considered up."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - title: tell the Sentinels the password of the master
+  - title: set the master's password on the Sentinels
     risk: safe
     procedure: tell-sentinels
   - advice:
@@ -84,10 +85,10 @@ fix:
         set: requirepass {MASTER_PASSWORD}
 cases:
   no_user:
-    message: "{sentinels:plural(Sentinel)} can't log in to {server:node}, a {role}, for example {node:node}"
-    cause: "their user does not exist there"
+    message: "{sentinels:plural(Sentinel)}, including {node:node}, cannot authenticate to the {role} {server:node}"
+    cause: "the Sentinel user does not exist on that server"
     evidence:
-      - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} is refused, and not in the list" }
+      - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} was rejected and does not exist" }
     fix:
       - advice:
           - text: Create the user on the master and its replicas. AUTH_PASS is the password in the Sentinels' auth-pass
@@ -143,7 +144,7 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.login IN ('no_password', 'wrong_password')
       GROUP BY m.master, m.name
-    message: "{place}: {server:node} requires a password that {sentinels:plural(Sentinel does|Sentinels do)} not have"
+    message: "{place}: sentinel auth-pass does not match the password of {server:node} on {sentinels:plural(Sentinel)}"
     evidence: [{ source: "{place}", text: "sentinel auth-pass {name} is missing or differs from requirepass" }]
     fix:
       - advice:
@@ -188,7 +189,7 @@ tests:
         - { node: "h:1", host: a, command: publish, subscriptions: 0 }
         - { node: "h:1", host: b, command: publish, subscriptions: 0 }
     expect: [{ server: "h:1", sentinels: 2, node: a, case: sentinels_unknown, likely_sentinels: "a:26379 b:26379" }]
-  - name: a program that publishes with an old password
+  - name: a client that publishes with an old password
     given:
       node: [{ node: "h:1", state: answered, role: master, auth_required: 1 }]
       command_stat:

@@ -1,4 +1,4 @@
-title: A Sentinel sends clients to their own machine
+title: A Sentinel gives clients a loopback address for the master
 severity: error
 client_effect: wrong_address
 applies: ">=3.0"
@@ -13,19 +13,21 @@ sql: |
     AND o.host NOT IN ('::1', 'localhost')
   WHERE m.host LIKE '127.%' OR m.host IN ('::1', 'localhost')
   GROUP BY m.node, m.name
-message: "{node:node} tells clients that the master of {name} is {host}:{port}, which is each client's own machine"
-impact: "clients elsewhere find no master; other Sentinels and replicas can't follow it either"
+message: >-
+  The Sentinel {node:node} reports the loopback address {host}:{port} for the master {name}, so clients connect to their
+  own host
+impact: "Clients, replicas and Sentinels on other hosts cannot reach the master at that address."
 explain: |
   A Sentinel gives clients the exact address that it was set up with. sentinel monitor with a loopback address works
-  only where all servers, Sentinels and clients share a machine.
-  By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
+  only where all servers, Sentinels and clients share a host.
+  To check manually: SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 breaks: [sentinel_discovery]
 explains: [sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "ip {host}" }
   - { source: "elsewhere", text: "{other}" }
 falsepositives:
-  - "All on one machine: then nothing is reported."
+  - "Nothing is reported if all servers run on one host."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -41,15 +43,16 @@ cases:
       SELECT m.node AS node, m.name AS name, m.master AS master, m.source AS place
       FROM sentinel_monitor AS m
       WHERE m.looks_at_itself = 1
-    message: "{place}: {node:node} looks for the master of {name} at {master}, which is its own container"
-    impact: "it never reaches the master, and sends clients to their own machine"
+    message: >-
+      {place}: the Sentinel {node:node} monitors {name} at {master}, which points to the Sentinel's own container
+    impact: "The Sentinel never reaches the master, and gives clients a loopback address."
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
     fix:
       - advice:
           - text: Replace the loopback address at {place} with the name of the master's service, and enable host names.
             config: sentinel resolve-hostnames yes
 tests:
-  - name: a replica on another machine
+  - name: a replica on another host
     given:
       node: [{ node: "127.0.0.1:1", host: 127.0.0.1 }, { node: "10.0.0.2:1", host: 10.0.0.2, state: answered }]
       sentinel_master: [{ node: "10.0.0.1:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]
@@ -68,7 +71,7 @@ tests:
       node: [{ node: "10.0.0.2:1", host: 10.0.0.2, state: answered }]
       sentinel_master: [{ node: "10.0.0.1:26379", name: main, host: 10.0.0.2, port: 1, master: "10.0.0.2:1" }]
     expect: []
-  - name: all on one machine, by either name of it
+  - name: all on one host, by either name of it
     given:
       node: [{ node: "localhost:1", host: localhost, state: answered }]
       sentinel_master: [{ node: "localhost:26379", name: main, host: 127.0.0.1, port: 1, master: "127.0.0.1:1" }]

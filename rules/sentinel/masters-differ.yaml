@@ -1,4 +1,4 @@
-title: Sentinels watch different servers under one name
+title: Sentinels disagree about which server is the master
 severity: critical
 applies: ">=3.0"
 key: [name]
@@ -12,18 +12,18 @@ sql: |
   FROM sentinel_master AS a
   GROUP BY a.name
   HAVING COUNT(DISTINCT a.master) > 1
-message: "the Sentinels disagree on who is the master of {name}: {views}"
-impact: "clients are sent to either server, and writes to the wrong one are lost"
+message: "The Sentinels report different masters for {name}: {views}"
+impact: "Clients may be sent to either server, and writes to the wrong one will be lost."
 explain: |
-  A Sentinel hears of a failover from the others and follows the higher config epoch within seconds. One that keeps
-  another address was set up with it (sentinel monitor names a server that is not in this group), or it can't hear the
-  others.
-  By hand: SENTINEL GET-MASTER-ADDR-BY-NAME NAME on each.
+  A Sentinel learns of a failover from the others and adopts the higher config epoch within seconds. A Sentinel that
+  keeps a different address was configured with it (sentinel monitor names a server that is not in this group), or it
+  receives no messages from the other Sentinels.
+  To check manually: SENTINEL GET-MASTER-ADDR-BY-NAME NAME on each.
 breaks: [sentinel_discovery]
 evidence:
   - { source: "SENTINEL MASTERS", text: "{views}" }
 falsepositives:
-  - "A failover in progress: it is checked twice."
+  - "A failover is in progress. rcdoctor checks twice to rule this out."
   - "Two groups of servers that were scanned together and share a name."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"

@@ -53,27 +53,27 @@ sql: |
     AND NOT (COUNT(r.replica) = 0
       AND COALESCE((SELECT y.policy FROM memory AS y WHERE y.node = m.master), '') LIKE 'allkeys%')
     AND COALESCE(MIN(r.down), 0) = 0
-message: "the Sentinels have no replica of {name} that could take over from {master:node}: {why}"
-impact: "if the master dies, it stays down until it comes back by itself"
+message: "The Sentinels have no replica to promote for {name} ({master:node}): {why}"
+impact: "If the master fails, there is no failover, and the outage continues until the master recovers."
 words:
   why:
-    unannounced: the connected ones are not announced (replica-announced no)
-    none: it has none
-    priority: replica-priority is 0 on all of them
-    running_priority: the running ones have replica-priority 0
-    stale: all of them lost their link long before, and their data is stale
-    mixed: each is down, without its data, or has replica-priority 0
-    wrong_password: "their data is stale: it refused the password in their masterauth"
-    master_was_open: "their data is stale: it had no password, and they sent one"
-    no_password: "their data is stale: it required a password, and they have no masterauth"
-    no_permission: "their data is stale: their user had no permission to replicate"
-    protected: "their data is stale: its protected mode blocked them"
-    newer_version: "their data is stale: they can't read the data of its newer version"
+    unannounced: the connected replicas are hidden by replica-announced no
+    none: the master has no replicas
+    priority: all replicas have replica-priority 0
+    running_priority: all running replicas have replica-priority 0
+    stale: all replicas have been disconnected for too long, so their data is stale
+    mixed: every replica is down, is stale or has replica-priority 0
+    wrong_password: "the replicas are stale because the master rejected their masterauth"
+    master_was_open: "the replicas are stale because they sent a password to a master that had none"
+    no_password: "the replicas are stale because the master required a password and they have no masterauth"
+    no_permission: "the replicas are stale because their user lacked replication permissions"
+    protected: "the replicas are stale because the master's protected mode blocked them"
+    newer_version: "the replicas are stale because they cannot read the master's newer RDB format"
 explain: |
-  Sentinels promote a replica that answers, whose link to the master was up recently, and whose replica-priority is not
-  0: that value means "never". It is meant for a copy elsewhere, and easily copied to all replicas with a configuration
-  file.
-  By hand: SENTINEL REPLICAS NAME shows slave-priority, flags and master-link-status.
+  Sentinels promote a replica that responds, whose link to the master was up recently, and whose replica-priority is not
+  0: that value means "never". It is meant for a replica at a remote site, and is easily copied to all replicas with a
+  configuration file.
+  To check manually: SENTINEL REPLICAS NAME shows slave-priority, flags and master-link-status.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_failover]
 explains: [replication/masterauth-latent]
@@ -82,7 +82,7 @@ evidence:
   - { source: "{shut_out:node} log", text: "{text}" }
   - { node: replica, config: replica-priority }
 falsepositives:
-  - "A master that is watched only so that clients find it."
+  - "A master that is monitored only so that clients find it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -123,8 +123,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.peer AS peer, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'no-replicas'
-    message: "{node:node} knows no replica of the master {peer:node}"
-    impact: "if the master fails, nothing replaces it"
+    message: "The Sentinel {node:node} has not discovered any replica of the master {peer:node}"
+    impact: "If the master fails, no replica can be promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: Sentinels are slow to detect a dead master
+title: Sentinels are slow to detect a master failure
 severity: warning
 applies: ">=3.0"
 key: [name]
@@ -11,12 +11,14 @@ sql: |
   LEFT JOIN node AS n ON n.node = m.master
   WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0)
   GROUP BY m.name, m.master
-message: "the Sentinels of {name} consider {master:node} down only after {seconds:duration} of silence"
-impact: "nothing can be written for that long"
+message: >-
+  The Sentinels take {seconds:duration} to detect a failure of the master {master:node} (down-after-milliseconds of
+  {name})
+impact: "If the master fails, clients cannot write for at least that long."
 explain: |
   down-after-milliseconds is the time without a reply after which a server counts as down; the default is 30 seconds,
   and many use 5.
-  By hand: SENTINEL MASTER NAME.
+  To check manually: SENTINEL MASTER NAME.
 breaks: [sentinel_failover]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {seconds}000" }
@@ -32,14 +34,14 @@ fix:
         run: SENTINEL SET {name} down-after-milliseconds 10000
 cases:
   master_down:
-    impact: "it is down now, and they are still waiting"
+    impact: "The master is down now, and the Sentinels have not yet started a failover."
 tests:
   - name: ten minutes, and only a replica is down
     given:
       node: [{ node: "h:2", state: refused }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 600000, down: 0 }]
     expect: [{ name: main, master: "h:1", seconds: 600, state: null, nodes: "s:1" }]
-  - name: a minute, and the master is gone
+  - name: a minute, and the master is down
     given:
       node: [{ node: "h:1", state: refused }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 60000, down: 0 }]

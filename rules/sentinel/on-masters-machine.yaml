@@ -1,4 +1,4 @@
-title: The Sentinels share the master's machine
+title: Too many Sentinels run on the master's host
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -12,7 +12,7 @@ sql: |
     LEFT JOIN host_process AS h ON h.node = n.node
     WHERE n.state IS NOT 'refused'
   ),
-  -- Where machines were scanned, a server that was not found there can't be compared.
+  -- Where hosts were scanned, a server that was not found there can't be compared.
   place AS (SELECT s.node AS node, s.machine AS machine FROM seen AS s WHERE s.is_found = s.any_found)
   SELECT m.name AS name, m.master AS master, MAX(m.sentinels) AS sentinels, SUM(p.machine = q.machine) AS here,
     q.machine AS machine, MIN(m.node) AS node,
@@ -20,21 +20,21 @@ sql: |
   FROM sentinel_master AS m
   JOIN place AS p ON p.node = m.node
   JOIN place AS q ON q.node = m.master
-  -- On one machine for practice nothing can be spread.
+  -- On one host for practice nothing can be spread.
   WHERE (SELECT COUNT(DISTINCT o.machine) FROM place AS o) > 1
   GROUP BY m.name, m.master
   -- Fewer than three are another finding.
   HAVING MAX(m.sentinels) > 2 AND (MAX(m.sentinels) - SUM(p.machine = q.machine)) * 2 <= MAX(m.sentinels)
-message: "{here} of {sentinels:plural(Sentinel)} of {name} run on {machine}, the master's machine"
-impact: "if that machine is lost, the rest have no majority, and no replica is promoted"
+message: "{here} of {sentinels:plural(Sentinel)} for {name} run on the same host as the master ({machine})"
+impact: "If that host fails, the remaining Sentinels have no majority and cannot promote a replica."
 explain: |
-  Sentinels have to survive what they watch. More than half of them must run on machines other than the master's,
-  wherever it is.
-  By hand: compare the addresses of SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
+  Sentinels have to survive a failure of the master's host. More than half of them must run on hosts other than the
+  master's, whichever server is the master.
+  To check manually: compare the addresses of SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "{here} of {sentinels} on {machine}" }
 falsepositives:
-  - "Containers with addresses of one machine that do not run there."
+  - "Containers that use the address of one host, but run on different hosts."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -45,7 +45,7 @@ fix:
         on: all.sentinels
         run: SENTINEL RESET {name}
 tests:
-  - name: all three on the master's machine, a replica elsewhere
+  - name: all three on the master's host, a replica elsewhere
     given:
       node:
         - { node: "a:1", host: a }
@@ -58,7 +58,7 @@ tests:
         - { node: "a:26380", name: main, master: "a:1", sentinels: 3 }
         - { node: "a:26381", name: main, master: "a:1", sentinels: 3 }
     expect: [{ name: main, master: "a:1", sentinels: 3, here: 3, machine: a, node: "a:26379", master_down: 0 }]
-  - name: one on each machine
+  - name: one on each host
     given:
       node:
         - { node: "a:1", host: a }
@@ -70,7 +70,7 @@ tests:
         - { node: "b:26379", name: main, master: "a:1", sentinels: 3 }
         - { node: "c:26379", name: main, master: "a:1", sentinels: 3 }
     expect: []
-  - name: three on one machine for practice
+  - name: three on one host for practice
     given:
       node:
         - { node: "a:1", host: a }
@@ -87,7 +87,7 @@ tests:
       node: [{ node: "a:1", host: a }, { node: "b:1", host: b }, { node: "a:26379", host: a }]
       sentinel_master: [{ node: "a:26379", name: main, master: "a:1", sentinels: 2 }]
     expect: []
-  - name: machines that were examined go by their names
+  - name: hosts that were examined go by their names
     given:
       node:
         - { node: "a:1", host: a }

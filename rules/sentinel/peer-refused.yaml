@@ -1,4 +1,4 @@
-title: A Sentinel refuses the other Sentinels
+title: Sentinels cannot communicate with another Sentinel
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -20,17 +20,17 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id))
   WHERE p.down = 1
   GROUP BY p.peer
-message: "{observers:plural(other Sentinel)} can't talk to {node:node}"
+message: "{observers:plural(other Sentinel)} cannot communicate with the Sentinel {node:node}"
 cause: "it {why}"
-impact: "they consider it down and don't count its vote: they may not agree on a failover"
+impact: "A Sentinel that is considered down cannot vote, so a failover may not get enough votes."
 words:
   why:
-    blocked: runs, but a firewall blocks its port, or it announces a wrong address
-    password: requires another password
+    blocked: is running, but a firewall blocks its port or it announces the wrong address
+    password: requires a different password
 explain: |
-  A Sentinel with its own requirepass asks the other Sentinels for it, too. They use sentinel sentinel-pass (and
-  sentinel-user), or without that their own requirepass: so the simple way is one password on all Sentinels.
-  By hand: SENTINEL SENTINELS NAME on another one shows s_down for a running Sentinel.
+  A Sentinel with its own requirepass requires that password from the other Sentinels, too. They use sentinel
+  sentinel-pass (and sentinel-user), or else their own requirepass. The simplest setup is one password on all Sentinels.
+  To check manually: SENTINEL SENTINELS NAME on another Sentinel shows s_down for a running Sentinel.
 breaks: [sentinel_quorum]
 explains: [sentinel/sentinel-down, sentinel/server-out-of-reach]
 evidence:
@@ -53,7 +53,7 @@ fix:
 cases:
   timeline:
     optional: [sentinel]
-    title: A Sentinel gets no answer from the other Sentinels
+    title: A Sentinel gets no response from the other Sentinels
     subjects: []
     explains: [sentinel/sentinel-down]
     sql: |
@@ -61,8 +61,9 @@ cases:
       FROM sequence AS s
       WHERE s.kind = 'peers-unanswered' AND NOT EXISTS (SELECT 1 FROM sentinel AS r WHERE r.node = s.node)
     message: >-
-      {node:node} hears of {peers:plural(other Sentinel)}, such as {peer}, and it seems that none has ever answered it
-    evidence: [{ source: "{file}", text: "each +sentinel is followed by +sdown after the same time" }]
+      The Sentinel {node:node} discovered {peers:plural(other Sentinel)}, such as {peer}, but apparently never received
+      a reply
+    evidence: [{ source: "{file}", text: "each +sentinel is followed by +sdown after the same delay" }]
     fix:
       - advice:
           - text: Test the other Sentinel from this Sentinel's host. If the test fails, check the firewall, the

@@ -1,5 +1,5 @@
 tests:
-  - name: the only Sentinel logs in, while a replica and another master refuse logins
+  - name: the only Sentinel authenticates, while a replica and another master reject AUTH
     given:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 2, sentinels: 1 }]
       broken_connection:

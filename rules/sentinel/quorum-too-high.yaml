@@ -9,22 +9,22 @@ sql: |
   FROM sentinel_master AS m
   GROUP BY m.name, m.master
   HAVING MAX(m.quorum) > MAX(m.sentinels)
-    -- Who can't log in at the master can't hear of the others there.
+    -- A Sentinel that cannot authenticate to the master cannot discover the others.
     AND NOT (MAX(m.sentinels) = 1 AND EXISTS (
       SELECT 1 FROM broken_connection AS c WHERE c.purpose = 'watch' AND c.layer = 'login' AND c.target = m.master
     ))
-message: "{name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
-impact: "if {master:node} dies, no replica will ever be promoted"
+message: "{name} has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)}"
+impact: "If {master:node} fails, no replica will be promoted."
 explain: |
   The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL
   MONITOR and does not adjust when Sentinels are removed or were never added.
-  By hand: SENTINEL CKQUORUM NAME on any Sentinel.
+  To check manually: SENTINEL CKQUORUM NAME on any Sentinel.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_quorum]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "quorum {quorum}, num-other-sentinels + 1 = {sentinels}" }
 falsepositives:
-  - "Sentinels that were started a moment ago and have not heard of each other yet."
+  - "Sentinels that were started a moment ago and have not discovered each other yet."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -43,7 +43,7 @@ cases:
       -- A single file says nothing about how many there are.
       WHERE m.quorum > m.sentinels AND (m.sentinels > 1 OR m.all_known)
       GROUP BY m.deployment, m.name
-    message: "{place}: {name} has a quorum of {quorum}, but only {sentinels:plural(Sentinel)} to reach it"
+    message: "{place}: {name} has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)}"
     evidence: [{ source: "{place}", text: "quorum {quorum}" }]
     fix:
       - advice:
@@ -63,7 +63,7 @@ tests:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", quorum: 4, sentinels: 3 }]
       broken_connection: [{ origin: "s:2", target: "h:1", purpose: watch, layer: login, result: no_password }]
     expect: [{ name: main, quorum: 4, sentinels: 3, majority: 2, nodes: "s:1" }]
-  - name: files with a quorum of four, in a compose file and in a folder
+  - name: files with a quorum of four, in a compose file and in a directory
     given:
       sentinel_monitor:
         - { node: "s:1", deployment: c, name: a, quorum: 4, sentinels: 3, all_known: 1 }

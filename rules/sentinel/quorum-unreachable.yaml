@@ -1,4 +1,4 @@
-title: The Sentinels can't agree on a failover
+title: Too few Sentinels are reachable for a failover
 severity: error
 applies: ">=3.0"
 key: [name]
@@ -40,22 +40,20 @@ sql: |
   WHERE m.has_quorum = 0
   GROUP BY m.name, m.master
 message: >-
-  {name} can't be failed over: {usable} of its {sentinels:plural(Sentinel)} can be reached, and {needed} are needed;
-  {why}
-impact: "if the master dies, it stays down until somebody promotes a replica by hand"
+  A failover of {name} needs {needed} votes, but only {usable} of {sentinels:plural(Sentinel)} can be reached. {why}
+impact: "If the master fails, the outage continues until a replica is promoted manually."
 words:
   why:
-    quorum: a majority would do, but the quorum is higher
-    two: with two Sentinels, both are needed
-    down: those that are down or unreachable still count
-    unaware: too few know each other
+    quorum: The quorum is set higher than a majority
+    two: With only two Sentinels, both must be up
+    down: Sentinels that are down or unreachable still count toward the total
+    unaware: Too few Sentinels have discovered each other
   missing:
-    none: none of those that it knows
+    none: none of the known Sentinels
 explain: |
-  A failover needs two majorities: the quorum of Sentinels that see the master down, and more than half of all known
-  Sentinels to elect the one that carries it out. Sentinels that are gone for good still count until the others forget
-  them.
-  By hand: SENTINEL CKQUORUM NAME on each Sentinel.
+  A failover needs both the quorum of Sentinels that see the master down, and more than half of all known Sentinels to
+  elect the one that carries it out. Sentinels that are permanently lost still count until SENTINEL RESET removes them.
+  To check manually: SENTINEL CKQUORUM NAME on each Sentinel.
 symptom_of: [sentinel_quorum]
 breaks: [sentinel_failover]
 explains: [sentinel/sentinel-down]
@@ -63,7 +61,7 @@ evidence:
   - { source: "{node:node} SENTINEL CKQUORUM {name}", text: "{answer}" }
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "s_down: {missing}" }
 falsepositives:
-  - "A Sentinel that was started a moment ago and has not heard of the others yet: it is asked twice."
+  - "A Sentinel has just started and has not yet discovered the others. rcdoctor checks twice to rule this out."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -91,15 +89,15 @@ fix:
         optional: true
 cases:
   master_down:
-    impact: "the master is down, and is not being replaced"
+    impact: "The master is down, and no replica is being promoted."
   reported:
     key: [node]
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'no-quorum'
-    message: "{node:node} reaches too few Sentinels for a failover: {text}"
-    impact: "a master that fails is not replaced"
+    message: "{node:node} cannot reach enough Sentinels for a failover: {text}"
+    impact: "If the master fails, no replica will be promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -113,9 +111,11 @@ cases:
       SELECT r.node AS node, r.peer AS master, r.count AS votes, r.count * 2 AS known, r.source AS source,
         r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'no-majority'
-    message: "{node:node} got {votes:plural(vote)} and none against it, yet no majority"
-    cause: "it counts at least {known} Sentinels, and the rest are gone or silent"
-    impact: "the master is down, and is not being replaced"
+    message: >-
+      The Sentinel {node:node} ran unopposed for failover leader, but got only {votes:plural(vote)}, which is not a
+      majority
+    cause: "it lists at least {known} Sentinels, and the rest are down or not responding"
+    impact: "The master is down, and no replica is being promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -126,7 +126,7 @@ cases:
               is up, reset the Sentinels 30 seconds apart, so that they forget the lost ones.
             run: SENTINEL FAILOVER {MASTER_NAME}
 tests:
-  - name: three of six are gone for good, and the master dies
+  - name: three of six are permanently lost, and the master dies
     given:
       sentinel_master:
         - { node: "s:1", name: main, master: "h:1", sentinels: 6, quorum: 2, down: 1, has_quorum: 0,

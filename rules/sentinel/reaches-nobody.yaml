@@ -1,4 +1,4 @@
-title: A Sentinel can't reach any known server
+title: A Sentinel cannot reach any known server
 severity: error
 applies: ">=3.0"
 for: replication
@@ -29,25 +29,25 @@ sql: |
   WHERE m.down = 1
   GROUP BY m.node, m.name
   HAVING MIN(k.down) = 1 AND SUM(k.is_replica) BETWEEN 1 AND COUNT(*) - 1
-message: "{node:node} reaches none of the {others} servers and Sentinels of {name}"
+message: "The Sentinel {node:node} cannot reach any of the {others} servers and Sentinels of {name}"
 cause: "{how}"
-impact: "it has no way to find the master by itself, and clients that ask it get a dead address"
+impact: "The Sentinel cannot discover the current master, and may give clients an outdated address."
 words:
   how:
-    cut_off: they answer rcdoctor, so its own network is cut off
-    gone: they are all down, or have moved to other addresses
+    cut_off: they respond to rcdoctor, so this Sentinel is isolated from the network
+    gone: they are all down, or their addresses have changed
 explain: |
-  Sentinels hear of each other, and of new addresses, only through the servers that they watch. If all servers change
+  Sentinels learn of each other, and of new addresses, only through the servers that they monitor. If all servers change
   their addresses at once, as containers do on restart, each Sentinel is left with the old ones.
-  By hand: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down everywhere.
+  To check manually: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down everywhere.
 breaks: [sentinel_discovery]
 explains: [sentinel/sentinel-down, sentinel/replica-address-wrong, sentinel/address-wrong]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{master} s_down" }
   - { source: "{node:node} SENTINEL REPLICAS and SENTINELS {name}", text: "all s_down" }
-  - { source: "{free:node} INFO replication", text: "role:master, and no Sentinel watches it" }
+  - { source: "{free:node} INFO replication", text: "role:master, not monitored by any Sentinel" }
 falsepositives:
-  - "A whole site that is switched off."
+  - "An entire site is shut down."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

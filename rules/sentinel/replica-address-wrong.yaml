@@ -22,25 +22,25 @@ sql: |
   -- The master had it from a replica that was connected, so it ran then. After a failover it may be the old master.
   HAVING MAX(r.replica = m.master) OR MAX(a.replica) IS NOT NULL
     OR (MAX(COALESCE(r.heard, 1)) = 0 AND MAX(COALESCE(m.config_epoch, 0)) = 0)
-message: "a replica of {master:node} announces {address}, {how}"
-impact: "it is never promoted, and clients that read from replicas don't find it"
+message: "A replica of {master:node} announces {address}, {how}"
+impact: "The replica is never promoted, and clients that read from replicas cannot find it."
 words:
   how:
-    of_master: which is the address of its master
-    unresolvable: whose name does not resolve
-    unreachable: where no Sentinel has ever reached it
+    of_master: which is the master's own address
+    unresolvable: but that host name does not resolve
+    unreachable: but no Sentinel has ever reached that address
 explain: |
   Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or
   the address that its connection comes from. Behind NAT or in a container both may be unreachable.
-  By hand: the slave0 line of INFO replication on the master.
+  To check manually: the slave0 line of INFO replication on the master.
 breaks: [sentinel_failover]
 explains: [network/unreachable-from-here, sentinel/no-replica-to-promote, topology/replica-node-down]
 evidence:
   - { source: "{fed_by:node} INFO replication", text: "{address}, state=online" }
-  - { source: "{unheard_by:node} SENTINEL REPLICAS {name}", text: "{address}, s_down, it has never answered" }
+  - { source: "{unheard_by:node} SENTINEL REPLICAS {name}", text: "{address}, s_down, has never responded" }
   - { source: "connect to {address}", text: "{state}" }
 falsepositives:
-  - "A network that only the Sentinels can reach: scan from one of their machines."
+  - "A network that only the Sentinels can reach: scan from one of their hosts."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

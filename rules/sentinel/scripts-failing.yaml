@@ -11,15 +11,15 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   WHERE s.queued_scripts > s.running_scripts
   GROUP BY s.node
-message: "{script} fails on {node:node}: {queued:plural(call)} queued for retry"
-impact: "people or clients that rely on them to learn of a new master are notified late or never"
+message: "The Sentinel {node:node} fails to run {script} ({queued:plural(call)} queued for retry)"
+impact: "Operators or clients that rely on the script learn of a failover late or not at all."
 words:
   script:
     unknown: a script
 explain: |
   A Sentinel calls a notification or reconfiguration script for each event. One that exits with status 1 is retried up
   to ten times, with growing delays; one that runs for longer than a minute is killed.
-  By hand: sentinel_scripts_queue_length in INFO sentinel, SENTINEL PENDING-SCRIPTS.
+  To check manually: sentinel_scripts_queue_length in INFO sentinel, SENTINEL PENDING-SCRIPTS.
 evidence:
   - { node: node, info: sentinel_scripts_queue_length }
   - { node: node, info: sentinel_running_scripts }

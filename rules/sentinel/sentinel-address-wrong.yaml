@@ -10,18 +10,18 @@ sql: |
   JOIN sentinel_peer AS p ON p.peer_id = s.id AND p.peer <> s.node AND p.down = 1
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   GROUP BY s.node, p.peer
-message: "{node:node} is known to the other Sentinels as {address}, where they can't reach it"
-impact: "its vote does not count: the others have one fewer Sentinel for a failover"
+message: "The Sentinel {node:node} announces {address}, which the other Sentinels cannot reach"
+impact: "The Sentinel cannot vote, so one vote fewer is available for a failover."
 explain: |
   Sentinels learn of each other from messages that each of them publishes on the master every two seconds, with its
-  address: sentinel announce-ip and announce-port, or the address of the machine. Inside a container that is an internal
-  one.
-  By hand: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
+  address: sentinel announce-ip and announce-port, or the address of the host. Inside a container that is an internal
+  address.
+  To check manually: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
 breaks: [sentinel_discovery]
 evidence:
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "{address}, s_down" }
 falsepositives:
-  - "It was moved a moment ago, and the next hello message corrects the address."
+  - "The Sentinel has just moved, and the next hello message corrects the address."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -38,7 +38,7 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.is_address_closed = 1 AND m.sentinels > 1
       GROUP BY m.node
-    message: "{node:node} announces {address}, where the other Sentinels can't reach it"
+    message: "The Sentinel {node:node} announces {address}, which the other Sentinels cannot reach"
     evidence: [{ source: "{place}", text: "sentinel announce-ip and announce-port: {address}" }]
   same_address:
     title: Two Sentinels announce the same address
@@ -49,7 +49,7 @@ cases:
       FROM sentinel_monitor AS m
       JOIN sentinel_monitor AS o ON o.address = m.address AND o.deployment = m.deployment AND o.node < m.node
       GROUP BY m.node
-    message: "{node:node} and {other:node} both announce {address}"
+    message: "The Sentinels {node:node} and {other:node} both announce {address}"
     evidence:
       - { source: "{place}", text: "sentinel announce-ip and announce-port: {address}" }
       - { source: "{other_place}", text: "sentinel announce-ip and announce-port: {address}" }

@@ -17,23 +17,23 @@ sql: |
     -- One that answers elsewhere announces a wrong address.
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
-message: "{node:node} is down, one of {sentinels:plural(Sentinel)} of {name}"
-impact: "the others still count it, so they lose the majority for a failover sooner"
+message: "{node:node}, one of {sentinels:plural(Sentinel)} that monitor {name}, is down"
+impact: "The Sentinel cannot vote but still counts toward the total, so a majority for a failover is harder to reach."
 explain: |
-  Sentinels never forget each other by themselves. A dead one counts as a vote against every failover: of three
-  Sentinels one may be missing, of four also only one.
-  By hand: SENTINEL SENTINELS NAME on another one shows s_down.
+  Sentinels never remove each other automatically. A Sentinel that is down counts as a vote against every failover. A
+  group of three or four Sentinels tolerates only one failure.
+  To check manually: SENTINEL SENTINELS NAME on another Sentinel shows s_down.
 symptom_of: [startup, process]
 explains: [sentinel/too-few-sentinels]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
-  - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "s_down, as {observers:plural(Sentinel)} say" }
+  - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "s_down, reported by {observers:plural(Sentinel)}" }
 falsepositives:
-  - "It answers the other Sentinels, and only rcdoctor can't reach it."
+  - "The Sentinel responds to the other Sentinels, and only rcdoctor cannot reach it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -49,8 +49,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'sentinel-down'
-    message: "the Sentinel {node:node} does not answer another Sentinel"
-    impact: "one vote fewer for a failover"
+    message: "The Sentinel {node:node} does not respond to another Sentinel"
+    impact: "One vote fewer is available for a failover."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: Sentinels share an id
+title: Several Sentinels have the same ID
 severity: error
 applies: ">=3.0"
 replaces: [traffic/same-sentinel-id]
@@ -17,22 +17,22 @@ sql: |
   FROM shared AS s
   LEFT JOIN sentinel_master AS m ON m.node = s.node
   GROUP BY s.id
-message: "{sentinels:plural(Sentinel has|Sentinels have)} the same id and count as one: {places}"
-impact: "they ignore each other's votes, so none performs a failover"
+message: "{sentinels:plural(Sentinel has|Sentinels have)} the same ID and count as one: {places}"
+impact: "The Sentinels ignore each other's votes, so none of them can perform a failover."
 explain: |
-  A Sentinel generates its id at its first start and writes it into its configuration file. Copying the file or the
-  machine copies the id. Sentinels with the same id mistake each other for themselves, and others believe that one
-  Sentinel keeps moving.
-  By hand: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for each
-  Sentinel.
+  A Sentinel generates its ID at its first start and writes it into its configuration file. Copying the file or the host
+  copies the ID. Sentinels with the same ID ignore each other's messages, and appear to the others as one Sentinel whose
+  address keeps changing.
+  To check manually: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for
+  each Sentinel.
 breaks: [sentinel_discovery, sessions]
 explains: [sentinel/sentinel-address-wrong, traffic/server-gone, topology/machine-unreachable,
   traffic/connect-unanswered, replication/replica-refuses-stale-reads]
 evidence:
-  - { source: "SENTINEL MYID of each", text: "{id}" }
+  - { source: "SENTINEL MYID on each Sentinel", text: "{id}" }
 falsepositives:
-  - "One Sentinel that answers at two addresses."
-  - "A Sentinel that was given another address: it speaks from the new one only."
+  - "One Sentinel that responds at two addresses."
+  - "A Sentinel whose address has changed, and that now uses only the new address."
 references:
   - "redis/redis#4819"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
@@ -54,13 +54,13 @@ cases:
       GROUP BY s.run_id
       HAVING COUNT(DISTINCT s.sentinel) >= 2
     evidence:
-      - { source: "messages of the Sentinels", text: "{places} say that they are {id}: first in frame {frame}" }
+      - { source: "Sentinel hello messages", text: "{places} announce the ID {id}: first in frame {frame}" }
   timeline:
     subjects: []
     sql: |
       SELECT s.peer AS id, s.count AS sentinels, s.node AS node, s.file AS file
       FROM sequence AS s WHERE s.kind = 'shared-id'
-    message: "{sentinels:plural(Sentinel)} that run at the same time log the same id, and count as one"
+    message: "{sentinels:plural(Sentinel)} log the same ID while running at the same time, so they count as one"
     evidence: [{ source: "{file}", text: "Sentinel ID is {id}" }]
   in_files:
     subjects: [node, other]

@@ -1,4 +1,4 @@
-title: Sentinels of one master don't know each other
+title: Sentinels of the same master have not discovered each other
 severity: error
 applies: ">=3.0"
 key: [node, name]
@@ -14,25 +14,25 @@ sql: |
     SELECT 1 FROM sentinel_peer AS p WHERE p.node = a.node AND p.name = a.name AND (p.peer = b.node OR p.peer_id = s.id)
   )
   GROUP BY a.node, a.name, a.master
-message: "{node:node} watches {master:node} and does not know {other:node}, which also watches it"
+message: "The Sentinel {node:node} has not discovered {other:node}, although both monitor {master:node}"
 cause: "{why}"
-impact: "they count votes separately: they may never agree on a failover, or perform it twice"
+impact: "The Sentinels count votes separately. They may never agree on a failover, or may perform it twice."
 words:
   why:
-    names: "they call it by different names: {name} and {other_name}"
-    no_hello: no hello message gets through
+    names: "they use different master names, {name} and {other_name}"
+    no_hello: their hello messages are not delivered
 explain: |
   Every two seconds each Sentinel publishes a hello on the channel __sentinel__:hello of the master and its replicas,
-  with its address and the name of the master. One that has the master under another name, may not use the channel, or
-  can't log in stays unknown.
-  By hand: SENTINEL SENTINELS NAME on both, and ACL LOG on the master.
+  with its address and the name of the master. A Sentinel is not discovered if it uses a different master name, has no
+  access to the channel, or cannot authenticate.
+  To check manually: SENTINEL SENTINELS NAME on both, and ACL LOG on the master.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_quorum]
 explains: [sentinel/quorum-too-high]
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "without {other}" }
 falsepositives:
-  - "It was started within the last few seconds."
+  - "The Sentinel was started within the last few seconds."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

@@ -1,4 +1,4 @@
-title: A Sentinel can't reach a running server
+title: A Sentinel cannot reach a running server
 severity: error
 applies: ">=3.0"
 for: replication
@@ -26,32 +26,34 @@ sql: |
   LEFT JOIN sentinel_master AS m ON m.node = c.origin
   LEFT JOIN config AS t ON t.name = 'tls-port' AND t.node = n.node AND t.origin = 'live' AND t.value + 0 = n.port
     AND c.result = 'silent'
-  -- Logins have a finding of their own.
+  -- Authentication failures have a finding of their own.
   WHERE c.purpose = 'watch' AND c.layer <> 'login'
   GROUP BY c.target
-message: "{server:node} is up, but {sentinels:plural(Sentinel)} can't reach it"
+message: "{server:node} is up, but {sentinels:plural(Sentinel)} cannot reach it"
 cause: "{how}{split}"
-impact: "they consider it down: an unnecessary failover, or none when one is needed"
+impact: >-
+  The Sentinels consider the server down. They may fail over unnecessarily, or be unable to fail over when needed.
 words:
   how:
-    tls: it speaks TLS only, and they do not
-    tls_port: they get no answer at this port, which takes TLS only
-    silent: "they get no answer"
-    protected: it is in protected mode
-    errors: it answers them with errors
+    tls: the server requires TLS, which the Sentinels do not use
+    tls_port: their requests get no response on this TLS-only port
+    silent: "requests to the server time out"
+    protected: the server is in protected mode
+    errors: the server replies with errors
   split:
-    replaced: ; they have replaced it, and now two masters accept writes
+    replaced: . The Sentinels have promoted a replica, so two masters now accept writes
 explain: |
-  Sentinels judge by their own connections. A firewall between their machines and the server, a bind address that leaves
-  them out, protected mode, or TLS on one side only makes a healthy server look dead to them, while others are served.
-  By hand: SENTINEL MASTER NAME shows s_down, and redis-cli PING from the machine of the Sentinel fails.
+  Sentinels rely on their own connections. A firewall between their hosts and the server, a bind address that they
+  cannot reach, protected mode, or TLS on one side only makes a healthy server look dead to them, while other clients
+  are served.
+  To check manually: SENTINEL MASTER NAME shows s_down, and redis-cli PING from the host of the Sentinel fails.
 breaks: [sentinel_discovery]
 explains: [replication/two-masters]
 evidence:
   - { source: "{source}", text: "{server} s_down for {since_seconds:duration}" }
-  - { source: "connect to {plain:node}", text: "it answers rcdoctor" }
+  - { source: "connect to {plain:node}", text: "responds to rcdoctor" }
 falsepositives:
-  - "It was frozen until a moment ago: it is checked twice."
+  - "The server was frozen until a moment ago. rcdoctor checks twice to rule this out."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -80,7 +82,7 @@ fix:
         on: server
         run: PING
 tests:
-  - name: a firewall before the Sentinel's machine
+  - name: a firewall before the Sentinel's host
     given:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]
       broken_connection:

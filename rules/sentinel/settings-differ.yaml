@@ -1,4 +1,4 @@
-title: Sentinels have different settings for one master
+title: Sentinels have different settings for the same master
 severity: warning
 fix_kind: choice
 applies: ">=3.0"
@@ -27,12 +27,12 @@ sql: |
   FROM counted AS o
   JOIN counted AS u ON u.name = o.name AND u.master = o.master AND u.setting = o.setting AND u.place = 1
   WHERE o.place = 2
-message: "{node:node} has {setting} {value} for {name}, {other:node} has {usual}"
-impact: "a failover begins later than expected or not at all, depending on who notices first"
+message: "{setting} for {name} is {value} on the Sentinel {node:node}, but {usual} on {other:node}"
+impact: "A failover may start late or not at all, depending on which Sentinel detects the failure first."
 explain: |
-  SENTINEL SET changes one Sentinel; the others are not told. With different timeouts one Sentinel sees the master down
+  SENTINEL SET changes only the Sentinel that receives it. With different timeouts one Sentinel sees the master down
   long before another agrees.
-  By hand: SENTINEL MASTER NAME on each.
+  To check manually: SENTINEL MASTER NAME on each.
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{setting} {value}" }
   - { source: "{other:node} SENTINEL MASTER {name}", text: "{setting} {usual}" }
@@ -41,7 +41,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
-  - title: "give {node} the same value as the others"
+  - title: "change the setting on {node} to match the other Sentinels"
     risk: safe
     on: node
     run: [SENTINEL, SET, "{name}", "{setting}", "{usual}"]

@@ -1,7 +1,7 @@
 address-wrong:
   title: Sentinel 监视的地址上从未有主节点应答
   message: "{node:node} 把 {master:node} 当作 {name} 监视，但自它启动以来，那里从未有过应答"
-  impact: 向它查询主节点的客户端会得到一个没有主节点的地址；真正的主节点故障转移时，它也不参与
+  impact: 向它查询主节点的客户端会得到一个没有主节点的地址；真正的主节点故障转移时，它也不参与。
   explain: "Sentinel 一直使用 sentinel monitor 指定的地址，直到得知某次故障转移改变了它。从未连上主节点的 Sentinel，也不认识任何从节点和其他 Sentinel：可能是输错了地址，地址已过时，\
     或者被防火墙阻断。手动查看：SENTINEL MASTER NAME 显示 num-slaves 为 0，并带有 s_down。"
   fix:
@@ -17,7 +17,7 @@ commands-refused:
   title: 服务器拒绝 Sentinel 必须执行的操作
   message: "{server:node} 拒绝 Sentinel 必须执行的操作"
   cause: "它们的用户 {user} 缺少 {permissions}"
-  impact: 它们无法把从节点变成主节点：每次故障转移都会中止
+  impact: 它们无法把从节点变成主节点：每次故障转移都会中止。
   explain: "要提升从节点，Sentinel 会发送 MULTI、SLAVEOF NO ONE、CONFIG REWRITE、CLIENT KILL 和 EXEC；其中一个被拒绝，就什么也不会发生。\
     Sentinel 通过服务器的 __sentinel__:hello 频道找到彼此；从 Redis 7.0 起，新用户默认不能使用任何频道。手动查看：服务器上的 ACL GETUSER、\
     ACL LOG 和 COMMAND INFO SLAVEOF；Sentinel 日志中的 “-failover-abort-slave-timeout”。"
@@ -25,11 +25,11 @@ commands-refused:
     - 为 Sentinel 使用的用户授予缺少的权限。
   cases:
     no_channels:
-      impact: 它们互不相识，无法就故障转移达成一致
+      impact: 它们互不相识，无法就故障转移达成一致。
     renamed:
       message: "{server:node} 拒绝 Sentinel 必须执行的操作"
       cause: "它没有 {commands}（rename-command）"
-      impact: 除非已把新名称告诉它们，否则每次故障转移都会中止
+      impact: 除非已把新名称告诉它们，否则每次故障转移都会中止。
       fix:
         - 从配置文件中删除针对 {commands} 的 rename-command 配置，然后逐台重启服务器，先重启从节点。
         - 如果主节点已宕机，还要删除其中一个（且仅一个）从节点的 replicaof 配置，使它以主节点身份启动。
@@ -37,7 +37,7 @@ commands-refused:
 config-not-saved:
   title: 服务器无法写入配置文件
   message: "{node:node} 无法写入它的配置文件，而它在其中记录谁是主节点"
-  impact: 重启之后以文件为准：旧的主节点又成为主节点，或者新的主节点成为从节点
+  impact: 重启之后以文件为准：旧的主节点又成为主节点，或者新的主节点成为从节点。
   explain: "Sentinel 在配置文件中记录谁是主节点、认识哪些 Sentinel，以及为哪个纪元投过票。故障转移时，它也让各服务器写下新的角色（CONFIG REWRITE）。为此它们需要写入所在目录的权限。\
     常见的障碍是 Kubernetes 的 ConfigMap，以及 /etc 下属于 root 的文件。手动查看：日志中的 “was not able to save the new configuration on disk” \
     或 “CONFIG REWRITE failed”。"
@@ -48,7 +48,7 @@ config-not-saved:
     - 然后保存服务器的配置。
   cases:
     sentinel:
-      impact: 重启之后，它会把客户端引向旧的主节点，也忘记了自己投过的票
+      impact: 重启之后，它会把客户端引向旧的主节点，也忘记了自己投过的票。
     reported:
       message: "{node:node} 无法改写它的配置文件：{text}"
       fix:
@@ -61,7 +61,7 @@ config-not-saved:
 down-after-too-short:
   title: Sentinel 把繁忙的主节点当作已宕机
   message: Sentinel 在 {down_after_ms:number} 毫秒后就认为 {name} 的主节点已宕机，而 {command} 会让 {server:node} 忙上 {pause_ms:number} 毫秒
-  impact: 每个这样的命令都可能引起不必要的故障转移，并丢失写入
+  impact: 每个这样的命令都可能引起不必要的故障转移，并丢失写入。
   explain: "服务器一次只执行一个命令，期间不应答 PING。如果超过 down-after-milliseconds，Sentinel 就会一致认为主节点已下线并提升从节点，尽管什么也没有坏。手动查看：\
     服务器上的 SLOWLOG GET；Sentinel 日志中的 “+sdown” 和 “+switch-master”。"
   fix:
@@ -69,11 +69,11 @@ down-after-too-short:
     - 找出发送慢命令的客户端，把操作拆分为较短的命令。
   cases:
     failed_over:
-      impact: 十分钟内发生了 {times:number} 次故障转移，每次都会丢失写入
+      impact: 十分钟内发生了 {times:number} 次故障转移，每次都会丢失写入。
 failover-failing:
   title: Sentinel 没有替换已宕机的主节点
   message: "{seconds:duration}以来，Sentinel 一致认为 {master:node} 已下线，却没有替换它：{why}；要等 {pause_seconds:duration}才会再次尝试"
-  impact: "{name} 无法写入"
+  impact: "{name} 无法写入。"
   words:
     why:
       no_replica: 没有可以提升的从节点
@@ -101,7 +101,7 @@ failover-failing:
         - 如果主节点仍未恢复，请查看恢复或替换它的计划。
     reported:
       message: "{node:node} 尝试了 {count:number} 次，仍未替换主节点：{text}"
-      impact: "主节点没有被替换"
+      impact: "主节点没有被替换。"
       fix:
         - 确认有从节点在运行、保持同步，且 replica-priority 大于 0。masterauth 或通告地址有误也会导致无法提升。
         - 确认多数 Sentinel 在运行且能互相连通。
@@ -110,7 +110,7 @@ failover-failing:
 failovers-often:
   title: Sentinel 一再更换主节点
   message: "{name} 的主节点在十分钟内更换了 {times} 次"
-  impact: 每次故障转移都会有几秒无法服务，并丢失尚未复制的写入
+  impact: 每次故障转移都会有几秒无法服务，并丢失尚未复制的写入。
   explain: "如果故障转移接连发生，说明有什么让正常的服务器看起来已宕机：停顿（慢命令、fork、交换内存、虚拟机迁移）超过 down-after-milliseconds，或者网络丢包。也可能是脚本在发起它们。手动查看：\
     在 Sentinel 的日志中查找 +sdown 和 +switch-master。"
   fix:
@@ -118,17 +118,18 @@ failovers-often:
     - 查明服务器是否出现停顿。
     - 给主节点更长的应答时间。
 login-refused:
-  title: 服务器拒绝监视它的 Sentinel 登录
-  message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}"
+  title: 服务器拒绝监视它的 Sentinel 认证
+  message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}），例如 {node:node}"
   cause: "密码错误，或者缺少权限"
-  impact: 它们会把正常的服务器当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
+  impact: 它们会把正常的服务器当作已宕机：发起不必要的故障转移，而真正需要时却无法进行。
   words:
     role:
       master: 主节点
       replica: 从节点
-  explain: "Sentinel 用 sentinel auth-pass 登录，Redis 6.2 起还可以设置 sentinel auth-user。没有设置或密码已过时，每个 PING 都会得到 NOAUTH，\
-    超过 down-after-milliseconds 后，服务器就被认为已宕机。主节点和所有从节点的密码必须相同，因为角色会变。手动查看：SENTINEL MASTER NAME 中 last-ping-reply 很新，\
-    而 last-ok-ping-reply 很旧；服务器的 ACL LOG 会指明用户。"
+  explain: "Sentinel 用 sentinel auth-pass 认证，Redis 6.2 起还可以设置 sentinel auth-user。没有设置或密码已过时，每\
+    个 PING 都会得到 NOAUTH，超过 down-after-milliseconds 后，服务器就被认为已宕机。主节点和所有从节点的密码必须相同，\
+    因为角色会变。手动查看：SENTINEL MASTER NAME 中 last-ping-reply 很新，而 last-ok-ping-reply 很旧；服务器的 ACL \
+    LOG 会指明用户。"
   fix:
     - 把主节点的密码告诉 Sentinel
     - 把主节点的密码 MASTER_PASSWORD 告知各 Sentinel。如果 default 用户已禁用，请用同样的方法设置 auth-user。
@@ -140,7 +141,7 @@ login-refused:
       fix:
         - 把主节点的密码 MASTER_PASSWORD 写入每个 Sentinel 的配置文件。
     no_user:
-      message: "{sentinels:number} 个 Sentinel 无法登录 {server:node}（{role}），例如 {node:node}"
+      message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}），例如 {node:node}"
       cause: "它们的用户在那里不存在"
       fix:
         - 在主节点及其从节点上创建该用户。AUTH_PASS 是 Sentinel 的 auth-pass 配置中的密码。
@@ -149,24 +150,24 @@ login-refused:
         - 在 Sentinel 上查询主节点的名称。以下命令假定 Sentinel 使用默认端口。
         - 把主节点的密码 MASTER_PASSWORD 告知每个 Sentinel。MASTER_NAME 是刚才查到的名称。
 loopback-address:
-  title: Sentinel 把客户端引向它们自己的机器
-  message: "{node:node} 告诉客户端 {name} 的主节点是 {host}:{port}，而那是每个客户端自己的机器"
-  impact: 其他机器上的客户端找不到主节点；其他 Sentinel 和从节点也无法跟随它
-  explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、Sentinel 和客户端都在同一台机器上的情况。手动查看：\
-    SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
+  title: Sentinel 把客户端引向它们自己的主机
+  message: "{node:node} 告诉客户端 {name} 的主节点是 {host}:{port}，而那是每个客户端自己的主机"
+  impact: 其他主机上的客户端找不到主节点；其他 Sentinel 和从节点也无法跟随它。
+  explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、\
+    Sentinel 和客户端都在同一台主机上的情况。手动查看：SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
     - 改用所有客户端和 Sentinel 都能访问的地址 MASTER_HOST 监控主节点。之后请重新设置该主节点的 auth-pass 及其他选项。
   cases:
     in_container:
       title: Sentinel 在自己的容器中寻找主节点
       message: "{place}：{node:node} 在 {master} 寻找 {name} 的主节点，而这是它自己的容器"
-      impact: 它永远连不上主节点，还会把客户端指向客户端自己的机器
+      impact: 它永远连不上主节点，还会把客户端指向客户端自己的主机。
       fix:
         - 把 {place} 处的回环地址改为主节点的服务名，并启用主机名解析。
 masters-differ:
   title: 多个 Sentinel 用同一个名称监视不同的服务器
   message: 各个 Sentinel 对 {name} 的主节点看法不一：{views}
-  impact: 客户端有的被引到这个，有的被引到那个；写到错误一方的数据会丢失
+  impact: 客户端有的被引到这个，有的被引到那个；写到错误一方的数据会丢失。
   explain: "Sentinel 会从其他 Sentinel 得知故障转移，并在几秒之内采用配置纪元较高的结果。一直使用另一个地址的 Sentinel，要么设置时就是如此（sentinel monitor \
     指定了不属于这一组的服务器），要么收不到其他 Sentinel 的消息。手动查看：在每个 Sentinel 上执行 SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
@@ -177,7 +178,7 @@ masters-differ:
 no-replica-to-promote:
   title: 没有可以提升的从节点
   message: Sentinel 认为 {name} 没有能够接替 {master:node} 的从节点：{why}
-  impact: 如果主节点宕机，在它自己恢复之前会一直不可用
+  impact: 如果主节点宕机，在它自己恢复之前会一直不可用。
   words:
     why:
       unannounced: 已连接的从节点没有宣告自己（replica-announced no）
@@ -206,33 +207,33 @@ no-replica-to-promote:
   cases:
     reported:
       message: "{node:node} 不知道主节点 {peer:node} 的任何从节点"
-      impact: "主节点故障时没有节点可以接替"
+      impact: "主节点故障时没有节点可以接替。"
       fix:
         - 确认有从节点连接到主节点，且 Sentinel 能通过主节点的认证。Sentinel 只通过主节点发现从节点。
 notices-late:
   title: Sentinel 很晚才发现主节点宕机
   message: "{name} 的 Sentinel 要在 {seconds:duration}没有应答之后，才认为 {master:node} 已宕机"
-  impact: 在此期间无法写入
+  impact: 在此期间无法写入。
   explain: down-after-milliseconds 是服务器多久没有应答就算下线；默认 30 秒，很多人用 5 秒。手动查看：SENTINEL MASTER NAME。
   fix:
     - 在每个 Sentinel 上缩短超时时间。如果主节点已宕机，这会触发故障转移。
   cases:
     master_down:
-      impact: 它现在已宕机，而它们仍在等待
+      impact: 它现在已宕机，而它们仍在等待。
 on-masters-machine:
-  title: 主节点的机器失效时，多数 Sentinel 也会一起失效
+  title: 过多的 Sentinel 运行在主节点的主机上
   message: "{name} 的 {sentinels:number} 个 Sentinel 中，有 {here} 个与主节点一样运行在 {machine} 上"
-  impact: 如果失去这台机器，剩下的 Sentinel 不够多数，就无法提升从节点
-  explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他机器上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL \
-    GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
+  impact: 如果失去这台主机，剩下的 Sentinel 不够多数，就无法提升从节点。
+  explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他主机\
+    上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
   fix:
     - 把 Sentinel 逐个迁移到其他主机。先启动新的 Sentinel，再停止旧的。
     - 然后在主节点正常运行时，让其余 Sentinel 忘记旧的 Sentinel。
 peer-refused:
-  title: 一个 Sentinel 拒绝其他 Sentinel 登录
+  title: 其他 Sentinel 无法与某个 Sentinel 通信
   message: "其他 {observers:number} 个 Sentinel 无法与 {node:node} 通信"
   cause: "它{why}"
-  impact: 它们认为它已宕机，不计入它的投票：可能无法就故障转移达成一致
+  impact: 它们认为它已宕机，不计入它的投票：可能无法就故障转移达成一致。
   words:
     why:
       blocked: 在运行，但端口被防火墙阻断，或者它通告了错误的地址
@@ -257,7 +258,7 @@ peer-refused:
 quorum-too-high:
   title: quorum 大于 Sentinel 的数量
   message: "{name} 的 quorum 为 {quorum}，而 Sentinel 只有 {sentinels:number} 个"
-  impact: 如果 {master:node} 宕机，永远不会有从节点被提升
+  impact: 如果 {master:node} 宕机，永远不会有从节点被提升。
   explain: "quorum 是开始故障转移之前，必须认定主节点已下线的 Sentinel 数量。它由 SENTINEL MONITOR 设置；移除了 Sentinel，或者从未全部加入，它都不会随之改变。手动查看：\
     在任意 Sentinel 上执行 SENTINEL CKQUORUM NAME。"
   fix:
@@ -269,9 +270,9 @@ quorum-too-high:
       fix:
         - 增加 Sentinel，或在每个 Sentinel 的配置文件中调低 quorum。quorum 是 {place} 这一行的最后一个数字。
 quorum-unreachable:
-  title: Sentinel 无法就故障转移达成一致
+  title: 可达的 Sentinel 太少，无法进行故障转移
   message: "{name} 无法进行故障转移：它的 {sentinels:number} 个 Sentinel 中只有 {usable} 个可用，需要 {needed} 个；{why}"
-  impact: 如果主节点宕机，在有人手动提升从节点之前会一直不可用
+  impact: 如果主节点宕机，在有人手动提升从节点之前会一直不可用。
   words:
     why:
       quorum: 多数已经足够，但 quorum 更高
@@ -293,23 +294,23 @@ quorum-unreachable:
     no_majority:
       message: "{node:node} 得到 {votes:number} 票且无人反对，却仍未过半"
       cause: 它至少记着 {known} 个 Sentinel，其余的已不存在或不应答
-      impact: 主节点已下线，且不会被替换
+      impact: 主节点已下线，且不会被替换。
       fix:
         - 列出各 Sentinel，并启动标记为 s_down 的那些。MASTER_NAME 是它们监控主节点所用的名称。
         - "如果这些 Sentinel 已永久丢失且主节点仍未恢复，请强制故障转移。有主节点正常运行后，每隔 30 秒重置一个 \
           Sentinel，使它们忘记已丢失的 Sentinel。"
     master_down:
-      impact: 主节点已宕机，没有从节点接替
+      impact: 主节点已宕机，没有从节点接替。
     reported:
       message: "{node:node} 能联系到的 Sentinel 不足以进行故障转移：{text}"
-      impact: "主节点故障时不会被替换"
+      impact: "主节点故障时不会被替换。"
       fix:
         - 列出各 Sentinel，并启动标记为 s_down 的那些。MASTER_NAME 是它们监控主节点所用的名称。
 reaches-nobody:
   title: 一个 Sentinel 连不上它所知道的任何服务器
   message: "{node:node} 连不上 {name} 的 {others} 个服务器和 Sentinel 中的任何一个"
   cause: "{how}"
-  impact: 它无法自己找到主节点，向它查询的客户端得到的是没有应答的地址
+  impact: 它无法自己找到主节点，向它查询的客户端得到的是没有应答的地址。
   words:
     how:
       cut_off: 它们对 rcdoctor 有应答，所以是它自己的网络不通
@@ -326,7 +327,7 @@ reaches-nobody:
 replica-address-wrong:
   title: 从节点宣告的地址上没有应答
   message: "{master:node} 的一个从节点自称 {address}，{how}"
-  impact: 它永远不会被提升，从从节点读取的客户端也找不到它
+  impact: 它永远不会被提升，从从节点读取的客户端也找不到它。
   words:
     how:
       of_master: 而这是它的主节点的地址
@@ -347,7 +348,7 @@ replica-address-wrong:
 scripts-failing:
   title: Sentinel 的脚本执行失败，正在重试
   message: "{script} 在 {node:node} 上执行失败：{queued:number} 次调用在等待重试"
-  impact: 依赖这些脚本的人，以及等待新主节点的客户端，很晚才会得到通知，甚至永远得不到
+  impact: 依赖这些脚本的人，以及等待新主节点的客户端，很晚才会得到通知，甚至永远得不到。
   words:
     script:
       unknown: 脚本
@@ -358,9 +359,10 @@ scripts-failing:
 sentinel-address-wrong:
   title: Sentinel 宣告的地址上没有应答
   message: 其他 Sentinel 记录的 {node:node} 的地址是 {address}，而它们连不上那里
-  impact: 它的投票不算数：其他 Sentinel 进行故障转移时少了一个同伴
-  explain: "每个 Sentinel 每两秒在主节点上发布一条消息，其中有自己的地址，其他 Sentinel 由此得知它：这个地址来自 sentinel announce-ip 和 sentinel announce-port，\
-    没有设置时则是机器的地址。在容器中，那是内部地址。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 显示它的 ip 和 port，并带有 s_down。"
+  impact: 它的投票不算数：其他 Sentinel 进行故障转移时少了一个同伴。
+  explain: "每个 Sentinel 每两秒在主节点上发布一条消息，其中有自己的地址，其他 Sentinel 由此得知它：这个地址来自 \
+    sentinel announce-ip 和 sentinel announce-port，没有设置时则是主机的地址。在容器中，那是内部地址。手动查看：另一\
+    个 Sentinel 的 SENTINEL SENTINELS NAME 显示它的 ip 和 port，并带有 s_down。"
   fix:
     - 让该 Sentinel 通告其他 Sentinel 能够访问的地址，修改后重启它。如果位于 NAT 之后，请改用外部的主机和端口。
   cases:
@@ -372,7 +374,7 @@ sentinel-address-wrong:
 sentinel-down:
   title: Sentinel 宕机
   message: "{node:node} 宕机，它是 {name} 的 {sentinels:number} 个 Sentinel 之一"
-  impact: 其他 Sentinel 仍把它计算在内，所以更容易失去故障转移所需的多数
+  impact: 其他 Sentinel 仍把它计算在内，所以更容易失去故障转移所需的多数。
   explain: "Sentinel 从不自行忘掉对方。宕机的 Sentinel 相当于在每次故障转移中投反对票：三个 Sentinel 可以缺一个，四个也只能缺一个。手动查看：另一个 Sentinel 的 SENTINEL \
     SENTINELS NAME 显示 s_down。"
   fix:
@@ -382,16 +384,17 @@ sentinel-down:
   cases:
     reported:
       message: "Sentinel {node:node} 不应答另一个 Sentinel"
-      impact: "故障转移少了一票"
+      impact: "故障转移少了一票。"
       fix:
         - "检查该 Sentinel 是否在运行。如果在运行，请检查其配置文件中的 bind、protected-mode、announce-ip 和 \
           requirepass。"
 sentinel-id-shared:
   title: 多个 Sentinel 的 ID 相同
   message: "{sentinels:number} 个 Sentinel 的 ID 相同，被当作同一个：{places}"
-  impact: 它们忽略彼此的投票，所以没有 Sentinel 能执行故障转移
-  explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台机器，ID 也会一起复制。ID 相同的 Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel \
-    在来回移动。手动查看：在每个 Sentinel 上执行 SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
+  impact: 它们忽略彼此的投票，所以没有 Sentinel 能执行故障转移。
+  explain: "Sentinel 第一次启动时生成自己的 ID，并写入配置文件。复制这个文件或整台主机，ID 也会一起复制。ID 相同的 \
+    Sentinel 把对方当作自己，其他 Sentinel 则以为同一个 Sentinel 在来回移动。手动查看：在每个 Sentinel 上执行 \
+    SENTINEL MYID；服务器的 CLIENT LIST 中，每个 Sentinel 有一个名为 sentinel-ID-cmd 的连接。"
   fix:
     - "这些 Sentinel 中只保留一个不变，其余的逐个停止，从配置文件中删除“sentinel myid”一行，再重新启动。它们会各自生成\
       新的 ID。"
@@ -402,13 +405,14 @@ sentinels-unaware:
   title: 监视同一个主节点的 Sentinel 互不相识
   message: "{node:node} 监视 {master:node}，却不认识同样监视它的 {other:node}"
   cause: "{why}"
-  impact: 它们各自计票：可能永远无法就故障转移达成一致，也可能重复执行
+  impact: 它们各自计票：可能永远无法就故障转移达成一致，也可能重复执行。
   words:
     why:
       names: 它们给它用了不同的名称：{name} 和 {other_name}
       no_hello: hello 消息没有送达
-  explain: "每个 Sentinel 每两秒在主节点及其从节点的 __sentinel__:hello 频道上发布一条消息，其中有自己的地址和主节点的名称。如果某个 Sentinel 给主节点用了另一个名称，无权使用该频道，\
-    或者无法登录，其他 Sentinel 就不会认识它。手动查看：两者的 SENTINEL SENTINELS NAME，以及主节点的 ACL LOG。"
+  explain: "每个 Sentinel 每两秒在主节点及其从节点的 __sentinel__:hello 频道上发布一条消息，其中有自己的地址和主节点的\
+    名称。如果某个 Sentinel 给主节点用了另一个名称，无权使用该频道，或者无法认证，其他 Sentinel 就不会认识它。手动查\
+    看：两者的 SENTINEL SENTINELS NAME，以及主节点的 ACL LOG。"
   fix:
     - 让所有 Sentinel 用同一个名称监控主节点。请保留客户端正在使用的名称。
     - 检查主节点是否拒绝了 Sentinel 的密码，或拒绝它们访问 hello 频道。
@@ -417,7 +421,7 @@ server-out-of-reach:
   title: Sentinel 连不上正在运行的服务器
   message: "{server:node} 正在运行，但 {sentinels:number} 个 Sentinel 连不上它"
   cause: "{how}{split}"
-  impact: 它们把它当作已宕机：发起不必要的故障转移，而真正需要时却无法进行
+  impact: 它们把它当作已宕机：发起不必要的故障转移，而真正需要时却无法进行。
   words:
     how:
       tls: 它只使用 TLS，而它们不用
@@ -427,8 +431,9 @@ server-out-of-reach:
       errors: 它对它们应答错误
     split:
       replaced: ；它已被替换，现在有两个主节点在接受写入
-  explain: "Sentinel 只根据自己的连接判断。它们的机器与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者只有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：\
-    SENTINEL MASTER NAME 显示 s_down，并且在 Sentinel 的机器上 redis-cli PING 失败。"
+  explain: "Sentinel 只根据自己的连接判断。它们的主机与服务器之间的防火墙、没有包括它们的 bind 地址、保护模式，或者只\
+    有一方使用 TLS，都会让正常的服务器看起来已宕机，而其他客户端不受影响。手动查看：SENTINEL MASTER NAME 显示 s_down，\
+    并且在 Sentinel 的主机上 redis-cli PING 失败。"
   fix:
     - 先把客户端从旧主节点上迁走，并备份它的数据。Sentinel 一旦连上它，它最近的写入就会被丢弃。
     - "在每个 Sentinel 的配置文件中启用 tls-replication，并设置 tls-port、tls-cert-file、tls-key-file 和 \
@@ -440,16 +445,17 @@ server-out-of-reach:
 settings-differ:
   title: 各个 Sentinel 对同一个主节点的设置不同
   message: "{name} 的 {setting} 在 {node:node} 上为 {value}，在 {other:node} 上为 {usual}"
-  impact: 故障转移比预期的晚，或者根本不会开始，取决于哪个 Sentinel 先发现
+  impact: 故障转移比预期的晚，或者根本不会开始，取决于哪个 Sentinel 先发现。
   explain: "SENTINEL SET 只改变一个 Sentinel，不会通知其他 Sentinel。如果判定下线的时间不同，一个 Sentinel 认为主节点已下线，另一个要过很久才会同意。手动查看：\
     在每个 Sentinel 上执行 SENTINEL MASTER NAME。"
   fix: ["把 {node} 改成与其他 Sentinel 相同的值"]
 tilt:
-  title: Sentinel 只监视，不采取行动
+  title: Sentinel 进入了 TILT 模式，暂停故障转移
   message: "{node:node} 处于 TILT 模式：它被阻塞了两秒，或者时钟发生了跳变"
-  impact: 它不会发起故障转移，对其他 Sentinel 的询问一律回答“否”；只有三个 Sentinel 时，下一次故障可能得不到处理
-  explain: "如果 Sentinel 的定时器两次触发之间相隔超过两秒，或者时间倒退，它就会怀疑时钟或机器有问题，并在 30 秒内不采取任何行动。偶尔一次属于意外；一再发生，则说明时钟跳变，机器被暂停或过载，或者虚拟机被迁移。\
-    手动查看：INFO sentinel 中的 sentinel_tilt；日志中的 “+tilt”。"
+  impact: 它不会发起故障转移，对其他 Sentinel 的询问一律回答“否”；只有三个 Sentinel 时，下一次故障可能得不到处理。
+  explain: "如果 Sentinel 的定时器两次触发之间相隔超过两秒，或者时间倒退，它就会怀疑时钟或主机有问题，并在 30 秒内不采\
+    取任何行动。偶尔一次属于意外；一再发生，则说明时钟跳变，主机被暂停或过载，或者虚拟机被迁移。手动查看：INFO \
+    sentinel 中的 sentinel_tilt；日志中的 “+tilt”。"
   fix:
     - 查看 Sentinel 进入 TILT 模式的频率，以及是否有主机名解析失败。偶发的一次会在 30 秒后结束，无需处理。
     - 如果反复进入 TILT 模式，请检查主机的 CPU 负载和时钟。
@@ -468,7 +474,7 @@ tilt:
       fix: *resolve
     reported:
       message: "{node:node} 在日志末尾处于 TILT 模式"
-      impact: "期间它不参与故障转移"
+      impact: "期间它不参与故障转移。"
       fix:
         - 检查 Sentinel 所在主机是否存在 CPU 限流、磁盘缓慢、DNS 解析缓慢或时钟跳变。
     timeline:
@@ -478,7 +484,7 @@ tilt:
 too-few-sentinels:
   title: Sentinel 太少，一个也不能缺
   message: 监视 {name} 的 Sentinel 有 {sentinels:number} 个；至少要有三个，才经得起一次故障
-  impact: 如果失去一个 Sentinel（常常是与主节点的机器一起），就没有 Sentinel 能执行故障转移
+  impact: 如果失去一个 Sentinel（常常是与主节点的主机一起），就没有 Sentinel 能执行故障转移。
   explain: 执行故障转移的 Sentinel 需要超过半数的 Sentinel 投票。只有两个时，两个都不能缺。手动查看：SENTINEL CKQUORUM NAME。
   fix:
     - "在不同的主机上运行三个 Sentinel，都以名称 {name} 监控 {master:address}，quorum 设为 2。应用所在的主机也很适合运\
@@ -490,7 +496,7 @@ too-few-sentinels:
         - 在不同的主机上运行三个 Sentinel，quorum 设为 2。
     reported:
       message: "{node:node} 不认识其他任何 Sentinel：{text}"
-      impact: "法定人数大于 1 时不会发生故障转移；否则在该 Sentinel 宕机期间不会发生"
+      impact: "法定人数大于 1 时不会发生故障转移；否则在该 Sentinel 宕机期间不会发生。"
       fix:
         - "至少运行三个 Sentinel。要互相发现，它们需要使用相同的主节点名称、在 auth-pass 中配置主节点的密码，且 myid \
           各不相同。"
@@ -499,7 +505,7 @@ too-few-sentinels:
 two-groups:
   title: Sentinel 把一个服务器算在两个主节点名下
   message: "{server:node} 是 {name} 的主节点，而 Sentinel 仍把它算在 {old_name} 中：它们把它变成 {old_master:node} 的从节点"
-  impact: 每次发生时，{name} 的数据都会被丢弃，并换成 {old_master} 的副本
+  impact: 每次发生时，{name} 的数据都会被丢弃，并换成 {old_master} 的副本。
   explain: "Sentinel 从不自行忘掉从节点。如果把一个从节点取出来，用作别的主节点，Sentinel 一看到它自称主节点，就会让它重新跟随原来的主节点。交给另一个主节点的从节点则会被两组 Sentinel \
     来回争夺（“+fix-slave-config”）。手动查看：旧 Sentinel 上的 SENTINEL REPLICAS NAME 仍然列出它；日志中有 “+convert-to-slave”。"
   fix:
@@ -513,21 +519,21 @@ two-groups:
       title: Sentinel 反复重新配置一个从节点
       message: "{node:node} 已 {count:number} 次让 {server:node} 跟随它的主节点，但都没有保持住"
       cause: 双方用不同的名字指代主节点，或者其他 Sentinel 或 Operator 又改了回去，或者它拒绝 REPLICAOF
-      impact: 每次它的客户端都会被断开，它也可能无法参与故障转移
+      impact: 每次它的客户端都会被断开，它也可能无法参与故障转移。
       fix:
         - 比较从节点的 master_host 与所引日志行末尾的地址。
         - 排查是否有其他 Sentinel 或脚本在重新配置该从节点。
     replica:
       title: 两组 Sentinel 都认为一个从节点属于自己
       message: "{replica:node} 同时算作 {first_name} 和 {second_name} 的从节点，Sentinel 让它在两者之间来回切换"
-      impact: 每次切换都会用一次全量复制替换它的数据；如果它被提升，一组会得到另一组的数据
+      impact: 每次切换都会用一次全量复制替换它的数据；如果它被提升，一组会得到另一组的数据。
       fix:
         - 确定该从节点属于 {first_name} 还是 {second_name}。停止从节点，并把其配置文件中的 replicaof 设为该组的主节点。
         - 在两个主节点都正常运行时，让另一组（WRONG_NAME）的 Sentinel 忘记该从节点。然后重新启动从节点。
 watches-replica:
   title: Sentinel 监视的是从节点
   message: "{node:node} 把 {server:node} 当作主节点 {name} 监视，而它是 {master:node} 的从节点：{how}"
-  impact: 向它查询主节点的客户端会得到一个拒绝写入的从节点
+  impact: 向它查询主节点的客户端会得到一个拒绝写入的从节点。
   words:
     how:
       wrong_address: 它的地址已过时或有误

@@ -1,4 +1,4 @@
-title: A Sentinel only monitors and takes no action
+title: A Sentinel has entered TILT mode, which suspends failovers
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -28,20 +28,20 @@ sql: |
   LEFT JOIN lookup AS u ON u.node = s.node
   WHERE s.tilt = 1
   GROUP BY s.node
-message: "{node:node} is in TILT mode: it was blocked for two seconds, or its clock jumped"
+message: "The Sentinel {node:node} is in TILT mode: it was blocked for at least two seconds, or its clock jumped"
 impact: >-
-  it starts no failover and answers the others' queries with no; in a group of three the next failure may go without a
-  failover
+  In TILT mode, the Sentinel neither starts a failover nor confirms that a master is down. With three Sentinels, another
+  failure may prevent a failover.
 explain: |
-  A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer suspects its clock
-  or the machine, and stops acting for 30 seconds. Once is an accident; if it recurs, suspect a clock that jumps, a
-  machine that is paused or overloaded, or a virtual machine that is migrated.
-  By hand: sentinel_tilt in INFO sentinel; "+tilt" in its log.
+  A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer enters TILT mode
+  and stops acting for 30 seconds. A single occurrence is harmless. If it recurs, look for a clock that jumps, a host
+  that is paused or overloaded, or a VM that is migrated.
+  To check manually: sentinel_tilt in INFO sentinel; "+tilt" in its log.
 breaks: [sentinel_quorum]
 evidence:
   - { node: node, info: sentinel_tilt }
 falsepositives:
-  - "The machine was paused or its clock was set within the last 30 seconds."
+  - "The host was paused or its clock was set within the last 30 seconds."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -59,8 +59,8 @@ cases:
     severity: critical
     breaks: [sentinel_quorum, speed]
     explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody]
-    message: "{node:node} is in TILT mode"
-    cause: "the name of a server that it has lost does not resolve, and it waits for each lookup"
+    message: "The Sentinel {node:node} is in TILT mode"
+    cause: "it blocks on DNS lookups for a server whose host name does not resolve"
     evidence: [{ node: node, info: sentinel_tilt }, { source: "{source}", text: "{text}" }]
     fix: &resolve
       - advice:
@@ -82,8 +82,8 @@ cases:
       WHERE s.state = 'unresponsive'
       GROUP BY s.node
     breaks: [sentinel_quorum, speed, responses]
-    message: "{node:node} does not respond"
-    cause: "the name of a server that it has lost does not resolve, and it waits for each lookup"
+    message: "The Sentinel {node:node} does not respond"
+    cause: "it blocks on DNS lookups for a server whose host name does not resolve"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix: *resolve
   reported:
@@ -91,8 +91,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'tilt'
-    message: "{node:node} is in TILT mode at the end of its log"
-    impact: "it takes no part in failovers meanwhile"
+    message: "The Sentinel {node:node} is still in TILT mode at the end of its log"
+    impact: "The Sentinel does not take part in failovers while it is in TILT mode."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -126,7 +126,7 @@ tests:
   - name: again and again in a log
     given: { sequence: [{ kind: tilt-loop, node: "s:1", count: 4 }, { kind: shared-id, node: "s:2" }] }
     expect: [{ case: timeline, node: "s:1" }]
-  - name: a name is gone, of a master, a replica or a Sentinel; for f it only fails to resolve from here
+  - name: a name is removed, of a master, a replica or a Sentinel; for f it only fails to resolve from here
     given:
       sentinel:
         - { node: a, tilt: 1 }

@@ -9,12 +9,12 @@ sql: |
   FROM sentinel_master AS m
   GROUP BY m.name, m.master
   HAVING MAX(m.sentinels) < 3
-message: "{name} is watched by {sentinels:plural(Sentinel)}; it takes three to survive a failure"
-impact: "if one Sentinel is lost, often with the master's machine, no failover happens"
+message: "{name} is monitored by only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure"
+impact: "If one Sentinel fails, for example together with the master's host, no failover is possible."
 explain: |
   The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With two, that means
   both.
-  By hand: SENTINEL CKQUORUM NAME.
+  To check manually: SENTINEL CKQUORUM NAME.
 symptom_of: [sentinel_quorum]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "num-other-sentinels + 1 = {sentinels}" }
@@ -33,8 +33,9 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'lone-sentinel'
-    message: "{node:node} knows no other Sentinel: {text}"
-    impact: "with a quorum above 1 there is no failover; otherwise there is none while this Sentinel is down"
+    message: "{node:node} has not discovered any other Sentinel: {text}"
+    impact: >-
+      With a quorum above 1, no failover is possible. With a quorum of 1, failovers depend on this single Sentinel.
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -46,7 +47,8 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.all_known = 1 AND m.sentinels < 3
       GROUP BY m.deployment, m.name
-    message: "{place}: {name} is watched by {sentinels:plural(Sentinel)}; it takes three to survive a failure"
+    message: >-
+      {place}: {name} is monitored by only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
   unknown_master:
     key: [deployment]
@@ -57,7 +59,7 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.name = 'unnamed-master' AND m.sentinels < 3
       GROUP BY m.deployment
-    message: "{place} starts only {sentinels:plural(Sentinel)}; it takes three to survive a failure"
+    message: "{place} starts only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure"
     evidence: [{ source: "{place}", text: "starts a Sentinel" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: Sentinels claim one server for two masters
+title: Sentinels list the master of one group as a replica of another
 severity: critical
 applies: ">=3.0"
 replaces: [sentinel/replica-in-two-groups]
@@ -17,21 +17,21 @@ sql: |
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
   GROUP BY r.replica
 message: >-
-  {server:node} is the master of {name}, but the Sentinels still list it under {old_name}: they make it a replica of
-  {old_master:node}
-impact: "each time that happens, the data of {name} is discarded and replaced by a copy of {old_master}"
+  {server:node} is the master of {name}, but the Sentinels of {old_name} still list it as a replica and reconfigure it
+  to replicate from {old_master:node}
+impact: "Each time the server is reconfigured, the data of {name} is lost and replaced by the dataset of {old_master}."
 explain: |
-  Sentinels never forget a replica by themselves. One that is taken out and used as the master of something else is told
-  to follow its former master again, as soon as they see that it reports "master". One that was given to another master
-  is claimed by both groups, and moved back and forth ("+fix-slave-config").
-  By hand: SENTINEL REPLICAS NAME on the old Sentinels still lists it; their log says "+convert-to-slave".
+  Sentinels never remove a replica from their list automatically. If a replica is reused as the master of another group,
+  they point it back at its former master as soon as it reports the role "master". A replica that was moved to another
+  master is claimed by both groups, and moved back and forth ("+fix-slave-config").
+  To check manually: SENTINEL REPLICAS NAME on the old Sentinels still lists it; their log shows "+convert-to-slave".
 breaks: [sentinel_failover, routing]
 explains: [sentinel/watches-replica, replication/two-masters]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{server}" }
   - { source: "{old_node:node} SENTINEL REPLICAS {old_name}", text: "{server}" }
 falsepositives:
-  - "A master that two teams watch on purpose is a master for both."
+  - "Two groups of Sentinels intentionally monitor the same server as their master."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
@@ -49,7 +49,7 @@ fix:
         optional: true
 cases:
   replica:
-    title: Two groups of Sentinels claim one replica
+    title: Two groups of Sentinels manage the same replica
     severity: error
     key: [replica]
     subjects: { replica: node, first_master: shard, second_master: shard }
@@ -68,9 +68,11 @@ cases:
       FROM claim AS a
       JOIN claim AS b ON b.replica = a.replica AND b.name > a.name AND b.master <> a.master
     message: >-
-      {replica:node} counts as a replica of {first_name} and of {second_name}, and the Sentinels move it from one to the
-      other
-    impact: "each move replaces its data with a full sync; if it is promoted, one group gets the data of the other"
+      {replica:node} is listed as a replica of both {first_name} and {second_name}, so the Sentinels keep switching it
+      between the two masters
+    impact: >-
+      Each switch replaces the replica's dataset in a full sync. If the replica is promoted, one group may get the other
+      group's data.
     evidence:
       - { source: "{first_node:node} SENTINEL REPLICAS {first_name}", text: "{replica}" }
       - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
@@ -92,11 +94,12 @@ cases:
     sql: |
       SELECT r.node AS node, r.peer AS server, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'replica-reconfigured'
-    message: "{node:node} has told {server:node} {count:plural(time)} to follow its master, and it does not last"
+    message: >-
+      The Sentinel {node:node} reconfigured the replica {server:node} {count:plural(time)} without lasting effect
     cause: >-
-      the two know the master under different names, or other Sentinels or an operator change it back, or it refuses
-      REPLICAOF
-    impact: "its clients are disconnected each time, and it may not be fit for a failover"
+      the replica uses a different host name for the master, rejects REPLICAOF, or is changed back by other Sentinels or
+      an operator
+    impact: "The replica's clients are disconnected each time, and the replica may not be eligible for promotion."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: A Sentinel was told to watch a replica
+title: A Sentinel monitors a replica as if it were the master
 severity: error
 client_effect: wrong_address
 applies: ">=3.0"
@@ -22,25 +22,27 @@ sql: |
   LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow'
     AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
   WHERE m.role_reported = 'slave'
-message: "{node:node} watches {server:node} as the master {name}, but it is a replica of {master:node}: {how}"
-impact: "clients that ask it for the master get a replica that refuses writes"
+message: >-
+  The Sentinel {node:node} monitors {server:node} as the master of {name}, but that server is a replica of
+  {master:node}: {how}
+impact: "The Sentinel sends clients to a replica, which rejects their writes."
 words:
   how:
-    wrong_address: it has an old or wrong address
-    demoted: a client made it one, not a Sentinel
+    wrong_address: the Sentinel has an outdated or wrong address
+    demoted: a client other than a Sentinel demoted it with REPLICAOF
 explain: |
-  SENTINEL MONITOR needs the address of the master; it finds the replicas by itself. A Sentinel that is started with its
-  original configuration file, as in a container without a volume, has the master from before all failovers. Or somebody
-  made the master a replica behind the Sentinels' back: a script, or configuration management that keeps setting
-  replicaof.
-  By hand: role-reported in SENTINEL MASTER NAME.
+  SENTINEL MONITOR needs the address of the master; the replicas are discovered automatically. A Sentinel that is
+  started with its original configuration file, as in a container without a volume, monitors the original master even
+  after a failover. The master may also have been demoted outside of Sentinel, by a script or by configuration
+  management that keeps setting replicaof.
+  To check manually: role-reported in SENTINEL MASTER NAME.
 breaks: [sentinel_discovery, routing]
 explains: [replication/masters-follow-each-other, sentinel/masters-differ]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "role-reported slave" }
   - { source: "{told:node} log", text: "{text}, {age_seconds:duration} ago" }
 falsepositives:
-  - "A failover in progress: it is checked twice."
+  - "A failover is in progress. rcdoctor checks twice to rule this out."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

@@ -1,4 +1,4 @@
-title: A node was introduced by host name, which CLUSTER MEET does not accept
+title: CLUSTER MEET failed, probably because it was given a hostname
 severity: notice
 applies: ">=7.0"
 for: cluster
@@ -10,13 +10,13 @@ sql: |
   JOIN command_stat AS c ON c.node = n.node AND c.command = 'cluster|meet'
   -- It failed here, and the node is still alone: nobody came back with an address.
   WHERE n.known_nodes = 1 AND c.failed > 0
-message: "CLUSTER MEET has failed on {node:node}, and it still knows no other node"
-impact: "the node is not in a cluster; redis-cli --cluster create waits forever for it to join"
+message: "CLUSTER MEET failed on {node:node}, and the node has not joined a cluster"
+impact: "The node stays outside the cluster, and redis-cli --cluster create waits forever for it to join."
 explain: |
   CLUSTER MEET requires an IP address and a port. A host name is refused with "ERR Invalid node address specified", and
   so is a port out of range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes meet by
   address.
-  By hand: INFO commandstats shows failed_calls of cluster|meet.
+  To check manually: INFO commandstats shows failed_calls of cluster|meet.
 evidence:
   - { source: "{node:node} INFO commandstats", text: "cluster|meet failed_calls={failed}" }
 falsepositives:

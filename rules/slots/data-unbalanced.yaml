@@ -1,4 +1,4 @@
-title: One master has most of the keys, though the slots are even
+title: A master holds a disproportionate share of the keys
 severity: notice
 applies: ">=3.0"
 for: cluster
@@ -14,12 +14,12 @@ sql: |
   WHERE t.owners = (SELECT COUNT(*) FROM shard) AND t.keys >= 1000
     -- Its share of the keys is twice its share of the slots, and above the mean.
     AND n.keys * 16384 >= t.keys * s.slot_count * 2 AND n.keys * t.owners > t.keys
-message: "{node:node} holds {percent} % of all keys with {slot_percent} % of the slots"
-impact: "it fills up first, and resharding won't help while the keys share a slot"
+message: "{node:node} holds {percent}% of all keys, but owns only {slot_percent}% of the slots"
+impact: "This master will run out of memory first. Resharding does not help if the keys are in the same slot."
 explain: |
   Keys with the same hash tag, the part in braces, fall into one slot. That is what tags are for, but a tag that most
   keys have puts most of the data on one master. Slots can be moved; one slot can't be split.
-  By hand: DBSIZE on each master; CLUSTER COUNTKEYSINSLOT for its slots finds the heavy one.
+  To check manually: DBSIZE on each master; CLUSTER COUNTKEYSINSLOT for its slots finds the heavy one.
 breaks: [memory]
 evidence:
   - { source: "{node:node} DBSIZE", text: "{keys} of {total} keys" }

@@ -1,4 +1,4 @@
-title: A master deleted keys when their slot moved to another node
+title: A master deleted keys when their slot was assigned to another node
 severity: error
 client_effect: keys_missing
 applies: ">=7.2"
@@ -10,8 +10,9 @@ sql: |
   SELECT COALESCE(e.node, e.file) AS node, e.count AS slot_count, e.file AS file, e.text AS text
   FROM log_event AS e
   WHERE e.kind = 'slot-keys-deleted' AND (COALESCE(e.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
-message: "{node:node} deleted the keys that it still had in {slot_count:plural(slot)} that another node took over"
-impact: "these keys are lost, also on the replicas"
+message: "{node:node} lost ownership of {slot_count:plural(slot)} to another node and deleted the keys that had not been
+  migrated"
+impact: "The deleted keys are lost, on the master and on its replicas."
 explain: |
   A master that loses a slot deletes its remaining keys of that slot, in all databases. redis-cli --cluster reshard and
   fix (7.2.11, 8.8.0) move only database 0 and report success, so on Valkey 9.1.0 with cluster-databases the other

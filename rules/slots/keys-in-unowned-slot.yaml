@@ -1,4 +1,4 @@
-title: A master holds keys of slots that it does not own
+title: A master holds keys in slots that it does not own
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -18,15 +18,14 @@ sql: |
     -- Hidden keys may be those of a slot that is being migrated.
     AND NOT (k.hidden IS 1
       AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
-message: "{node:node} holds {keys:plural(key)} of slots that belong to others: {slots:slots}"
-impact: >-
-  clients can't reach these keys, they use memory, and they would come back as stale values if the slot ever returned
+message: "{node:node} holds {keys:plural(key)} in slots that it does not own ({slots:slots})"
+impact: "These keys use memory, but clients cannot access them. They reappear with stale values if their slot is
+  assigned to this node again."
 explain: |
-  A reshard that was interrupted, or a slot that was given away by SETSLOT NODE while it still held keys, leaves keys
-  behind.
-  Nobody is redirected to them. The owner may have newer keys with the same names.
-  redis-cli --cluster check passes; only --cluster-search-multiple-owners looks for this.
-  By hand: CLUSTER COUNTKEYSINSLOT for a slot that the node does not own.
+  A reshard that was interrupted, or a slot that was reassigned by SETSLOT NODE while it still held keys, leaves keys
+  behind. No client is redirected to them. The owner may have newer keys with the same names. redis-cli --cluster check
+  passes; only --cluster-search-multiple-owners looks for this.
+  To check manually: CLUSTER COUNTKEYSINSLOT for a slot that the node does not own.
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT", text: "{keys} keys in {slots}" }
   - { source: "owner of these slots", text: "{owner}" }
@@ -34,7 +33,7 @@ falsepositives:
   - "The slot is being imported now."
 references: ["valkey-io/valkey#539", "redis/redis#11589", "redis/redis#115"]
 fix:
-  - title: "move the keys to the owners of their slots"
+  - title: "migrate the keys to the masters that own their slots"
     risk: disruptive
     procedure: migrate-stray-keys
   - advice:

@@ -1,4 +1,4 @@
-title: A slot is being moved to a node that is not ready
+title: A slot is being migrated to a node that is not ready
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -11,12 +11,12 @@ sql: |
   WHERE o.direction = 'importing'
     AND EXISTS (SELECT 1 FROM cluster_info AS w WHERE w.state = 'ok')
   GROUP BY o.node
-message: "{node:node} is importing {slots:plural(slot)}, but reports cluster_state:fail itself"
-impact: "clients that are sent there (ASK) get CLUSTERDOWN"
+message: "{node:node} is importing {slots:plural(slot)} while it reports cluster_state:fail"
+impact: "Clients that follow an ASK redirect to this node get CLUSTERDOWN."
 explain: |
   A node that has just joined, or has just started, reports fail until it has heard from a majority of masters for a
   while. A reshard that begins at once sends clients to it too early.
-  By hand: CLUSTER INFO on the target.
+  To check manually: CLUSTER INFO on the target.
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:{state}, {slots_assigned} slots assigned" }
 falsepositives:

@@ -1,4 +1,4 @@
-title: Moving a big key blocks a node for too long
+title: The migration of a large key blocked a node for too long
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -14,14 +14,15 @@ sql: |
     -- Half of the node timeout: the others begin to suspect the node then.
     AND s.duration_us / 1000 * 2 > n.node_timeout_ms AND s.age_seconds < 86400
   GROUP BY s.node, s.command
-message: >-
-  {node:node} was busy with one {command} for {longest_ms:number} ms; its node timeout is {timeout_ms:number} ms
-impact: "a node that is unresponsive for that long is marked fail, causing a failover in the middle of a reshard"
+message: "A single {command} command blocked {node:node} for {longest_ms:number} ms (cluster-node-timeout is
+  {timeout_ms:number}
+  ms)"
+impact: "A node that is blocked for this long may be marked as failed, which triggers a failover during resharding."
 explain: |
   A key is moved as a whole: the source serializes it, the target restores it, and both block meanwhile. With millions
   of members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s in redis-cli, less with
   --cluster-timeout), and the key may then exist on both sides.
-  By hand: SLOWLOG GET on both nodes of a reshard, and MEMORY USAGE of big keys.
+  To check manually: SLOWLOG GET on both nodes of a reshard, and MEMORY USAGE of big keys.
 evidence:
   - { source: "{node:node} SLOWLOG",
       text: "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }

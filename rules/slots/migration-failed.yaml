@@ -1,4 +1,4 @@
-title: A slot migration between servers has failed
+title: An atomic slot migration has failed
 severity: warning
 applies: ">=8.4"
 for: cluster
@@ -14,7 +14,7 @@ sql: |
           WHERE a.node IN (m.node, p.node) AND a.reason = 'command' AND ABS(a.age_seconds - m.age_seconds) < 60
             AND a.user IN (SELECT c.value FROM config AS c WHERE c.name = 'masteruser')
         ) THEN 'right'
-        -- Redis logs in with the cluster's internal secret, which older servers take for a wrong password.
+        -- Redis authenticates with the cluster's internal secret, which older servers take for a wrong password.
         WHEN m.cause = 'login' AND i.node IS NOT NULL THEN 'version'
         ELSE m.cause END AS cause,
       i.node AS importer,
@@ -43,28 +43,28 @@ sql: |
     MIN(m.age_seconds + IIF(m.cause IN ('disconnected', 'other'), 60, 0)) AS first
   FROM move AS m
   GROUP BY m.source, m.target
-message: "{source:node} could not move slots to {target:node} ({slots:slots})"
+message: "The migration of slots {slots:slots} from {source:node} to {target:node} failed"
 cause: "{cause}"
-impact: "the slots stay where they are, with all their keys; a reshard does not continue"
+impact: "The slots and all their keys stay on the source node, and resharding does not continue."
 words:
   cause:
-    unreachable: "one cannot connect to the other"
-    silent: "it did not answer in time"
-    login: "the target refuses the login of the source"
+    unreachable: "one node cannot connect to the other"
+    silent: "one of the nodes did not respond in time"
+    login: "the source could not authenticate to the target"
     version: "the source does not support CLUSTER MIGRATION"
-    right: "the other node's user lacks a permission there"
-    secret: "the two have different internal secrets"
-    command: "one of them does not know CLUSTER SYNCSLOTS"
-    memory: "it ran out of memory"
+    right: "the ACL user for the migration lacks a required permission"
+    secret: "the two nodes have different internal secrets"
+    command: "one of the nodes does not support CLUSTER SYNCSLOTS"
+    memory: "one of the nodes ran out of memory"
     stream: "the target received a malformed stream"
-    ownership: "slots or roles changed meanwhile"
+    ownership: "slot ownership or node roles changed during the migration"
     disconnected: "the connection was lost"
-    other: "the servers give no known reason"
+    other: "rcdoctor does not recognize the reported error"
 explain: |
   Valkey 9 (CLUSTER MIGRATESLOTS) and Redis 8.4 (CLUSTER MIGRATION) move slots by themselves, like a replica that syncs.
   If anything goes wrong both ends discard the attempt, and nothing is lost; Redis then tries again. Both record why;
   the end that aborted has more detail.
-  By hand: CLUSTER GETSLOTMIGRATIONS (Valkey) or CLUSTER MIGRATION STATUS ALL (Redis) on both nodes.
+  To check manually: CLUSTER GETSLOTMIGRATIONS (Valkey) or CLUSTER MIGRATION STATUS ALL (Redis) on both nodes.
 explains: [auth/logins-refused]
 evidence:
   - { source: "{reporter}, {age_seconds:duration} ago", text: "{text}" }
@@ -111,8 +111,8 @@ fix:
         run: CLUSTER MIGRATION CANCEL ID {task}
 cases:
   retrying:
-    impact: >-
-      the target keeps retrying, so the slots may still move at any time; until then their keys stay at the source
+    impact: "The target keeps retrying, so the migration may still complete at any time. Until then, the keys stay on
+      the source node."
 tests:
   - name: the target requires a password
     given:

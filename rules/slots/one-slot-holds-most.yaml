@@ -1,4 +1,4 @@
-title: One slot holds most keys of a master
+title: One slot holds most of a master's keys
 severity: warning
 applies: ">=3.0"
 for: cluster
@@ -12,14 +12,14 @@ sql: |
     -- Where each master has such a slot it is intended, as with redis-benchmark.
     AND (SELECT COUNT(*) FROM key_census AS o WHERE o.keys >= 1000 AND o.fullest_keys * 2 > o.keys) * 2
       <= (SELECT COUNT(*) FROM shard)
-message: "slot {slot} has {percent} % of all keys of {node:node} ({slot_keys:number}): their names share one hash tag"
-impact: "a slot can't be split: neither more shards nor a reshard takes load or memory off this node"
+message: "Slot {slot} holds {percent}% of the keys on {node:node} ({slot_keys:number} keys), because these keys share a
+  hash tag"
+impact: "A slot cannot be split, so adding shards or resharding cannot spread its load or memory usage."
 explain: |
   Only the text between the first braces of a name decides the slot, so keys with the same tag always stay together.
   Hash tags are for a few keys that must change together, one user's for example. A tag that all keys have turns the
-  cluster into one server.
-  In a capture, nearly every request for the slot has a tag; key names are not kept.
-  By hand: CLUSTER KEYSLOT for some keys; CLUSTER COUNTKEYSINSLOT.
+  cluster into one server. In a capture, nearly every request for the slot has a tag; key names are not kept.
+  To check manually: CLUSTER KEYSLOT for some keys; CLUSTER COUNTKEYSINSLOT.
 breaks: [memory, balance]
 explains: [slots/data-unbalanced, memory/volatile-policy-without-ttl, clients/cpu-saturated, traffic/memory-filled]
 replaces: [traffic/hash-tag]
@@ -36,12 +36,12 @@ fix:
       - text: A slot can't be split, so until then make sure that the node has enough memory.
 cases:
   capture:
-    title: One hash tag holds most of the requested keys
+    title: One hash tag receives a large share of the requests
     subjects: { slots: slots, node: node }
     parameters:
-      requests: { default: 1000, unit: "requests", meaning: "fewer of them say nothing about a share" }
-      rate: { default: 1000, unit: "requests/s", meaning: "what burdens no node, whatever its share" }
-      percent: { default: 25, unit: "%", meaning: "share of one tag from which it counts as too common" }
+      requests: { default: 1000, unit: "requests", meaning: "minimum number of requests in the capture" }
+      rate: { default: 1000, unit: "requests/s", meaning: "request rate below which a hash tag is considered harmless" }
+      percent: { default: 25, unit: "%", meaning: "share of requests at which a hash tag is reported" }
     sql: |
       SELECT s.slot AS slot, CAST(s.slot AS TEXT) AS slots, MIN(s.node) AS node, SUM(s.tagged) AS requests,
         SUM(s.tagged) * 100 / t.total AS percent
@@ -56,12 +56,11 @@ cases:
         -- A low rate does no harm, unless the node is full or the other masters get next to nothing.
         AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
           OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
-    message: >-
-      {percent} % of all requests with a key are for keys with a hash tag in slot {slot} of {node:node}:
-      {requests:plural(request)}
+    message: "Keys with a hash tag in slot {slot} on {node:node} receive {percent}% of all key requests
+      ({requests:plural(request)})"
     evidence:
       - { source: "{node:node}",
-          text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent} % of all" }
+          text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent}% of all" }
 tests:
   - name: all keys have one tag
     given:

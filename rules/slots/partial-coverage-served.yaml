@@ -11,8 +11,10 @@ sql: |
   JOIN config AS c ON c.node = i.node AND c.origin = 'live' AND c.name = 'cluster-require-full-coverage'
   WHERE c.value = 'no' AND i.state = 'ok' AND i.slots_ok < 16384 AND i.size > 0 AND i.slots_pfail = 0
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node reports|nodes report)} cluster_state:ok with {slots_ok} of 16384 slots"
-impact: "monitoring that looks at cluster_state sees nothing; clients get errors for the keys of {missing:plural(slot)}"
+message: "{nodes:plural(node reports|nodes report)} cluster_state:ok, although only {slots_ok} of 16384 slots are
+  served"
+impact: "Requests for keys in {missing:plural(slot)} fail, but monitoring that checks only cluster_state does not detect
+  the outage."
 explain: |
   cluster-require-full-coverage no means that nodes keep serving what they have while other slots are down. That is
   often right:
@@ -24,7 +26,7 @@ evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:ok, cluster_slots_ok:{slots_ok}" }
   - { node: node, config: cluster-require-full-coverage }
 falsepositives:
-  - "A failover is running (slots of a master that is only suspected)."
+  - "A failover is running (slots of a master that is only marked as PFAIL)."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:

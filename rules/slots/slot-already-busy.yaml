@@ -10,13 +10,13 @@ sql: |
   SELECT n.node AS node, n.slots_owned AS slots_owned, n.keys AS keys
   FROM node AS n
   WHERE n.state = 'answered' AND n.known_nodes = 1 AND n.slots_owned BETWEEN 1 AND 16383
-message: "{node:node} knows no other node, but claims {slots_owned:plural(slot)}"
-impact: "creating a cluster with it, or adding it to one, fails: slot is already busy, or the node is not empty"
+message: "{node:node} has not joined a cluster, but already claims {slots_owned:plural(slot)}"
+impact: "Adding the node to a new or existing cluster fails with an \"already busy\" or \"not empty\" error."
 explain: |
   CLUSTER ADDSLOTS was run on it by hand, an earlier attempt to create a cluster was interrupted, or it started with an
   old nodes.conf or dump: a node that finds keys in its data claims their slots. redis-cli --cluster create refuses such
   a node.
-  By hand: CLUSTER INFO says cluster_known_nodes:1 and cluster_slots_assigned above 0.
+  To check manually: CLUSTER INFO shows cluster_known_nodes:1 and cluster_slots_assigned above 0.
 explains: [slots/slot-multiple-owners, topology/orphaned-master]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_known_nodes:1, {slots_owned} slots, {keys} keys" }
@@ -25,7 +25,7 @@ falsepositives:
   - "A script is assigning slots right now."
 references: ["redis/redis#1952", "redis/redis#1085", "redis/redis#3154", "redis/redis#3904"]
 fix:
-  - title: "clear its leftover slots"
+  - title: "remove the leftover slot assignments from the node"
     risk: disruptive
     procedure: clear-foreign-node
   - advice:
@@ -39,12 +39,12 @@ fix:
         optional: true
 cases:
   reported:
-    title: A node that is not empty can't join a cluster
+    title: A node cannot join a cluster because it is not empty
     severity: error
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'not-empty'
-    message: "{node:node} has keys, or knows other nodes already"
+    message: "{node:node} cannot join the cluster, because it already contains keys or lists other nodes"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

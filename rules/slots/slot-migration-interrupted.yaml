@@ -21,13 +21,14 @@ sql: |
   -- The key counts are part of the key: a move that continues is another finding in the second scan.
   WHERE o.direction = 'migrating' AND o.partner_open = 1 AND o.keys_here IS NOT NULL AND o.keys_there IS NOT NULL
   GROUP BY o.node, o.peer_id
-message: "slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving"
-impact: "clients pay a second round trip for its keys (ASK), and multi-key commands on it fail with TRYAGAIN"
+message: "The migration of slot {slot} from {node:node} to {peer:node} has stalled: no keys are moving"
+impact: "Requests for migrated keys need an extra round trip (ASK redirect), and multi-key commands may fail with
+  TRYAGAIN."
 explain: |
-  Both halves of a move are open: the source is migrating, the target is importing. During a reshard that is normal, and
-  keys flow from one to the other. Here the key counts on both sides were the same two seconds later: whoever moved them
-  is gone, or is busy with one very big key.
-  By hand: CLUSTER COUNTKEYSINSLOT on both sides, twice.
+  The slot is open on both nodes: the source is migrating, the target is importing. During a reshard that is normal, and
+  keys flow from one to the other. Here the key counts on both sides were the same two seconds later: the tool that
+  migrated them has exited, or is busy with one very big key.
+  To check manually: CLUSTER COUNTKEYSINSLOT on both sides, twice.
 symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
 evidence:
@@ -38,7 +39,7 @@ falsepositives:
   - "A very big key is in transit, which takes seconds."
 references: ["redis/redis#1616", "redis/redis#3796", "redis/redis#5528"]
 fix:
-  - title: "finish the move: the remaining keys, then the slot itself"
+  - title: "migrate the remaining keys, then assign the slot to the target node"
     risk: disruptive
     procedure: finish-move
   - advice:
@@ -56,12 +57,11 @@ fix:
       - run: MIGRATE {peer.host} {peer.port} {KEY_NAME} 0 5000
 cases:
   many:
-    message: >-
-      {slot_count:number} slots are migrating from {node:node} to {peer:node}, but no keys are moving: {slots:slots}
+    message: "The migration of {slot_count:number} slots ({slots:slots}) from {node:node} to {peer:node} has stalled: no
+      keys are moving"
   migrate_disabled:
-    message: >-
-      slot {slot} is migrating from {node:node} to {peer:node}, but no keys are moving: MIGRATE is disabled there
-      (rename-command)
+    message: "The migration of slot {slot} from {node:node} to {peer:node} has stalled: MIGRATE is disabled on the
+      source node (rename-command)"
   reported:
     title: A slot migration is not finished
     key: [node, slots]
@@ -69,7 +69,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.slots AS slots, r.slot_count AS slot_count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slots-open'
-    message: "{slot_count:plural(slot is|slots are)} open on {node:node}: {slots:slots}"
+    message: "{slot_count:plural(slot is|slots are)} still in the migrating or importing state on {node:node}
+      ({slots:slots})"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

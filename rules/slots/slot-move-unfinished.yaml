@@ -13,16 +13,15 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   -- The source has let it go already, and the target was never told that it is its own.
   WHERE o.handed_over = 1 AND o.partner_open = 0 AND o.owner IS NULL
-message: "slot {slot} has no owner"
-cause: "its move from {peer:node} to {node:node} stopped before the target was told to own it"
-impact: >-
-  clients are redirected in a loop between the two: {peer:node} redirects to {node:node}, which still considers the
-  other the owner
+message: "Slot {slot} has no owner"
+cause: "its migration from {peer:node} to {node:node} stopped before CLUSTER SETSLOT NODE was run on the target"
+impact: "Clients are caught in a redirect loop, because {peer:node} and {node:node} each list the other node as the
+  owner."
 explain: |
-  The last step of moving a slot is CLUSTER SETSLOT with NODE and the id of the new owner, given to the target first,
-  then to the source. The target takes the slot with a new epoch, and that is what all others hear. Here only the source
-  got the command: it has dropped the slot, and nobody claims it.
-  By hand: the target still shows the slot as importing, the source doesn't show it at all.
+  The last step of moving a slot is CLUSTER SETSLOT with NODE and the ID of the new owner, given to the target first,
+  then to the source. The target takes the slot with a new epoch, and announces it to all other nodes. Here only the
+  source got the command: it has dropped the slot, and no node claims it.
+  To check manually: the target still shows the slot as importing, the source doesn't show it at all.
 breaks: [agreement, slot_owners, routing]
 explains: [slots/slot-owner-dropped, slots/slot-open-importing-only]
 evidence:

@@ -13,14 +13,15 @@ sql: |
   FROM slot_conflict AS c
   LEFT JOIN node AS n ON n.node = c.node
   LEFT JOIN node AS o ON o.node = c.other
-message: "{node:node} and {other:node} both claim {slot_count:plural(slot)}: {slots:slots}"
-impact: "both accept writes for these slots; one side's writes are lost when the conflict is resolved"
+message: "{node:node} and {other:node} both claim to own {slot_count:plural(slot)} ({slots:slots})"
+impact: "Both masters accept writes for these slots. The writes on one of them will be lost when the conflict is
+  resolved."
 explain: |
-  Each of the two has the slots in its own line of CLUSTER NODES. As soon as they hear each other the one with the lower
-  config epoch yields and drops the slots. If it persists, they do not hear each other (a partition, two clusters that
-  were merged), or their epochs are equal.
-  Before it is settled, check where the keys are: the higher epoch is right unless only the other one holds keys.
-  By hand: CLUSTER NODES on both, the lines marked myself.
+  Each of the two has the slots in its own line of CLUSTER NODES. As soon as they exchange messages, the master with the
+  lower config epoch yields and drops the slots. If it persists, they cannot communicate (a partition, two clusters that
+  were merged), or their epochs are equal. Before it is settled, check where the keys are: the higher epoch is right
+  unless only the other one holds keys.
+  To check manually: CLUSTER NODES on both, the lines marked myself.
 symptom_of: [agreement]
 explains: [slots/slot-view-disagreement, slots/keys-in-unowned-slot, traffic/moved-loop]
 replaces: [traffic/slot-claimed-twice]
@@ -37,7 +38,7 @@ references:
   - "redis/redis#1799"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "decide who owns the slots: the higher epoch, unless only the other holds keys"
+  - title: "assign the slots to the master with the higher config epoch, unless only the other master holds keys"
     risk: disruptive
     procedure: settle-owners
   - advice:
@@ -56,16 +57,15 @@ fix:
 cases:
   capture:
     parameters:
-      seconds: { default: 2, unit: "s", meaning: "time for which two may claim a slot while it moves" }
+      seconds: { default: 2, unit: "s", meaning: "time for which two masters may claim a slot during its migration" }
     sql: |
       SELECT c.node AS node, c.other AS other, c.slots AS slots, c.slot_count AS slot_count,
         c.config_epoch AS epoch, c.other_epoch AS other_epoch,
         CAST(c.seconds AS INTEGER) AS seconds, c.frame AS frame
       FROM bus_slot_claim AS c
       WHERE c.seconds >= :seconds
-    message: >-
-      {node:node} (epoch {epoch}) and {other:node} (epoch {other_epoch}) both claim {slot_count:plural(slot)}:
-      {slots:slots}, frame {frame}
+    message: "{node:node} (config epoch {epoch}) and {other:node} (config epoch {other_epoch}) both claim to own
+      {slot_count:plural(slot)} ({slots:slots}) in frame {frame}"
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "both claimed {slots} for {seconds:duration} at least: frame {frame}" }

@@ -1,4 +1,4 @@
-title: A slot is half open, importing but not migrating
+title: A slot is stuck in the importing state
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -19,25 +19,25 @@ sql: |
       SELECT 1 FROM open_slot AS a WHERE a.node = o.node AND a.direction = 'importing' LIMIT 200
     )) < 200
   GROUP BY o.node, o.peer_id, o.owner
-message: "slot {slot} on {node:node} is half open: importing from {peer:node}, which is not migrating it"
-impact: "keys of the slot on {node:node} are unreachable for clients; resharding stops at this slot"
+message: "Slot {slot} is stuck in the importing state on {node:node}: the source node {peer:node} is not migrating it"
+impact: "Clients cannot access any keys that were already migrated to {node:node}, and resharding is blocked."
 explain: |
   To move a slot, the target is set to importing and the source to migrating. Then the keys are moved one by one. While
-  both halves are open, the source redirects clients to the target with ASK, so keys that have moved are still found.
-  Here only the importing half is left. The owner knows of no move and never redirects, so keys already on the
+  both states are set, the source redirects clients to the target with ASK, so keys that have moved are still found.
+  Here only the importing state is left. The owner is not migrating the slot and never redirects, so keys already on the
   importing node are there but invisible. This is what an interrupted reshard leaves behind; redis-trib.rb with a recent
   Ruby gem aborts like this at the first slot that holds a key.
-  By hand: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER
-  COUNTKEYSINSLOT there tells whether it holds keys. With none, closing it changes nothing else.
+  To check manually: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER
+  COUNTKEYSINSLOT there shows whether it holds keys. If it holds none, clearing the state has no other effect.
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}-<-{peer_id}]" }
-  - { source: "{peer:node} CLUSTER NODES", text: "nothing about slot {slot}" }
+  - { source: "{peer:node} CLUSTER NODES", text: "no migration state for slot {slot}" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
   - "A reshard is running: both sides are open, or one of them for an instant at the start and the end."
-  - "The other side could not be asked, so nobody knows whether it is open."
-  - "The other side is gone from the cluster: that needs another remedy."
+  - "The other side could not be queried, so its slot state is unknown."
+  - "The other side was removed from the cluster: that needs another remedy."
   - "A replica only repeats what its master shows."
 references:
   - "redis/redis#5270"
@@ -45,7 +45,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "close the slot if this node holds none of its keys"
+  - title: "clear the importing state if the target node holds no keys in the slot"
     risk: safe
     procedure: close-open-slot
   - advice:
@@ -67,9 +67,8 @@ fix:
         if: not slot_count = 1
 cases:
   many:
-    message: >-
-      {slot_count:number} slots on {node:node} are half open, importing from {peer:node}, which is not migrating them:
-      {slots:slots}
+    message: "{slot_count:number} slots ({slots:slots}) are stuck in the importing state on {node:node}: the source node
+      {peer:node} is not migrating them"
 tests:
   - name: the importing half is left over
     given:

@@ -1,4 +1,4 @@
-title: A slot is half open, migrating but not importing
+title: A slot is stuck in the migrating state
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -14,32 +14,31 @@ sql: |
   JOIN node AS n ON n.node = o.node AND n.role = 'master'
   WHERE o.direction = 'migrating' AND o.partner_open = 0 AND o.peer IS NOT NULL
   GROUP BY o.node, o.peer_id
-message: "slot {slot} on {node:node} is half open: migrating to {peer:node}, which is not importing it"
-impact: >-
-  requests for keys missing here get ASK and then fail at {peer:node}; resharding and redis-cli --cluster fix stop at
-  this slot
+message: "Slot {slot} is stuck in the migrating state on {node:node}: the target node {peer:node} is not importing it"
+impact: "Requests for keys that are not on the source node are redirected (ASK) to {peer:node} and fail there.
+  Resharding and redis-cli --cluster fix are blocked."
 explain: |
-  During a move the source is migrating and the target importing. The source sends clients that ask for a key it no
-  longer has to the target with ASK. Here only the source is open, so the target sends these clients back. Usually the
-  program that moved the slot died, or CLUSTER SETSLOT was run on one side only. It does not resolve by itself.
-  By hand: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on that line
-  only, so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides tells where the keys are.
+  During a slot migration the source is migrating and the target importing. The source sends clients that ask for a key
+  it no longer has to the target with ASK. Here only the source is open, so the target sends these clients back. Usually
+  the tool that migrated the slot crashed, or CLUSTER SETSLOT was run on one side only. It does not resolve by itself.
+  To check manually: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on
+  that line only, so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides shows where the keys are.
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
-  - { source: "{peer:node} CLUSTER NODES", text: "nothing about slot {slot}" }
+  - { source: "{peer:node} CLUSTER NODES", text: "no migration state for slot {slot}" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
   - "A reshard is running: both sides are open, or one of them for an instant at the start and the end."
-  - "The other side could not be asked, so nobody knows whether it is open."
-  - "The other side is gone from the cluster: that needs another remedy."
+  - "The other side could not be queried, so its slot state is unknown."
+  - "The other side was removed from the cluster: that needs another remedy."
   - "A replica only repeats what its master shows."
 references:
   - "redis/redis#5270"
   - "https://redis.io/docs/latest/commands/cluster-setslot/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "close the slot if the other side holds none of its keys"
+  - title: "clear the migrating state if the target node holds no keys in the slot"
     risk: safe
     procedure: close-open-slot
   - advice:
@@ -56,9 +55,8 @@ fix:
         if: not slot_count = 1
 cases:
   many:
-    message: >-
-      {slot_count:number} slots on {node:node} are half open, migrating to {peer:node}, which is not importing them:
-      {slots:slots}
+    message: "{slot_count:number} slots ({slots:slots}) are stuck in the migrating state on {node:node}: the target node
+      {peer:node} is not importing them"
 tests:
   - name: somebody set one side only
     given:

@@ -1,4 +1,4 @@
-title: A slot is half open toward a node that is gone
+title: A slot migration is stuck because a node is down or was removed
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -16,23 +16,24 @@ sql: |
   LEFT JOIN member AS m ON m.id = o.peer_id
   WHERE o.peer IS NULL OR p.state = 'refused' OR (m.answered = 0 AND m.fail_votes * 2 > m.observers)
   GROUP BY o.node, o.peer_id, o.direction, o.owner
-message: "slot {slot} on {node:node} is {direction}, and the other side, {peer_id}, is gone"
-impact: "keys that had moved are unreachable, and resharding stops at this slot"
+message: "Slot {slot} is stuck in the {direction} state on {node:node}: the other node in the migration ({peer_id}) is
+  down or was removed"
+impact: "Clients cannot access the keys that were already migrated, and resharding is blocked."
 explain: |
-  A slot was being moved when the other node died or was removed. redis-cli --cluster fix refuses to touch it. What to
+  A slot was being moved when the other node failed or was removed. redis-cli --cluster fix refuses to touch it. What to
   do depends on where the keys are: those that were already moved are on the dead node.
-  By hand: the end of the node's own line in CLUSTER NODES shows the slot in square brackets.
+  To check manually: the end of the node's own line in CLUSTER NODES shows the slot in square brackets.
 symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id} ({peer})" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}" }
 falsepositives:
-  - "The other side is alive and refuses rcdoctor's password: then it is not gone."
+  - "The other side is alive and rejects rcdoctor's password: then it is not down."
   - "A failover of the other side is running."
 references: ["redis/redis#6339", "valkey-io/valkey#245"]
 fix:
-  - title: "close the slot if no key had moved"
+  - title: "abort the migration if no keys were migrated"
     risk: safe
     procedure: close-orphaned-slot
   - advice:
@@ -52,8 +53,8 @@ fix:
         if: [not peer, not slot_count = 1]
 cases:
   many:
-    message: >-
-      {slot_count:number} slots on {node:node} are {direction}, and the other side, {peer_id}, is gone: {slots:slots}
+    message: "{slot_count:number} slots ({slots:slots}) are stuck in the {direction} state on {node:node}: the other
+      node in the migration ({peer_id}) is down or was removed"
 tests:
   - name: the target was removed
     given:

@@ -1,4 +1,4 @@
-title: An owner no longer claims slots that all others assign to it
+title: A master no longer claims slots that the other nodes assign to it
 severity: critical
 fix_kind: repair
 client_effect: slots_down
@@ -12,27 +12,28 @@ sql: |
     CAST(d.slots AS INTEGER) AS first_slot,
     MAX(CAST(d.slots AS INTEGER), -CAST(LTRIM(d.slots, '0123456789') AS INTEGER)) AS last_slot
   FROM slot_disowned AS d
-message: >-
-  {node:node} does not claim {slot_count:plural(slot)} ({slots:slots}) that {observers:plural(other node assigns|other
-  nodes assign)} to it
-impact: "keys in these slots get CLUSTERDOWN or a redirect loop; no other node has them"
+message: "{node:node} no longer claims {slot_count:plural(slot)} ({slots:slots}), but
+  {observers:plural(other node still lists|other nodes still list)} it as the
+  owner"
+impact: "No node serves these slots. Requests for them fail with CLUSTERDOWN or a redirect loop."
 explain: |
   Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair was interrupted. The owner dropped the slots in its own
-  view; the others heard nothing, because a node announces what it has and not what it gave up. It stays like this until
-  somebody acts.
-  redis-cli --cluster check says only that nodes do not agree, and its fix would give the slots to a random node.
-  By hand: the slots are missing from the "myself" line of this node and present in its line on all others.
+  view; the other nodes were not notified, because a node announces only the slots that it owns. This does not resolve
+  by itself. redis-cli --cluster check shows only that nodes do not agree, and its fix would give the slots to a random
+  node.
+  To check manually: the slots are missing from the "myself" line of this node and present in its line on all other
+  nodes.
 breaks: [agreement, slot_owners]
 explains: [slots/keys-in-unowned-slot]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "{slots} belong to {node}" }
-  - { source: "{node:node} CLUSTER NODES, own line", text: "without {slots}; it holds {keys} keys of them" }
+  - { source: "{node:node} CLUSTER NODES, own line", text: "without {slots}; it holds {keys} keys in these slots" }
 falsepositives:
   - "A reshard or failover is running: another node claims the slots."
   - "No node lists an owner for the slots: that is slot-uncovered."
 references: ["redis/redis#2055", "redis/redis#9463"]
 fix:
-  - title: "make the owner claim its slots again"
+  - title: "assign the slots to their previous owner again"
     risk: safe
     procedure: reclaim-slots
   - advice:

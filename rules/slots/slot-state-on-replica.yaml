@@ -1,4 +1,4 @@
-title: A replica shows an open slot that its master does not
+title: A replica has a stale slot migration state
 severity: warning
 applies: ">=7.2"
 key: [node, slot]
@@ -10,15 +10,15 @@ sql: |
   JOIN member AS m ON m.node = o.node AND m.role = 'replica'
   JOIN node AS n ON n.node = m.master AND n.state = 'answered' AND n.role = 'master'
   WHERE NOT EXISTS (SELECT 1 FROM open_slot AS p WHERE p.node = m.master AND p.slot = o.slot)
-message: "{node:node} shows slot {slot} as {direction}, but its master {master:node} does not"
-impact: "if this replica takes over, the slot is half open"
+message: "The replica {node:node} lists slot {slot} as {direction}, but its master {master:node} does not"
+impact: "If this replica is promoted, the slot will be stuck in an unfinished migration."
 explain: |
   Since Valkey 8 the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end
   of one keeps the slot open. Its master is right.
-  By hand: compare the ends of their own lines in CLUSTER NODES.
+  To check manually: compare the ends of their own lines in CLUSTER NODES.
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id}" }
-  - { source: "{master:node} CLUSTER NODES", text: "nothing about slot {slot}" }
+  - { source: "{master:node} CLUSTER NODES", text: "no migration state for slot {slot}" }
 falsepositives:
   - "A reshard is running: the replica is a moment behind."
   - "The master shows it too: then the problem is on the master."

@@ -1,4 +1,4 @@
-title: Slots have no owner
+title: Some slots have no owner
 severity: critical
 fix_kind: repair
 client_effect: slots_down
@@ -15,28 +15,25 @@ sql: |
   -- One row for all gaps, with the owner of the largest.
   GROUP BY '' HAVING MAX(g.slot_count) > 0
 message: "{slot_count:plural(slot has|slots have)} no owner: {slots:slots}"
-impact: >-
-  keys of these slots can be neither read nor written; unless cluster-require-full-coverage is no, the whole cluster
-  answers CLUSTERDOWN
+impact: "Keys in unassigned slots cannot be read or written. With cluster-require-full-coverage yes (the default), the
+  entire cluster replies with CLUSTERDOWN."
 explain: |
-  A cluster divides all keys into 16384 slots, and each slot must belong to one master. No node lists these
-  slots, so no node may serve them. By default one missing slot is enough to stop the whole cluster, because
-  cluster-require-full-coverage is yes.
-  Slots lose their owner when a reshard or CLUSTER DELSLOTS is interrupted, or when a master with its slots is
-  forgotten.
-  The keys are not necessarily gone: a master keeps the keys of a slot that it no longer claims. So the slot must go
-  back to the node that holds its keys. Giving it to any other node hides them.
-  In a capture the slots are missing from the bus messages of all live masters, as they also are while a failed master
-  has no successor, or clients get "CLUSTERDOWN Hash slot not served".
-  By hand: CLUSTER INFO says cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on each
-  master tells which of them holds keys of the slot.
+  A cluster divides all keys into 16384 slots, and each slot must belong to one master. No node lists these slots, so no
+  node may serve them. By default one missing slot is enough to stop the whole cluster, because
+  cluster-require-full-coverage is yes. Slots lose their owner when a reshard or CLUSTER DELSLOTS is interrupted, or
+  when a master with its slots is forgotten. The keys are not necessarily lost: a master keeps the keys of a slot that
+  it no longer claims. So the slot must go back to the node that holds its keys. Assigning it to any other node hides
+  them. In a capture the slots are missing from the bus messages of all live masters, as they also are while a failed
+  master has no successor, or clients get "CLUSTERDOWN Hash slot not served".
+  To check manually: CLUSTER INFO shows cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on
+  each master shows which of them holds keys of the slot.
 symptom_of: [slot_owners]
 breaks: [service]
 explains: [slots/partial-coverage-served, slots/keys-in-unowned-slot, operations/manual-slot-edit-in-history]
 replaces: [traffic/slots-uncovered, traffic/slot-not-served]
 evidence:
-  - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: in nobody's list" }
-  - { source: "best evidence for an owner ({owner_reason})", text: "{owner}" }
+  - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: not assigned to any node" }
+  - { source: "most likely owner ({owner_reason})", text: "{owner}" }
 falsepositives:
   - "The cluster is being created by hand right now."
   - "An owner that is down still owns its slots: that is shard-down or node-down."
@@ -47,7 +44,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "give the slots back to the node that the evidence names"
+  - title: "assign the slots to their most likely previous owner"
     risk: disruptive
     procedure: add-uncovered-slots
   - advice:
@@ -78,8 +75,8 @@ cases:
       JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
       WHERE c.known_nodes > 1
       HAVING MAX(c.slots_assigned) = 0
-    message: "the nodes have met, but none has slots"
-    impact: "every command that names a key is answered with CLUSTERDOWN"
+    message: "The nodes have joined the cluster, but no slots have been assigned"
+    impact: "All commands that access a key fail with CLUSTERDOWN."
     evidence: [{ source: "{node:node} CLUSTER INFO", text: "cluster_slots_assigned:0" }]
     fix_kind: repair
     fix:
@@ -96,11 +93,10 @@ cases:
       FROM bus_coverage AS c
       -- Only if every master that any node names was heard.
       WHERE c.missing_count > 0 AND c.unheard = 0 AND c.masters > 0
-    message: >-
-      {slot_count:plural(slot belongs|slots belong)} to no live master: {slots:slots} ({masters:plural(master)} heard,
-      frame {frame})
+    message: "{slot_count:plural(slot is|slots are)} not owned by any live master: {slots:slots} (based on messages from
+      {masters:plural(master)}, frame {frame})"
     evidence:
-      - { source: "the messages of {masters:plural(master)}", text: "nobody claims {slots}: frame {frame}" }
+      - { source: "the messages of {masters:plural(master)}", text: "no node claims {slots}: frame {frame}" }
     fix:
       - advice:
           - text: If the master of these slots is down, start it.
@@ -121,9 +117,8 @@ cases:
             AND c.last_frame > e.last_frame
         )
       GROUP BY e.node
-    message: >-
-      {node:node} knows no owner for slots that clients ask for: {count:plural(refusal)} for {clients:plural(client)},
-      first in frame {first_frame}
+    message: "{node:node} rejected {count:plural(request)} from {clients:plural(client)} because the requested slots
+      have no owner (first in frame {first_frame})"
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN Hash slot not served: first in frame {first_frame}" }
     fix:
@@ -138,7 +133,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slots-uncovered'
-    message: "not all slots have a master that {node:node} knows and reaches"
+    message: "{node:node} reports that some slots are unassigned or belong to an unreachable master"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -152,7 +147,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.slots AS slots, r.slot_count AS slot_count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slots-unlisted'
-    message: "{slot_count:plural(slot)} without an owner, unless the reply was cut: {slots:slots}"
+    message: "{slot_count:plural(slot has|slots have)} no owner ({slots:slots}), unless the pasted output is incomplete"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -168,8 +163,8 @@ cases:
       -- The latest map counts, and a cluster that is being created gets its slots afterwards.
       HAVING m.covered_slots < 16384 AND MAX(m.last_frame) > (
         SELECT COALESCE(MAX(c.last_frame), 0) FROM traffic_command AS c WHERE c.command LIKE 'CLUSTER ADDSLOTS%')
-    message: >-
-      {node:node} gives {client} a slot map in which {slot_count:plural(slot has|slots have)} no owner: frame {frame}
+    message: "{node:node} sent the client {client} a slot map in which {slot_count:plural(slot has|slots have)} no owner
+      (frame {frame})"
     evidence:
       - { source: "{node:node} to {client}", text: "CLUSTER SLOTS or SHARDS: frame {frame}" }
     fix:

@@ -1,4 +1,4 @@
-title: A node disagrees with the owner about who owns slots
+title: Nodes disagree about slot ownership
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -14,14 +14,14 @@ sql: |
   LEFT JOIN node AS n ON n.node = d.owner
   WHERE NOT EXISTS (SELECT 1 FROM unknown_member AS u WHERE u.observer = d.observer AND u.node = d.owner)
   GROUP BY d.observer, d.owner
-message: "{observer:node} does not assign {slots:slots} to {owner:node}, which claims them"
-impact: "clients that ask {observer:node} are sent to the wrong node or refused, and may hit a redirect loop"
+message: "{owner:node} claims slots {slots:slots}, but {observer:node} does not list it as their owner"
+impact: "Requests to {observer:node} for these slots are rejected or redirected to the wrong node, possibly in a loop."
 explain: |
   The owner of a slot announces it with each ping, and all nodes accept that unless they know a claim with a higher
-  config epoch. Here a node sticks to another owner, or to none, after more than one round of gossip. Usually its epoch
-  for the other owner is higher or equal, so it does not believe the true one. Raising the owner's epoch settles it.
-  redis-cli --cluster check says only "Nodes don't agree about configuration".
-  By hand: compare CLUSTER SLOTS of the two nodes.
+  config epoch. Here a node still lists another owner, or none, after more than one round of gossip. Usually its epoch
+  for the other owner is higher or equal, so it ignores the claim of the real owner. Raising the owner's epoch settles
+  it. redis-cli --cluster check shows only "Nodes don't agree about configuration".
+  To check manually: compare CLUSTER SLOTS of the two nodes.
 symptom_of: [agreement]
 explains: [operations/manual-slot-edit-in-history]
 evidence:
@@ -32,7 +32,7 @@ falsepositives:
   - "The node does not know the owner at all: that is membership-asymmetric."
 references: ["redis/redis#3776", "redis/redis#2969", "redis/redis#12336", "redis/redis#10729"]
 fix:
-  - title: "give the owner a new epoch, and tell the nodes that disagree"
+  - title: "assign a new config epoch to the owner, and update the nodes that disagree"
     risk: disruptive
     procedure: settle-owners
   - advice:
@@ -51,8 +51,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'views-differ'
-    message: "some nodes disagree with {node:node} about who owns slots"
-    impact: "clients may be sent to the wrong node"
+    message: "Some nodes disagree with {node:node} about slot ownership"
+    impact: "Clients may be redirected to the wrong node."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

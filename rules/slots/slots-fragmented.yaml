@@ -9,10 +9,9 @@ sql: |
   FROM shard AS s
   -- Each range is a row in every answer to CLUSTER SLOTS.
   WHERE s.ranges > 50
-message: "the {slot_count:plural(slot)} of {node:node} are in {ranges} ranges"
-impact: >-
-  CLUSTER SLOTS replies, CLUSTER NODES replies and nodes.conf grow, and with them the work of every client that
-  refreshes its map
+message: "The {slot_count:plural(slot)} of {node:node} are split into {ranges} separate ranges"
+impact: "CLUSTER SLOTS and CLUSTER NODES replies are larger, so clients take longer to refresh their slot
+  map."
 explain: |
   Many small reshards leave slots scattered. It does no harm to data, but a client library reads the whole map when it
   connects and after a MOVED.

@@ -14,11 +14,11 @@ sql: |
   -- A fifth more than an equal share. redis-cli moves slots from 2 % on, which is hardly worth a reshard.
   HAVING MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
-message: "{most:node} owns {most_slots:plural(slot)}; an equal share would be {share}"
-impact: "it carries more keys and load than the others, and fills up first"
+message: "{most:node} owns {most_slots:plural(slot)}, compared with {share} per master in an even distribution"
+impact: "This master gets more keys and load than the other masters, and will run out of memory first."
 explain: |
   Keys fall into slots evenly, so a master's share of the slots is its share of data and work, hash tags aside.
-  By hand: redis-cli --cluster info.
+  To check manually: redis-cli --cluster info.
 breaks: [memory]
 evidence:
   - { source: "CLUSTER NODES", text: "{most} {most_slots}, {least} {least_slots}" }
@@ -27,7 +27,7 @@ falsepositives:
   - "Masters of different sizes, weighted on purpose."
 references: ["redis/redis#2566", "redis/redis#4941"]
 fix:
-  - title: "give every master an equal share of the slots"
+  - title: "rebalance the slots evenly across the masters"
     risk: disruptive
     procedure: share-slots
   - advice:

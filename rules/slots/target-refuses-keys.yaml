@@ -1,4 +1,4 @@
-title: The target of a slot migration refuses the keys
+title: The target of a slot migration rejects the keys
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -12,26 +12,24 @@ sql: |
   JOIN node AS t ON t.node = o.node
   JOIN node AS s ON s.node = o.peer AND s.rdb_version > t.rdb_version
   GROUP BY o.node
-message: "{target:node} ({version}) can't read the keys of {source:node} ({source_version})"
-cause: "their RDB format is too new for it"
-impact: "slot {slot} stays open, and every attempt to move it fails"
+message: "{target:node} ({version}) cannot import keys from {source:node} ({source_version})"
+cause: "the RDB format of the source is too new for the target"
+impact: "Every attempt to migrate slot {slot} fails, so the migration stays unfinished."
 words:
   reason:
     busy_key: "the target already has the key"
     memory: "the target has reached maxmemory"
     login: "the target requires a password"
     io: "the target is unreachable, or a key is too large for the timeout"
-    other: "the target refuses the keys"
+    other: "the target rejects the keys"
 explain: |
   A reshard moves keys with MIGRATE: the source connects to the target as a client, and sends each key with
-  RESTORE-ASKING. Tools stop at the first error and leave the slot open on both nodes. The target's reply tells why.
+  RESTORE-ASKING. Tools stop at the first error and leave the slot open on both nodes. The target's reply shows why.
   "DUMP payload version or checksum are wrong": the RDB format of the source is too new. Slots can move to newer
-  servers, but not back.
-  NOAUTH, WRONGPASS, NOPERM: MIGRATE needs a login (AUTH, or AUTH2 with a user since 6.0) that may run RESTORE.
-  redis-trib.rb sends none, and redis-cli before 6.0 no user.
-  BUSYKEY: both sides hold a key of that name, usually because an earlier move was interrupted between the copy and the
-  deletion.
-  By hand: failed_calls of migrate in INFO commandstats of the source, and INFO errorstats of the target.
+  servers, but not back. NOAUTH, WRONGPASS, NOPERM: MIGRATE needs credentials (AUTH, or AUTH2 since 6.0) of a user that
+  may run RESTORE. redis-trib.rb sends none, and redis-cli before 6.0 no user. BUSYKEY: both sides hold a key of that
+  name, usually because an earlier migration was interrupted between the copy and the deletion.
+  To check manually: failed_calls of migrate in INFO commandstats of the source, and INFO errorstats of the target.
 breaks: [migration]
 explains: [slots/slot-open-migrating-only, auth/logins-refused, slots/slot-move-unfinished, clients/commands-refused,
   memory/oom-noeviction]
@@ -57,7 +55,7 @@ fix:
         rcdoctor: fix {source}
 cases:
   login:
-    title: Keys can't be moved, because MIGRATE does not log in to the target
+    title: A slot migration is stuck because MIGRATE cannot authenticate
     severity: warning
     sql: |
       SELECT o.node AS source, o.peer AS target, 'login' AS reason, COUNT(*) AS slots, MIN(o.slot) AS slot,
@@ -68,10 +66,10 @@ cases:
       JOIN error_stat AS e ON e.node = o.peer AND e.error IN ('NOAUTH', 'WRONGPASS', 'NOPERM') AND e.count > 0
       WHERE o.direction = 'migrating' AND o.keys_here IS NOT 0
       GROUP BY o.node, o.peer
-    message: >-
-      MIGRATE from {source:node} to {target:node} failed {failed} times, and the target refuses logins ({errors}); slot
-      {slot} is still open
-    impact: "the reshard can't continue: {slots:plural(slot stays|slots stay)} half moved"
+    message: "The migration of slot {slot} is stuck: MIGRATE from {source:node} to {target:node} failed {failed} times,
+      and the target reports authentication or permission errors
+      ({errors})"
+    impact: "Resharding cannot continue, and {slots:plural(slot remains|slots remain)} partially migrated."
     evidence:
       - { source: "{source:node} INFO commandstats", text: "migrate failed_calls={failed}" }
       - { node: target, info: errorstat_NOAUTH }
@@ -82,7 +80,7 @@ cases:
           - text: Finish the migration as a user that may run RESTORE on the target. Review the plan first.
             rcdoctor: fix {source}
   busy_key:
-    title: Keys could not be moved, because they already exist on the target
+    title: A slot migration is stuck because keys already exist on the target
     severity: warning
     subjects: [target]
     sql: |
@@ -91,8 +89,9 @@ cases:
       JOIN open_slot AS o ON o.node = e.node AND o.direction = 'importing'
       WHERE e.error = 'BUSYKEY' AND e.count > 0
       GROUP BY e.node
-    message: "{target:node} has refused {count:plural(key)} with BUSYKEY, and slot {slot} is still open"
-    impact: "the reshard stops at these keys; two copies of them exist"
+    message: "The migration of slot {slot} is stuck: the target {target:node} rejected {count:plural(key)} that it
+      already has (BUSYKEY)"
+    impact: "Resharding cannot continue while these keys exist on both nodes."
     evidence:
       - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
     fix:
@@ -114,12 +113,13 @@ cases:
       -- The last attempt failed.
       WHERE e.command = 'MIGRATE' AND e.last_frame >= c.last_frame
       GROUP BY e.node
-    message: >-
-      {source:node} can't migrate keys: {reason} ({code}); {count:plural(attempt)}, first in frame {first_frame}
-    impact: "the slot stays half moved: clients get ASK, and commands with several keys fail with TRYAGAIN"
+    message: "MIGRATE on {source:node} failed with {code} because {reason} ({count:plural(attempt)}, first in frame
+      {first_frame})"
+    impact: "The slot remains partially migrated. Clients get ASK redirects, and multi-key commands may fail with
+      TRYAGAIN."
     evidence:
-      - { source: "{source:node}", text: "MIGRATE answered with an error: first in frame {first_frame}" }
-      - { source: "{target:node}", text: "RESTORE-ASKING answered -{code}" }
+      - { source: "{source:node}", text: "MIGRATE returned an error: first in frame {first_frame}" }
+      - { source: "{target:node}", text: "RESTORE-ASKING returned -{code}" }
     fix:
       - advice:
           - text: Raise maxmemory on the target, or free memory there.

@@ -1,4 +1,4 @@
-title: A master was started with the data of another
+title: A master was started with the data file of another master
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -30,23 +30,23 @@ sql: |
   SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
-message: "the data of {node:node} had keys of {slots:plural(slot)} that belong to other masters"
+message: "{node:node} loaded keys in {slots:plural(slot)} that belong to other masters"
 cause: "{how}"
-impact: "clients look for these keys elsewhere and don't find them, though none is lost"
+impact: "Clients cannot find these keys, because requests go to the masters that own the slots."
 words:
   how:
-    swapped: "each has the data file of the other: they were swapped"
-    foreign: "it was started with the data file of another server"
-    deleted: "it deleted them at startup"
+    swapped: "the data files of two masters were swapped"
+    foreign: "the node was started with the data file of another server"
+    deleted: "the node deleted these keys at startup"
 explain: |
   A node's slots are in its nodes.conf, its keys in the RDB or AOF beside it. If a restore or a copy puts the files of
-  one master into the folder of another, each starts with keys that no client looks for there. From 5.0 to 7.0 servers
-  then mark thousands of slots as importing.
-  By hand: CLUSTER COUNTKEYSINSLOT on each for a slot of the other.
+  one master into the directory of another, each starts with keys that no client looks for there. From 5.0 to 7.0
+  servers then mark thousands of slots as importing.
+  To check manually: CLUSTER COUNTKEYSINSLOT on each for a slot of the other.
 explains: [slots/slot-open-importing-only, slots/keys-in-unowned-slot, slots/slot-view-disagreement,
   persistence/data-lost]
 evidence:
-  - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of others" }
+  - { source: "{node:node} CLUSTER COUNTKEYSINSLOT or log", text: "keys in {slots:plural(slot)} of other masters" }
 falsepositives:
   - "Keys that an interrupted reshard left behind: these span few slots."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]

@@ -1,4 +1,4 @@
-title: Two running servers have the same node id
+title: Two running servers have the same node ID
 severity: critical
 fix_kind: repair
 applies: ">=3.0"
@@ -12,13 +12,15 @@ sql: |
   FROM broken_connection AS c
   JOIN probe AS p ON p.node = c.target AND p.result = 'clone'
   WHERE c.result = 'clone'
-message: "{node:node} and {clone:node} have the same node id"
-cause: "one is a copy of the other"
-impact: "the cluster treats them as one node that keeps moving: clients are sent to either one, and their data diverges"
+message: "{node:node} and {clone:node} have the same node ID"
+cause: "one server was cloned from the other, including its nodes.conf"
+impact: "The cluster treats both servers as one node. Clients are redirected to either server, so their datasets
+  diverge."
 explain: |
-  A node is known by the id in its nodes.conf, not by its address. Copying a machine, an image or a data folder copies
-  the id, too. Both servers then use the same identity on the bus, and the others believe whoever spoke last.
-  By hand: CLUSTER MYID is the same on both, run_id in INFO server is not.
+  A node is known by the ID in its nodes.conf, not by its address. Copying a host, an image or a data directory copies
+  the ID, too. Both servers then use the same node ID on the cluster bus, and the other nodes keep the address of the
+  most recent sender.
+  To check manually: CLUSTER MYID is the same on both, run_id in INFO server is not.
 breaks: [address]
 explains: [replication/rogue-replica, network/address-lost, topology/node-identity-lost,
   topology/config-epoch-collision, network/announce-ip-wrong, network/announce-bus-port-wrong, topology/node-down,
@@ -34,7 +36,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "give each server a new id, if all of them are empty"
+  - title: "assign a new node ID to each server, if all of them are empty"
     risk: disruptive
     procedure: reset-clones
   - advice:
@@ -60,7 +62,8 @@ cases:
         -- Two nodes that claim one address confuse the others in the same way.
         AND NOT EXISTS (SELECT 1 FROM address_claim AS a WHERE a.address = n.node AND a.own = 1 AND a.id <> n.id)
       GROUP BY n.node
-    message: "{node:node} and another server have the same node id: one is a copy of the other"
+    message: "{node:node} and another server have the same node ID: one server was cloned from the other, including its
+      nodes.conf"
     evidence:
       - { source: "{file}", text: "{text} ({times}x)" }
       - { node: node, info: run_id }
@@ -71,12 +74,12 @@ cases:
       FROM bus_collision AS c
       WHERE c.kind = 'node_id'
     evidence:
-      - { source: "the cluster bus, {at}", text: "messages of {id} from {node} and {clone} in turn: frame {frame}" }
+      - { source: "the cluster bus, {at}", text: "messages of {id} from {node} and {clone} alternately: frame {frame}" }
     breaks: [bus, election, slot_owners, routing]
     explains: [topology/config-epoch-collision, traffic/moved-loop, network/announce-ip-wrong,
       replication/full-sync-loop]
 tests:
-  - name: a machine was copied
+  - name: a host was copied
     given:
       broken_connection: [{ target: "h:7000", layer: address, result: clone }]
       probe: [{ kind: announced-address, node: "h:7000", target: "i:7000", result: clone, detail: aa }]
@@ -93,7 +96,7 @@ tests:
         - { kind: address-changed, subject_id: aa, recent_count: 207, age_seconds: 0 }
         - { kind: address-changed, subject_id: bb, recent_count: 1, age_seconds: 0 }
     expect: [{ node: "h:1", case: logged, times: 207 }]
-  - name: in a capture, a cloned machine
+  - name: in a capture, a cloned host
     given:
       bus_collision: [{ kind: node_id, node: "h1:7001", id: a1, other_node: "h9:7001", since_frame: 7 }]
     expect: [{ case: capture, id: a1, node: "h1:7001", clone: "h9:7001", frame: 7 }]

@@ -1,4 +1,4 @@
-title: The cluster refuses clients
+title: Nodes reject requests with CLUSTERDOWN
 severity: critical
 client_effect: cluster_down
 applies: ">=3.0"
@@ -14,12 +14,12 @@ sql: |
   -- No client is sent to a node that is alone.
   WHERE c.state = 'fail' AND c.known_nodes > 1
   HAVING COUNT(*) > 0
-message: "clients of {nodes:plural(node)} get CLUSTERDOWN: no rule knows the cause"
-impact: "commands that name a key fail there"
+message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN. The cause could not be determined"
+impact: "All commands that access a key fail on the affected nodes."
 explain: |
   A node refuses every command with a key while its cluster_state is fail. This finding appears only if no other error
-  accounts for that, so that a cluster which serves nobody is never called healthy.
-  By hand: CLUSTER INFO on each node.
+  accounts for that, so that a cluster that is down is never reported as healthy.
+  To check manually: CLUSTER INFO on each node.
 symptom_of: [slot_owners]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:fail, cluster_slots_assigned:{assigned}" }

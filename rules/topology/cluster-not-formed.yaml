@@ -1,4 +1,4 @@
-title: The nodes run in cluster mode, but no cluster has been formed
+title: The nodes run in cluster mode, but no cluster has been created
 severity: error
 fix_kind: repair
 client_effect: cluster_down
@@ -19,30 +19,31 @@ sql: |
     ORDER BY n.host, n.port
   ) AS a
   HAVING SUM(COALESCE(a.cluster_enabled = 1 AND a.known_nodes = 1 AND a.slots_owned = 0, 0)) = COUNT(*)
-message: "no cluster yet: {nodes:plural(node)} in cluster mode, unknown to each other and without slots"
-impact: "every command that names a key is answered with CLUSTERDOWN Hash slot not served"
+message: "No cluster has been created yet: {nodes:plural(node)} run in cluster mode, but they have not joined each other
+  and own no slots"
+impact: "All commands that access a key fail with \"CLUSTERDOWN Hash slot not served\"."
 explain: |
-  cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it generates an id, knows no other
+  cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it generates an ID, knows no other
   node and owns no slots. A cluster is formed when the nodes are introduced to each other (CLUSTER MEET), the 16384
   slots are divided among the masters (CLUSTER ADDSLOTS), and replicas are assigned (CLUSTER REPLICATE). redis-cli
   --cluster create does all three, redis-trib.rb create did so before Redis 5. Both require a typed "yes", and exit
   without a cluster if they do not get it. Three masters are the minimum, as a majority must be able to replace one.
-  By hand: CLUSTER NODES shows a single line, marked myself, and CLUSTER INFO shows cluster_known_nodes:1 and
+  To check manually: CLUSTER NODES shows a single line, marked myself, and CLUSTER INFO shows cluster_known_nodes:1 and
   cluster_slots_assigned:0.
 breaks: [slot_owners]
 evidence:
   - { source: "CLUSTER INFO of {addresses}", text: "cluster_known_nodes:1, cluster_slots_assigned:0" }
 falsepositives:
-  - "A fresh spare node beside a cluster: the others know each other."
-  - >-
-    A lost node of a formed cluster, asked alone, looks the same: name a second node of that cluster to see the
-    difference.
+  - "A fresh spare node beside a cluster: the other nodes know each other."
+  - "A node that dropped out of an existing cluster looks the same when scanned alone. Specify a second node of that
+    cluster to see the
+    difference."
   - "A node that found keys in its append-only file has taken their slots, and is no longer without slots."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "src/redis-cli.c"
 fix:
-  - title: "form the cluster from these nodes, with at least 3 masters and no keys on any node"
+  - title: "create a cluster from these nodes (requires at least 3 masters and no keys on any node)"
     risk: disruptive
     procedure: form-cluster
   - advice:
@@ -61,9 +62,8 @@ fix:
         cli: --cluster create {addresses:words} --cluster-replicas {replicas_each}
 cases:
   alone:
-    message: >-
-      no cluster yet: one node in cluster mode, without slots; if it belongs to a running cluster, it was reset or has
-      lost its nodes.conf: name another member, too
+    message: "The node runs in cluster mode, but has not joined a cluster and owns no slots. If it used to be in a
+      cluster, it was reset or lost its nodes.conf, so add another node of that cluster to the scan"
 tests:
   - name: six fresh nodes
     given:

@@ -42,15 +42,15 @@ sql: |
   WHERE ((SELECT COUNT(*) FROM pair) >= 2 AND (SELECT COUNT(*) FROM pair) * 2 > (SELECT COUNT(*) FROM shard))
     OR ((SELECT COUNT(*) FROM conflict) >= 2 AND (SELECT SUM(c.slot_count) FROM conflict AS c) >= 1000)
     OR (SELECT COUNT(*) FROM lost) >= 2
-message: "two clusters were merged: nodes such as {one:node} and {two:node} were each master of the same slots"
-impact: >-
-  for each slot the side with the higher config epoch has won; the losing masters become replicas and drop all their
-  data
+message: "Two separate clusters have merged: nodes such as {one:node} and {two:node} were both masters of the same
+  slots"
+impact: "The master with the higher config epoch keeps each slot. Masters that lose all their slots become replicas and
+  discard all their data."
 explain: |
   One CLUSTER MEET from a node of one cluster to a node of another is enough, or an address that a container of another
   cluster has taken over: gossip introduces all nodes to all. Both sides claim the same slots, the higher config epoch
   wins, and a master that has lost its last slot becomes a replica of the winner and discards its keys. Within seconds
-  everything looks healthy, and half of the data is gone. Nothing in CLUSTER NODES shows it afterwards; the counters of
+  everything looks healthy, and half of the data is lost. Nothing in CLUSTER NODES shows it afterwards; the counters of
   ADDSLOTS on a master and on its own replica do (since 7.0). The bus checks no password. Different networks or ports
   for different clusters prevent it; TLS with different CAs rules it out.
 breaks: [agreement, slot_owners]
@@ -61,13 +61,13 @@ stops_repairs: true
 replaces: [traffic/clusters-joined]
 evidence:
   - { source: "INFO commandstats",
-      text: "ADDSLOTS was given to a master and to a replica of it in {doubled} of {shards} shards" }
-  - { source: "CLUSTER NODES", text: "{contested} slots claimed twice, {ousted} empty masters with keys" }
+      text: "ADDSLOTS ran on both a master and its replica in {doubled} of {shards} shards" }
+  - { source: "CLUSTER NODES", text: "{contested} slots claimed twice, {ousted} masters with keys but no slots" }
 falsepositives:
   - "A failover: then the old master was given its slots, the new one was not."
   - "A gap that was closed with ADDSLOTS in one shard."
   - "Nodes of an old cluster that were reset before they were added."
-  - "A new node that is met: it belongs to no cluster."
+  - "A new node that joins and did not belong to another cluster."
 references:
   - "redis/redis#6174"
   - "OT-CONTAINER-KIT/redis-operator#1782"
@@ -105,10 +105,10 @@ cases:
       LEFT JOIN traffic_action AS o ON o.command IN ('CLUSTER REPLICATE', 'CLUSTER SETSLOT', 'CLUSTER FAILOVER')
       WHERE m.node IS NOT NULL AND o.node IS NULL AND b.slot_count > 0
       GROUP BY m.node, m.target
-    message: "{node:node} of one cluster met {other:node} of another in frame {frame}: they are one cluster now"
+    message: "Two separate clusters merged when CLUSTER MEET connected {node:node} to {other:node} (frame {frame})"
     evidence:
       - { source: "{node:node} and {other:node}, {at}",
-          text: "MEET and its answer: frame {frame}, tcp.stream eq {stream}" }
+          text: "MEET and its reply: frame {frame}, tcp.stream eq {stream}" }
 tests:
   - name: all shards have a master and a replica that were masters once
     given:

@@ -13,12 +13,12 @@ sql: |
   WHERE a.own = 1 AND a.slots <> ''
     -- The epoch of a node that knows nobody competes with none.
     AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.node IN (a.subject, b.subject) AND n.known_nodes = 1)
-message: "{node:node} and {other:node} both have config epoch {epoch}"
-impact: "nothing fails yet; if both claim a slot later, the conflict can't be resolved"
+message: "The masters {node:node} and {other:node} both have config epoch {epoch}"
+impact: "Nothing fails yet. If both masters later claim the same slot, the conflict cannot be resolved."
 explain: |
   The config epoch is the version number of a master's claims: where two claim a slot, the higher epoch wins. So it must
-  be unique. Nodes that meet with equal epochs settle it within a second: the one with the smaller id takes a new one.
-  If it persists, the two do not hear each other. Since 6.0 a replica shows the epoch of its master, before that its
+  be unique. Nodes that meet with equal epochs settle it within a second: the one with the smaller ID takes a new one.
+  If it persists, the two masters cannot communicate. Since 6.0 a replica shows the epoch of its master, before that its
   own; only masters are compared here. Equal epochs come from CLUSTER SET-CONFIG-EPOCH, a takeover in two places, or a
   nodes.conf that was edited or restored. Nothing is lost as long as their slots differ.
 breaks: [agreement]
@@ -30,14 +30,14 @@ falsepositives:
   - "Right after create, for a second."
   - "A replica shows the epoch of its master."
   - "Masters without slots have epoch 0 until they claim some."
-  - "Two clusters in one folder or capture: their epochs are unrelated."
+  - "Two clusters in one directory or capture: their epochs are unrelated."
 references:
   - "redis/redis#1799"
   - "redis/redis#3442"
   - "valkey-io/valkey#974"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "give {node} a new config epoch"
+  - title: "assign a new config epoch to {node}"
     risk: safe
     on: node
     run: [CLUSTER, BUMPEPOCH]
@@ -61,7 +61,8 @@ cases:
       -- Of one cluster: the one knows the other.
       WHERE n.node IS NULL AND EXISTS (SELECT 1 FROM nodes_conf_member AS k WHERE k.file = a.file AND k.id = b.id)
     message: "{node:node} and {other:node} both have config epoch {epoch} in their nodes.conf"
-    impact: "if both claim a slot when they start, their ids decide which of them keeps it, not which was right"
+    impact: "If both masters claim the same slot at startup, their node IDs decide the conflict, so the wrong master may
+      keep the slot."
     evidence:
       - { source: "{file}, own line", text: "config epoch {epoch}" }
       - { source: "{other_file}, own line", text: "config epoch {epoch}" }
@@ -76,7 +77,7 @@ cases:
   capture:
     severity: error
     parameters:
-      seconds: { default: 2, unit: "s", meaning: "time that both must have been heard for" }
+      seconds: { default: 2, unit: "s", meaning: "minimum time for which the capture must show both masters" }
     sql: |
       SELECT a.node AS node, b.node AS other, a.config_epoch AS epoch, a.last_frame AS frame
       FROM bus_node AS a
@@ -85,9 +86,10 @@ cases:
       WHERE a.role = 'master' AND a.config_epoch > 0 AND a.failed + b.failed = 0
         AND MIN(a.messages, b.messages) >= 3
         AND MIN(a.last_s, b.last_s) >= :seconds AND ABS(a.last_s - b.last_s) < :seconds
-    message: "{node:node} and {other:node} are masters with the same config epoch {epoch}: frame {frame}"
+    message: "The masters {node:node} and {other:node} both have config epoch {epoch} (frame {frame})"
     evidence:
-      - { source: "{node:node} and {other:node}", text: "both say config epoch {epoch} to the end: frame {frame}" }
+      - { source: "{node:node} and {other:node}",
+          text: "both still report config epoch {epoch} when the capture ends: frame {frame}" }
     fix:
       - advice:
           - text: Review the plan for giving one master a new config epoch. If both claim the same slots, first decide
@@ -128,7 +130,7 @@ tests:
         - { node: "h:9002", file: "b/nodes.conf", id: bb, is_self: 1, role: master, slots: "10-19", config_epoch: 5 }
         - { node: "h:9001", file: "a/nodes.conf", id: bb, is_self: 0, role: master, slots: "10-19", config_epoch: 5 }
     expect: []
-  - name: at rest, nodes of two clusters whose files lie below one folder
+  - name: at rest, nodes of two clusters whose files lie below one directory
     given:
       nodes_conf_member:
         - { node: "h:9001", file: "a/nodes.conf", id: aa, is_self: 1, role: master, slots: "0-9", config_epoch: 5 }

@@ -21,19 +21,19 @@ sql: |
     -- So is a master that was replaced a moment ago, and is not marked fail yet.
     AND NOT EXISTS (SELECT 1 FROM member AS x WHERE x.id IN (a.id, b.id) AND x.answered = 0 AND x.slot_count = 0)
   GROUP BY a.id, b.id
-message: "{node:node} and {other:node} are both master of one shard"
-impact: "both may accept writes for the same slots, and one side's will be lost"
+message: "{node:node} and {other:node} are both masters of the same shard"
+impact: "Both masters may accept writes for the same slots, and the writes on one of them will be lost."
 explain: |
-  Since 7.2 nodes of one shard share one shard id. Two of them that call themselves master at the same time are left
-  over from a failover that one of them missed, or from a shard id that was copied with nodes.conf. The one with the
+  Since 7.2 nodes of one shard share one shard ID. Two of them that report the master role at the same time are left
+  over from a failover that one of them missed, or from a shard ID that was copied with nodes.conf. The one with the
   lower config epoch is the one that was replaced.
-  By hand: CLUSTER SHARDS shows one entry with two nodes whose role is master.
+  To check manually: CLUSTER SHARDS shows one entry with two nodes whose role is master.
 symptom_of: [agreement]
 evidence:
   - { source: "{observer:node} CLUSTER SHARDS", text: "{node} and {other} both master, online" }
   - { source: "config epochs", text: "{epoch} and {other_epoch}" }
 falsepositives:
-  - "The old master, marked fail, right after a failover."
+  - "The old master, marked as failed, right after a failover."
   - "A replica that is being promoted at this moment."
 references:
   - "valkey-io/valkey#2279"

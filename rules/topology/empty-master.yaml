@@ -17,11 +17,11 @@ sql: |
     AND EXISTS (SELECT 1 FROM shard AS s)
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.node = m.node OR o.peer = m.node)
 message: "{node:node} is a master without slots"
-impact: "it serves no keys, has no vote and protects no shard"
+impact: "A master without slots serves no keys, does not vote in failover elections and adds no redundancy."
 explain: |
   A node that joins a cluster is a master without slots until it is given some, or is made a replica. An old master that
   was emptied by a reshard ends up the same.
-  By hand: its line in CLUSTER NODES says master and ends after "connected".
+  To check manually: its line in CLUSTER NODES shows master and ends after "connected".
 evidence:
   - { source: "CLUSTER NODES", text: "{node} is a master, no slots" }
 falsepositives:
@@ -31,7 +31,7 @@ references:
   - "redis/redis#3043"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "put it to use: as a replica where one is missing, else with a share of the slots"
+  - title: "make the empty master a replica of a shard that needs one, or else migrate slots to it"
     risk: disruptive
     procedure: use-empty-master
   - advice:

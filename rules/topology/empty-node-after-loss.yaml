@@ -1,4 +1,4 @@
-title: A member is gone, and an empty node has started at another address
+title: A node is unreachable, and an empty node has started at another address
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -17,14 +17,14 @@ sql: |
     -- Where its pod proves it, this is topology/node-identity-lost.
     AND COALESCE(n.id, '') NOT IN (SELECT COALESCE(o.new_id, o.id) FROM ghost_member AS o)
   GROUP BY n.node
-message: >-
-  {gone:node} is gone, and {node:node} has started empty since then: it is probably the same server, without its
-  nodes.conf and at a new address
-impact: "the cluster still waits for {old_id} and does not know the new node, so this does not heal by itself"
+message: "{node:node} started as an empty node after {gone:node} stopped responding. It is probably the same server,
+  restarted at a new address without its
+  nodes.conf"
+impact: "The cluster still lists the old node ID {old_id} and will not add the new node automatically."
 explain: |
-  The others recognize a node by the id in its nodes.conf, whatever its address. A container or pod without a persistent
-  volume comes back with a new id, a new address and no data. The cluster then has a dead member, and next to it runs a
-  node that knows nobody. rcdoctor sees the new node only if it is named as a target, too.
+  The other nodes recognize a node by the ID in its nodes.conf, whatever its address. A container or pod without a
+  persistent volume comes back with a new ID, a new address and no data. The cluster then has a failed member, while the
+  new node runs outside the cluster. rcdoctor sees the new node only if it is named as a target, too.
 breaks: [process]
 explains: [topology/isolated-node, topology/machine-unreachable]
 evidence:
@@ -35,7 +35,7 @@ falsepositives:
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:

@@ -1,5 +1,5 @@
 tests:
-  - name: dead nodes had the addresses before, and two machines both see themselves at loopback
+  - name: dead nodes had the addresses before, and two hosts both see themselves at loopback
     given:
       address_claim:
         - { id: aa, address: "h:1" }

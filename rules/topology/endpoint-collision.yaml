@@ -19,13 +19,13 @@ sql: |
       AND c.name IN ('cluster-announce-client-ipv4', 'cluster-announce-client-ipv6', 'cluster-announce-client-port',
         'cluster-announce-client-tls-port') AND c.value NOT IN ('', '0'))
   GROUP BY a.address, a.id, b.id
-message: "{node:node} and {other:node} both announce {address}"
-impact: "clients that look for one of them reach the other, and the rest of the cluster keeps losing one of the two"
+message: "{node:node} and {other:node} both announce the address {address}"
+impact: "Clients are redirected to the wrong node, and the cluster repeatedly loses contact with one of the two nodes."
 explain: |
-  Every node tells the others at which address it can be reached. Here two live nodes with different ids announce the
-  same one. The others connect there, find one id, and drop the address of the other; its next message restores it.
-  Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
-  By hand: CLUSTER MYID at that address gives one of the ids only.
+  Every node tells the other nodes at which address it can be reached. Here two live nodes with different IDs announce
+  the same one. The other nodes connect there, find one ID, and drop the address of the other; its next message restores
+  it. Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
+  To check manually: CLUSTER MYID at that address gives one of the IDs only.
 symptom_of: [address]
 explains: [network/announce-ip-wrong, topology/ghost-node, topology/replica-of-itself, topology/node-down]
 evidence:
@@ -37,7 +37,7 @@ falsepositives:
 references:
   - "redis/redis#11918"
 fix:
-  - title: "make the node that is reached elsewhere announce its real address"
+  - title: "make the misconfigured node announce its real address"
     risk: safe
     procedure: reset-announced-address
   - advice:

@@ -12,13 +12,15 @@ sql: |
     AND o.health IN ('ok', 'pfail')
   WHERE a.own = 1 AND a.slots <> ''
   GROUP BY a.subject_id
-message: "{node:node} has config epoch {epoch}, but {observers:plural(node still has|nodes still have)} {seen_epoch}"
-impact: "nothing fails; these nodes would resolve a conflict over its slots with a stale epoch"
+message: "The master {node:node} has config epoch {epoch}, but
+  {observers:plural(other node still lists|other nodes still list)} it with epoch {seen_epoch}"
+impact: "Nothing fails yet. Nodes with a stale epoch may choose the wrong owner if another master claims the same
+  slots."
 explain: |
   A master sends its config epoch with every ping, so a new one is known everywhere after a second or two. Nodes that
   keep an old one have not heard from the master since: look for findings about bus ports and links. The same holds for
-  the current epoch, which every message on the bus carries. A node that stays behind hears nobody: its bus is cut in
-  one direction, or it belongs to another cluster.
+  the current epoch, which every message on the bus carries. A node that stays behind receives no messages: its cluster
+  bus is blocked in one direction, or it belongs to another cluster.
 symptom_of: [agreement]
 replaces: [traffic/epoch-lag]
 evidence:
@@ -32,7 +34,7 @@ references:
   - "redis/redis#10798"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "give {node} a new config epoch"
+  - title: "assign a new config epoch to {node}"
     risk: safe
     on: node
     run: [CLUSTER, BUMPEPOCH]
@@ -45,10 +47,10 @@ fix:
         optional: true
 cases:
   capture:
-    title: A node has not learned the newest epoch
+    title: A node has not received the current cluster epoch
     severity: warning
     parameters:
-      seconds: { default: 5, unit: "s", meaning: "time in which an epoch reaches everybody" }
+      seconds: { default: 5, unit: "s", meaning: "time allowed for a new epoch to reach all nodes" }
     sql: |
       SELECT b.node AS node, b.current_epoch AS epoch, m.current_epoch AS newest, MIN(m.node) AS other,
         CAST(b.last_s - m.epoch_s AS INTEGER) AS seconds, b.last_frame AS frame
@@ -57,10 +59,10 @@ cases:
       WHERE b.last_s - m.epoch_s >= :seconds
         AND m.current_epoch = (SELECT MAX(x.current_epoch) FROM bus_node AS x WHERE x.cluster = b.cluster)
       GROUP BY b.node
-    message: >-
-      {node:node} still reports epoch {epoch} while {other:node} reported {newest} {seconds:duration} earlier: frame
-      {frame}
-    impact: "its vote in an election does not count, and it does not see what the others have agreed on"
+    message: "{node:node} still reports cluster epoch {epoch}, although {other:node} reported epoch {newest} at least
+      {seconds:duration} earlier (frame
+      {frame})"
+    impact: "The node misses changes to the cluster configuration, and its vote in a failover election does not count."
     evidence:
       - { source: "{node:node}", text: "current epoch {epoch} in its last message, frame {frame}" }
     fix:

@@ -1,4 +1,4 @@
-title: A node is healthy, but others still mark it as failed
+title: A healthy node is still marked as failed by other nodes
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -19,17 +19,20 @@ sql: |
     AND n.uptime_seconds * 1000 > n.node_timeout_ms * 2
     AND NOT EXISTS (SELECT 1 FROM blind_spot AS b WHERE b.observer = m.node)
     AND NOT EXISTS (SELECT 1 FROM bus_silence AS s WHERE s.node = m.node)
-message: "{node:node} answers and sees all nodes, but {fail_votes} of {observers} still mark it fail"
-impact: "those nodes do not count it as a replica, redirect no reads to it and may start a needless failover"
+message: "{node:node} responds and is connected to all nodes, but is still marked as failed by {fail_votes} of
+  {observers} nodes"
+impact: "Nodes with the stale FAIL flag do not count the node as a replica or direct reads to it, and may start an
+  unnecessary failover."
 explain: |
-  A fail mark is cleared as soon as the node answers a ping again. Here it answers, its bus port is open, and it has
-  good links to all others, yet the mark stays. This is known from old versions and from nodes whose mark arrived by
-  gossip after they were back.
-  By hand: CLUSTER NODES on another node says fail for this node, and PING on it is answered.
+  The FAIL flag is normally cleared as soon as the node replies to a ping. Here the flag remains, although the node
+  responds, its bus port is open and all its links work. This happens with old versions, or when the flag arrives by
+  gossip after the node has recovered.
+  To check manually: CLUSTER NODES on another node shows fail for this node, and PING on it is answered.
 symptom_of: [bus]
 evidence:
-  - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail, for example {observer}" }
-  - { source: "{node:node}", text: "answers, and has a link to everybody" }
+  - { source: "CLUSTER NODES of the other nodes",
+      text: "{fail_votes} of {observers} mark it as failed, for example {observer}" }
+  - { source: "{node:node}", text: "responds, and has a link to every node" }
 falsepositives:
   - "The node came back a moment ago."
   - "A master with slots: the mark is kept for two node timeouts, so that its slots can go to a replica."
@@ -39,7 +42,7 @@ references:
   - "redis/redis#6205"
   - "redis/redis#2875"
 fix:
-  - title: "forget it and meet it again, on each node that still marks it"
+  - title: "run CLUSTER FORGET and CLUSTER MEET on each node that has the stale FAIL flag"
     risk: safe
     procedure: meet-again
   - advice:

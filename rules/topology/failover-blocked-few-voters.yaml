@@ -1,4 +1,4 @@
-title: A master has failed, and too few are left to elect another
+title: A master is down, and too few masters remain to authorize a failover
 severity: critical
 client_effect: slots_down
 applies: ">=3.0"
@@ -11,18 +11,21 @@ sql: |
     (SELECT COUNT(*) FROM shard AS o) AS owners
   FROM shard AS s
   WHERE s.master_alive = 0 AND s.live_replicas > 0 AND (SELECT COUNT(*) FROM shard AS o) < 3
-message: >-
-  {master:node} has failed and can't be replaced: a cluster with {owners:plural(slot owner)} has no majority without it
-impact: "{slot_count:plural(slot)} ({slots:slots}) stay down until it returns, although a replica is alive"
+message: "The master {master:node} is down and cannot fail over: the cluster has only {owners:plural(master)} with
+  slots, so no majority is left to elect a
+  replica"
+impact: "Requests for {slot_count:plural(slot)} ({slots:slots}) fail until the master returns, although a replica is
+  running."
 explain: |
   A replica is elected by more than half of the masters that own slots, and the failed one still counts. With one or two
   owners the rest are never more than half. So the replica is healthy but waits forever.
-  By hand: CLUSTER INFO says cluster_size below 3, and the log of the replica repeats that it is waiting for votes.
+  To check manually: CLUSTER INFO shows cluster_size below 3, and the log of the replica repeats that it is waiting for
+  votes.
 breaks: [responses, election]
 explains: [topology/node-down, topology/machine-unreachable, topology/too-few-masters]
 evidence:
   - { source: "CLUSTER NODES",
-      text: "{master} is gone, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }
+      text: "{master} is down, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }
 falsepositives:
   - "A third owner exists: then the election is just slow."
 references:

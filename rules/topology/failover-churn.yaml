@@ -1,4 +1,4 @@
-title: Failovers keep happening
+title: A shard has repeated failover elections
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -35,15 +35,15 @@ sql: |
     (SELECT MAX(n.node_timeout_ms) < 15000 FROM node AS n) AS short_timeout
   FROM seen AS s
   GROUP BY s.master
-message: "the nodes of the shard of {master:node} have started an election {times} times within {seconds:duration}"
-impact: "each one costs a few seconds of downtime and the writes that were not replicated yet"
+message: "The shard of {master:node} had {times} failover elections within {seconds:duration}"
+impact: "Each failover causes a few seconds of downtime and loses the writes that were not yet replicated."
 explain: |
   A failover repairs one failure; when they keep happening, something makes healthy nodes look dead, or somebody
   triggers them: a cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network
-  that drops packets, virtual machines that are migrated, or two controllers that each want a different master.
-  By hand: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts the requests for votes, one to each other node;
-  cluster_current_epoch rises with each election; the log says "Starting a failover election" and "Failover election
-  won".
+  that drops packets, virtual machines that are migrated, or two controllers that each promote a different master.
+  To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts the requests for votes, one to each
+  other node; cluster_current_epoch rises with each election; the log shows "Starting a failover election" and "Failover
+  election won".
 symptom_of: [agreement]
 explains: [network/link-flapping]
 evidence:
@@ -85,7 +85,7 @@ tests:
         - { node: "h:9004", known_nodes: 4, uptime_seconds: 300 }
         - { node: "h:9005", known_nodes: 4, uptime_seconds: 300 }
     expect: [{ master: "h:9001", times: 4, epoch: 12, short_timeout: 1 }]
-  - name: the logs show five lately
+  - name: the logs show five recent elections
     given:
       shard: [{ master: "h:9001" }]
       member: [{ node: "h:9001" }, { node: "h:9004", master: "h:9001" }]

@@ -1,4 +1,4 @@
-title: No replica of a shard is allowed to take over
+title: Automatic failover is disabled for a shard
 severity: warning
 fix_kind: choice
 applies: ">=4.0"
@@ -13,24 +13,25 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM takeover AS e WHERE e.master = t.master
       AND (e.eligible = 1 OR e.obstacle IN ('syncing', 'no-data', 'too-old', 'no-majority')))
   GROUP BY t.replica
-message: "{replica:node} may not take over from {master:node}, and no other replica of it may"
-impact: "nothing fails yet; if {master:node} fails, its slots are down until someone intervenes"
+message: "{replica:node} has automatic failover disabled (cluster-replica-no-failover), and its master {master:node} has
+  no other eligible replica"
+impact: "If {master:node} fails, its slots stay down until you fail over manually."
 explain: |
-  cluster-replica-no-failover yes stops a replica from starting an election. That is meant for copies in a distant data
-  centre or for backups, alongside at least one replica that may. Here it is set on every replica of the shard. Often it
-  was set for maintenance and forgotten.
-  By hand: CLUSTER NODES shows the flag nofailover, and CONFIG GET cluster-replica-no-failover says yes.
+  cluster-replica-no-failover yes stops a replica from starting an election. That is meant for replicas in a remote data
+  center or for backups, alongside at least one replica that can be promoted. Here it is set on every replica of the
+  shard. Often it was set for maintenance and forgotten.
+  To check manually: CLUSTER NODES shows the flag nofailover, and CONFIG GET cluster-replica-no-failover shows yes.
 breaks: [saved_settings]
 explains: [topology/no-replica-can-take-over]
 evidence:
   - { node: replica, config: cluster-replica-no-failover }
 falsepositives:
-  - "Another replica of the shard may take over: then it is a copy by design."
+  - "Another replica of the shard can be promoted, so the setting is probably intentional."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "let {replica} start elections"
+  - title: "enable automatic failover on {replica}"
     risk: safe
     procedure: allow-failover
   - advice:

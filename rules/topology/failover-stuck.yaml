@@ -1,4 +1,4 @@
-title: A master is down, and none of its live replicas can take over
+title: A master is down, and automatic failover is blocked
 severity: critical
 fix_kind: repair
 client_effect: slots_down
@@ -29,37 +29,38 @@ sql: |
   WHERE s.master_alive = 0 AND s.live_replicas > 0
   GROUP BY s.master
   HAVING SUM(t.eligible) = 0
-message: "{master:node} is down, and no replica of it can take over"
+message: "The master {master:node} is down, and none of its replicas can be promoted automatically"
 cause: "{why}"
-impact: "{slot_count:plural(slot)} ({slots:slots}) are down until someone intervenes"
+impact: "Requests for {slot_count:plural(slot)} ({slots:slots}) fail until you restore the master or fail over
+  manually."
 words:
   why:
-    disabled: "cluster-replica-no-failover forbids it"
-    login_refused: "its data is stale, since its master refused its login for a long time"
-    too_old: "its link was down for too long"
-    no_data: "it has never synced"
+    disabled: "failover is disabled by cluster-replica-no-failover"
+    login_refused: "the replica's data is too old, because it could not authenticate to the master for a long time"
+    too_old: "the replication link was down for too long"
+    no_data: "no replica has completed its initial sync"
     no_majority: "too few masters are left to vote"
-    marked_failed: "the others consider it failed"
-    no_election: "no election starts"
-    forgotten: "other nodes have forgotten it (CLUSTER FORGET), and so do not vote"
-    no_replica: "it has no live replica"
-    all_disabled: "its replicas have cluster-replica-no-failover yes"
-    never_synced: "its replicas have never synced"
-    probably_too_old: "its replicas probably consider their data too old (cluster-replica-validity-factor)"
+    marked_failed: "the other nodes mark the replica as failed too"
+    no_election: "no failover election has started"
+    forgotten: "other nodes removed the master with CLUSTER FORGET, so they do not vote for its replicas"
+    no_replica: "the master has no live replica"
+    all_disabled: "all its replicas have cluster-replica-no-failover set to yes"
+    never_synced: "no replica has completed its initial sync"
+    probably_too_old: "the data on its replicas is probably too old (cluster-replica-validity-factor)"
 explain: |
   The replicas of this master are alive, but each is blocked by something, so the election that should have followed
   never starts: failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it
-  never synced), no-majority (too few masters are left to vote), failed-in-view (the others do not see it), no-election
-  (it may, but the master has been gone a long time with no election: as something else answers at its address, nobody
-  marks it fail).
-  By hand: the log of a replica says why it does not start an election.
+  never synced), no-majority (too few masters are left to vote), failed-in-view (the other nodes do not see it),
+  no-election (the replica is eligible, but another process responds at the master's address, so the master is never
+  marked as failed).
+  To check manually: the log of a replica shows why it does not start an election.
 symptom_of: [election]
 breaks: [slot_owners]
 explains: [topology/node-down, replication/replication-link-down, topology/machine-unreachable,
   topology/node-unresponsive, topology/failover-disabled, topology/replica-too-stale-to-fail-over]
 replaces: [traffic/no-candidate]
 evidence:
-  - { source: "the nodes that answered", text: "{master} owns {slots} and is gone" }
+  - { source: "the responding nodes", text: "{master} owns {slots} and is down" }
   - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:
   - "An eligible replica is about to be elected: that takes a little longer than cluster-node-timeout."
@@ -68,7 +69,7 @@ references:
   - "redis/redis#2875"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "promote its newest replica"
+  - title: "promote the replica with the most recent data"
     risk: destructive
     procedure: recover-nodes
   - advice:
@@ -89,7 +90,7 @@ fix:
 cases:
   capture:
     explains: []
-    title: A master failed and no replica asks to take over
+    title: A master failed, and no failover election started
     subjects: { master: node, slots: slots }
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
@@ -114,12 +115,13 @@ cases:
         -- The rest of the cluster must have been heard long enough for its silence to mean something.
         AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
       GROUP BY f.subject
-    message: "{master:node} failed in frame {frame} and no replica asked to take over its {slot_count:plural(slot)}"
+    message: "The master {master:node} ({slot_count:plural(slot)}) was marked as failed in frame {frame}, but no
+      failover election started"
     cause: "{why}"
     evidence:
       - { source: "{master:node}, {at}",
-          text: "FAIL: frame {frame}; {replicas:plural(replica)} of it heard after that" }
-      - { source: "{replica:node}", text: "a live replica; it asked for no votes" }
+          text: "FAIL: frame {frame}; {replicas:plural(replica)} still active afterwards" }
+      - { source: "{replica:node}", text: "a live replica, which requested no votes" }
     fix:
       - advice:
           - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
@@ -132,8 +134,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('too-stale', 'votes-missing', 'election-expired')
-    message: "{node:node} can't take over from its master: {text}"
-    impact: "the slots of that master are not served"
+    message: "The replica {node:node} cannot be promoted to replace its master: {text}"
+    impact: "The slots of the failed master are not served."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -148,7 +150,7 @@ tests:
       shard: [{ master: "h:9001", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }]
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: failover-disabled }]
     expect: [{ master: "h:9001", replica: "h:9004", obstacles: "h:9004 failover-disabled" }]
-  - name: its replica could not log in to its master while that lived
+  - name: its replica could not authenticate before the master failed
     given:
       shard: [{ master: "h:9001", slots: "0-9", slot_count: 10, master_alive: 0, live_replicas: 1 }]
       takeover: [{ replica: "h:9004", master: "h:9001", eligible: 0, obstacle: too-old }]

@@ -1,4 +1,4 @@
-title: A dead master is not replaced before a very long node timeout
+title: A master is down, and a long cluster-node-timeout delays the failover
 severity: critical
 client_effect: slots_down
 applies: ">=3.0"
@@ -12,12 +12,13 @@ sql: |
   JOIN member AS r ON r.node = c.origin AND r.master = m.node
   JOIN node AS n ON n.node = r.node AND n.node_timeout_ms > 60000
   GROUP BY m.node
-message: >-
-  {node:node} is down, and its replica waits {seconds:duration} to take over: cluster-node-timeout is {timeout_ms}
-impact: "its slots are not served until then, while cluster_state stays ok"
+message: "The master {node:node} is down, but the failover is delayed by {seconds:duration} because cluster-node-timeout
+  is {timeout_ms}
+  ms"
+impact: "The master's slots are not served until the timeout expires, although cluster_state stays ok."
 explain: |
-  Nodes suspect a peer only after cluster-node-timeout, even if it refuses connections. The timeout is often raised for
-  maintenance and then forgotten.
+  Nodes mark a peer as PFAIL only after cluster-node-timeout, even if it refuses connections. The timeout is often
+  raised for maintenance and then forgotten.
 explains: [config/node-timeout-too-high]
 evidence:
   - { node: replica, config: cluster-node-timeout }

@@ -1,4 +1,4 @@
-title: A removed node has come back
+title: A removed node has rejoined the cluster
 severity: warning
 applies: ">=7.0"
 key: [node]
@@ -30,20 +30,20 @@ sql: |
     -- It knew the others all the time, so its own links are older than theirs; who is met again makes both at once.
     AND l.oldest_seconds > l.seconds + 30
     AND m.observers > 0
-message: >-
-  {node:node} rejoined {back_seconds:duration} ago, after {forgetters:plural(node)} had been told to forget a member
-impact: >-
-  a node that was removed on purpose is a member again: as a replica or an empty master it takes part in elections and
-  reshards
+message: "{node:node} rejoined the cluster {back_seconds:duration} ago, after CLUSTER FORGET had been run on
+  {forgetters:plural(node)}"
+impact: "The removed node is a cluster member again, so it may be promoted in a failover or receive slots during
+  resharding."
 explain: |
   CLUSTER FORGET makes a node drop another one and ignore it for a minute (Valkey: cluster-blacklist-ttl). If the
-  removed node still runs, it knows the others and pings them; after the minute the next gossip brings it back. Valkey
-  8.1 lets it return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all others forget it.
-  By hand: in CLUSTER LINKS of a node that forgot it, the link to it is newer than the one from it.
+  removed node still runs, it knows the other nodes and pings them; after the minute the next gossip brings it back.
+  Valkey 8.1 lets it return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all other nodes
+  forget it.
+  To check manually: in CLUSTER LINKS of a node that forgot it, the link to it is newer than the one from it.
 replaces: [traffic/forgotten-node-returns]
 evidence:
-  - { source: "CLUSTER LINKS of the others",
-      text: "the oldest link to {node} is {back_seconds:duration} old, its process {uptime_seconds:duration}" }
+  - { source: "CLUSTER LINKS of the other nodes",
+      text: "the oldest link to {node} is {back_seconds:duration} old, while its uptime is {uptime_seconds:duration}" }
   - { source: "{forgetter:node} INFO commandstats", text: "cluster|forget was called" }
 falsepositives:
   - "Another node was meant by FORGET, and this one was interrupted for other reasons."
@@ -63,22 +63,22 @@ fix:
         rcdoctor: fix {forgetter} --gone {node}
 cases:
   capture:
-    title: A forgotten node is still active
+    title: A node that was removed with CLUSTER FORGET is still active
     subjects: { node: node, forgetter: about }
     parameters:
-      seconds: { default: 60, unit: "s", meaning: "time for which CLUSTER FORGET holds" }
+      seconds: { default: 60, unit: "s", meaning: "duration of the ban after CLUSTER FORGET" }
     sql: |
       SELECT b.node AS node, b.id AS id, e.node AS forgetter, e.frame AS frame, b.last_frame AS last_frame,
         CAST(b.last_s - e.seconds AS INTEGER) AS seconds
       FROM traffic_event AS e
       JOIN bus_node AS b ON b.node = e.subject
       WHERE e.kind = 'forgotten' AND b.last_s - e.seconds >= :seconds
-    message: >-
-      {forgetter:node} told the others to forget {node:node} in frame {frame}; {seconds:duration} later it is still
-      sending
-    impact: "it rejoins the cluster as soon as the one-minute ban of CLUSTER FORGET expires on any node"
+    message: "{node:node} still sends cluster bus messages {seconds:duration} after it was removed with CLUSTER FORGET
+      on {forgetter:node} (frame
+      {frame})"
+    impact: "The removed node rejoins the cluster as soon as the one-minute ban of CLUSTER FORGET expires on any node."
     evidence:
-      - { source: "{forgetter:node}", text: "CLUSTER FORGET passed on: frame {frame}" }
+      - { source: "{forgetter:node}", text: "CLUSTER FORGET propagated: frame {frame}" }
       - { source: "{node:node}", text: "its last message: frame {last_frame}" }
 tests:
   - name: told to go, and back after two minutes

@@ -1,4 +1,4 @@
-title: A node id is still listed, but no node has it
+title: The cluster still lists a node that no longer exists
 severity: warning
 fix_kind: repair
 applies: ">=3.0"
@@ -12,17 +12,20 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   -- One that still owns slots is a lost master, which is shard-down.
   WHERE g.slot_count = 0
-message: "{observers:plural(node still lists|nodes still list)} {id} ({flags}), a node that no longer exists"
-impact: "tools and clients that read the list keep trying a dead node, and it counts as a replica that doesn't exist"
+message: "{observers:plural(node still lists|nodes still list)} the node ID {id} ({flags}), but that node no longer
+  exists"
+impact: "Clients and tools that read CLUSTER NODES keep trying to connect to the stale entry, and may count it as a
+  replica."
 explain: |
-  A node's identity is its id, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without its
-  nodes.conf it gets a new id, and the others notice at the next ping that another node answers: they drop the address
-  of the old id and keep the entry, with the flag noaddr. It never goes away by itself. redis-cli --cluster check says
-  nothing about it. By hand: CLUSTER NODES shows an entry with noaddr or ":0@0".
+  A node is identified by its node ID, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without
+  its nodes.conf it gets a new ID, and the other nodes notice at the next ping that another node responds: they drop the
+  address of the old ID and keep the entry, with the flag noaddr. It never goes away by itself. redis-cli --cluster
+  check does not report it.
+  To check manually: CLUSTER NODES shows an entry with noaddr or ":0@0".
 explains: [topology/orphaned-master, operations/manual-slot-edit-in-history]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id} {flags}" }
-  - { source: "who answers at its address now", text: "{new_id}" }
+  - { source: "current node ID at that address", text: "{new_id}" }
 falsepositives:
   - "A node that is down at its own address: that is node-down or replica-node-down."
   - "It still owns slots: then its data is missing, and it must not be forgotten."
@@ -31,7 +34,7 @@ references:
   - "redis/redis#2965"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "make all nodes forget the id within the ban period"
+  - title: "remove the stale node ID from all nodes with CLUSTER FORGET"
     risk: safe
     procedure: forget-node
   - advice:
@@ -40,13 +43,13 @@ fix:
         run: CLUSTER FORGET {id}
 cases:
   reported:
-    title: A node has a new id, and the others keep the old one
+    title: A node has a new node ID, and the cluster still lists the old one
     key: [node]
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.peer AS id, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'id-replaced'
-    message: "{node:node} has a new node id; the others list the old one until they are told to forget it"
+    message: "{node:node} has a new node ID. The other nodes list its old ID until you remove it with CLUSTER FORGET"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

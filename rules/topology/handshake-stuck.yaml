@@ -1,4 +1,4 @@
-title: A handshake with a node never completes
+title: A cluster handshake does not complete
 severity: warning
 applies: ">=3.0"
 key: [address]
@@ -9,21 +9,21 @@ sql: |
   FROM node_view AS b
   WHERE b.health = 'handshake'
   GROUP BY b.subject
-message: "{observers:plural(node)} can't complete a handshake with {address}"
-impact: "the node does not join; the attempts fill the node list with entries whose ids keep changing"
+message: "{observers:plural(node)} cannot complete the cluster handshake with {address}"
+impact: "The node cannot join the cluster. Each attempt adds a temporary entry with a new node ID to CLUSTER NODES."
 explain: |
   CLUSTER MEET, or gossip about a node that is unknown, starts a handshake: a connection to the bus port of the other,
-  under a temporary id, until the other sends its real one. It takes a fraction of a second. If nobody answers, it is
-  dropped after cluster-node-timeout and, if something keeps asking for it, starts again. Either the bus port can't be
-  reached (by default the client port plus 10000), or somebody still introduces a node that was removed: an operator's
-  loop, or a forgotten node that still runs. CLUSTER MEET answers OK before any of this has happened.
-  By hand: CLUSTER NODES shows the flag handshake for this address, each time with another id.
+  under a temporary ID, until the other sends its real one. It takes a fraction of a second. Without a reply, the
+  handshake is dropped after cluster-node-timeout and, if something requests it again, starts again. Either the bus port
+  can't be reached (by default the client port plus 10000), or somebody still introduces a node that was removed: an
+  operator's loop, or a forgotten node that still runs. CLUSTER MEET replies OK before any of this has happened.
+  To check manually: CLUSTER NODES shows the flag handshake for this address, each time with another ID.
 symptom_of: [bus]
 replaces: [traffic/handshake-stuck, traffic/meet-unanswered]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address} handshake" }
 falsepositives:
-  - "A node that was met a moment ago, or a large cluster in which a new node is still meeting the others."
+  - "A node that was met a moment ago, or a large cluster in which a new node is still meeting the other nodes."
 references:
   - "redis/redis#2965"
   - "redis/redis#5881"
@@ -46,19 +46,19 @@ cases:
   capture:
     subjects: { address: node, reporter: about }
     parameters:
-      seconds: { default: 3, unit: "s", meaning: "time for which a handshake may last" }
+      seconds: { default: 3, unit: "s", meaning: "maximum duration of a normal handshake" }
     sql: |
       SELECT g.subject AS address, MIN(g.reporter) AS reporter, COUNT(DISTINCT g.reporter) AS reporters,
         g.state AS state, CAST(MAX(g.seconds) AS INTEGER) AS seconds, MIN(g.first_frame) AS first_frame
       FROM bus_gossip AS g
       WHERE g.state LIKE '%handshake%' AND g.seconds >= :seconds
       GROUP BY g.subject, g.state
-    message: >-
-      {reporter:node} reports {address} as still in handshake for {seconds:duration}: first in frame {first_frame}
+    message: "{reporter:node} has reported {address} in the handshake state for {seconds:duration} (first in frame
+      {first_frame})"
     evidence:
       - { source: "{reporter:node}", text: "gossip about {address}: {state}, first in frame {first_frame}" }
   meet:
-    title: CLUSTER MEET was sent to an unreachable address
+    title: The address given to CLUSTER MEET is unreachable
     key: [client, node]
     subjects: { node: node, server: node, client: about }
     sql: |
@@ -68,13 +68,13 @@ cases:
       JOIN bus_node AS b ON b.node = m.node
       JOIN connect_failure AS c ON c.client = b.host AND c.bus = 0 AND c.count >= 5 AND c.first_frame > m.first_frame
       WHERE m.command = 'CLUSTER MEET'
-        -- A client on the machine of the node that looks for the client port of a member is not a MEET.
+        -- A client on the host of the node that looks for the client port of a member is not a MEET.
         AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = c.server)
         AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.node = c.server)
-    message: >-
-      {client} told {node:node} to meet a node, but {server:node} does not answer on its bus port:
-      {count:plural(attempt)} ({outcome}), first in frame {first_frame}
-    impact: "the new node does not join; CLUSTER MEET still returned OK"
+    message: "{client} sent CLUSTER MEET to {node:node}, but that node cannot connect to the cluster bus at
+      {server:node} ({count:plural(attempt)} {outcome}, first in frame
+      {first_frame})"
+    impact: "The new node does not join the cluster, although CLUSTER MEET returned OK."
     evidence:
       - { source: "{client} to {node:node}", text: "CLUSTER MEET: frame {meet_frame}" }
       - { source: "{node:node} to {server:node}",
@@ -131,13 +131,13 @@ tests:
         - { client: h2, server: "h7:17004", outcome: refused, bus: 0, count: 10, first_frame: 6 }
         - { client: h3, server: "h7:17005", outcome: refused, bus: 0, count: 10, first_frame: 6 }
     expect: []
-  - name: in a capture, a client on the same machine looks for a member that is gone
+  - name: in a capture, a client on the same host looks for a member that is down
     given:
       traffic_command: [{ client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }]
       bus_node: [{ node: "h1:7001", host: h1 }, { node: "h1:7002", host: h1 }]
       connect_failure: [{ client: h1, server: "h1:7002", outcome: refused, bus: 0, count: 10, first_frame: 6 }]
     expect: []
-  - name: in a capture, a client on the same machine looks for a server that it spoke to before
+  - name: in a capture, a client on the same host looks for a server that it spoke to before
     given:
       traffic_command: [{ client: h9, node: "h1:7001", command: CLUSTER MEET, first_frame: 5 }]
       bus_node: [{ node: "h1:7001", host: h1 }]

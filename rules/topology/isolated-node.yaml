@@ -1,4 +1,4 @@
-title: A node is in cluster mode, but belongs to no cluster
+title: A node runs in cluster mode, but is not part of the cluster
 severity: warning
 fix_kind: repair
 applies: ">=3.0"
@@ -19,19 +19,19 @@ sql: |
   LEFT JOIN member AS m ON m.id = n.id AND m.observers > 1
   WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned = 0
     AND NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.new_id = n.id OR g.address IS NULL)
-message: "{node:node} knows no other node, while the others form a cluster"
+message: "{node:node} is not part of the cluster and lists only itself in CLUSTER NODES"
 cause: "{how}"
-impact: "it serves nothing and protects nothing; clients that are sent to it get CLUSTERDOWN"
+impact: "The node serves no slots and replicates no data. Clients that connect to it get CLUSTERDOWN."
 words:
   how:
-    never_met: "it has never met them"
-    reset: "they still list it, so it was reset (CLUSTER RESET)"
+    never_met: "it has never joined (CLUSTER MEET)"
+    reset: "it was reset with CLUSTER RESET, and the other nodes still list it"
 explain: |
-  CLUSTER RESET makes a node forget all others, and a replica becomes an empty master. The others still list it, but it
-  no longer answers them. Otherwise this node was named as a target together with nodes of a working cluster, but it has
-  never met them. Either it is a spare, or it was meant to join and the introduction was forgotten or did not get
-  through: CLUSTER MEET answers OK at once, and only then tries to reach the other node's bus port.
-  By hand: CLUSTER INFO says cluster_known_nodes:1 here and more on the others.
+  CLUSTER RESET makes a node forget all other nodes, and a replica becomes an empty master. The other nodes still list
+  it, but it no longer responds to them. Otherwise this node was named as a target together with nodes of a working
+  cluster, but it has never met them. Either it is a spare, or it was meant to join and CLUSTER MEET was omitted or
+  failed. CLUSTER MEET replies OK at once, and only then tries to reach the other node's bus port.
+  To check manually: CLUSTER INFO shows cluster_known_nodes:1 here and more on the other nodes.
 breaks: [service]
 explains: [topology/orphaned-master, topology/uneven-replicas, topology/empty-master]
 evidence:
@@ -45,7 +45,7 @@ references:
   - "redis/redis#13268"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "introduce it; as a replica where shards have replicas"
+  - title: "add the node to the cluster, as a replica if the shards have replicas"
     risk: disruptive
     procedure: meet-node
   - advice:

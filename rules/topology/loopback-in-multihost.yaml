@@ -1,4 +1,4 @@
-title: A node is known by a loopback address that others can't reach
+title: A node announces a loopback address that other hosts cannot reach
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -8,18 +8,18 @@ sql: |
   SELECT p.node AS node, (SELECT MIN(o.node) FROM placement AS o WHERE o.loopback = 0) AS other
   FROM placement AS p
   WHERE p.loopback = 1 AND EXISTS (SELECT 1 FROM placement AS o WHERE o.loopback = 0)
-message: "{node:node} is announced by a loopback address, others by real ones such as {other:node}"
-impact: "clients and nodes on other machines are sent to themselves instead of to this node"
+message: "{node:node} announces a loopback address, while other nodes such as {other:node} announce routable addresses"
+impact: "Clients and nodes on other hosts connect to their own host instead of this node."
 explain: |
-  127.0.0.1 means "this machine", a different one for everybody. A node learns its own address from the first node that
-  meets it: when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients are
-  told in MOVED.
-  By hand: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
+  127.0.0.1 means the local host of whichever process connects. A node learns its own address from the first node that
+  meets it: when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients receive
+  in MOVED.
+  To check manually: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
 evidence:
-  - { source: "CLUSTER NODES", text: "{node} beside {other}" }
+  - { source: "CLUSTER NODES", text: "lists both {node} and {other}" }
 falsepositives:
-  - "Every node has a loopback address: a lab on one machine."
-  - "rcdoctor itself reached the node by a loopback address, while the others know it by a real one."
+  - "Every node has a loopback address: a lab on one host."
+  - "rcdoctor itself reached the node by a loopback address, while the other nodes know it by a real one."
 references:
   - "redis/redis#9463"
   - "redis/redis#11183"

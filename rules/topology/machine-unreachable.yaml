@@ -1,4 +1,4 @@
-title: A node's machine can't be reached, from here or from the other nodes
+title: A node's host is unreachable from rcdoctor and from the other nodes
 severity: error
 fix_kind: repair
 client_effect: connections_fail
@@ -27,39 +27,38 @@ sql: |
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.result IN ('timed_out', 'unreachable')
     AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
     AND m.id NOT IN (SELECT g.id FROM ghost_member AS g WHERE g.new_id IS NOT NULL)
-message: >-
-  the machine of {node:node} ({role}) can't be reached: no packet comes back, and {votes} of {observers:plural(node)}
-  have lost it, too{alive}
+message: "The host of the {role} {node:node} is unreachable from rcdoctor and from {votes} of
+  {observers:plural(other node)}{alive}"
 impact: "{effect}"
 words:
   effect:
-    copy_lost: "its shard has one fewer copy until it is back"
-    slots_down: "its slots are not served until a replica takes over"
+    copy_lost: "The shard has one fewer replica until the node returns."
+    slots_down: "The master's slots are not served until a replica is promoted."
   alive:
-    running: "; its shell answers and the server runs, so the fault is on the path to its address"
+    running: ". Shell access shows that the server is running, so the problem is in the network"
     unknown: ""
   bus:
     not_tried: "not tried"
 explain: |
-  A machine that is up without its server refuses connections at once. This one does not respond at all: it is off,
-  disconnected from the network, or behind a firewall that drops packets. Its server may be running, and may even serve
-  clients that still reach it.
-  By hand: ping the machine, and try the port from the machine of another node.
+  A host that is up refuses connections immediately if the server is not running. This host does not respond at all: it
+  is off, disconnected from the network, or behind a firewall that drops packets. Its server may be running, and may
+  even serve clients that still reach it.
+  To check manually: ping the host, and try the port from the host of another node.
 symptom_of: [startup, process, connections]
 breaks: [replication, service, migration]
 explains: [traffic/node-failed, topology/replica-follows-dead-or-replica]
 replaces: [traffic/host-unreachable]
 evidence:
   - { source: "{source}", text: "{result}; its bus port: {bus}" }
-  - { source: "CLUSTER NODES of the others", text: "{votes} of {observers} have lost it, {seeing} still hear it" }
+  - { source: "CLUSTER NODES of the other nodes", text: "{votes} of {observers} cannot reach it, {seeing} still can" }
 falsepositives:
-  - "The process is down, but its machine is up: then connections are refused, and that is node-down."
-  - "Only this machine can't reach it: that is unreachable-from-here."
+  - "The process is down, but its host is up: then connections are refused, and that is node-down."
+  - "Only this host can't reach it: that is unreachable-from-here."
   - "A firewall that drops one port only."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -73,7 +72,7 @@ fix:
         rcdoctor: fix {all.seed} --gone {node}
 cases:
   capture:
-    title: A machine has stopped responding
+    title: A host has stopped responding
     subjects: { node: node, client: about }
     sql: |
       WITH silent AS (
@@ -99,13 +98,13 @@ cases:
       ) AS t
       WHERE NOT EXISTS (SELECT 1 FROM flow AS f
         WHERE f.server = t.node AND f.handshake = 'answered' AND f.first_frame > t.first_frame)
-    message: >-
-      the machine of {node:node} has not responded since {at:time}: {count:plural(SYN)} from {hosts:plural(host)},
-      {ports} of its ports are silent, first in frame {first_frame}
-    impact: "everything on this machine is unreachable; it may still be running, unaware that it is cut off"
+    message: "The host of {node:node} has not responded on {ports} ports since {at:time} ({count:plural(unanswered SYN)}
+      from {hosts:plural(host)}, first in frame
+      {first_frame})"
+    impact: "All servers on this host are unreachable. They may still be running behind a network partition."
     evidence:
       - { source: "{client} to {node:node}, {at}",
-          text: "no answer: frame {first_frame}, tcp.stream eq {stream}" }
+          text: "no response: frame {first_frame}, tcp.stream eq {stream}" }
     fix:
       - advice:
           - text: Check from {client} that the host is up, then check the routes and firewalls on the path to it.
@@ -116,7 +115,7 @@ cases:
     breaks: [network, slot_owners]
     explains: [traffic/server-stall]
   from_clients:
-    title: A host has stopped answering its clients
+    title: A host has stopped responding to clients
     subjects: { node: node, client: about }
     optional: [traffic_error]
     sql: |
@@ -150,10 +149,10 @@ cases:
             AND COALESCE(f.idle_seconds, 0) < 1)
         -- With cluster bus traffic, the case capture tells a blocked port from an unreachable host.
         AND o.host NOT IN (SELECT host_of(f.server) FROM flow AS f WHERE f.kind = 'bus')
-    message: >-
-      {host}, the host of {node:node}, stopped answering {client} in frame {first_frame}, while other hosts still
-      answered
-    impact: "requests to this host time out; the host is down, or the network or a firewall drops its packets"
+    message: "{host}, the host of {node:node}, stopped responding to the client {client} in frame {first_frame}, while
+      other hosts still
+      responded"
+    impact: "Requests to this host time out. Either the host is down, or the network or a firewall drops its packets."
     evidence:
       - { source: "{client} to {node:node}", text: "packets are not acknowledged: first in frame {first_frame}" }
     fix:
@@ -166,11 +165,11 @@ cases:
     breaks: [network, slot_owners]
     explains: [traffic/server-stall]
   no_container:
-    title: No running container has the address of a member
-    message: >-
-      no running container has the address of {node:node} ({role}); {votes} of {observers:plural(node)} have lost it
+    title: No running container has the address of a cluster node
+    message: "The {role} {node:node} is unreachable from {votes} of {observers:plural(other node)}, and no running
+      container has its address"
     fix:
-      - title: "start or replace the nodes that are down, from their newest data"
+      - title: "restart or replace the nodes that are down, using the most recent data"
         risk: disruptive
         procedure: recover-nodes
       - advice:
@@ -185,7 +184,7 @@ cases:
           - text: If the node and its data are permanently lost, review the plan for recovering without the node.
             rcdoctor: fix {all.seed} --gone {node}
 tests:
-  - name: a master's machine is cut off
+  - name: a master's host is cut off
     given:
       broken_connection:
         - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: timed_out, source: x }
@@ -199,7 +198,7 @@ tests:
       member: [{ node: "h:7000", observers: 5, fail_votes: 0, pfail_votes: 1 }]
       node: [{ node: "h:7000", host: h, state: timed_out }]
     expect: []
-  - name: the machine is there, its server is not
+  - name: the host is there, its server is not
     given:
       broken_connection:
         - { origin: rcdoctor, target: "h:7000", purpose: client, layer: packets, result: refused, source: x }

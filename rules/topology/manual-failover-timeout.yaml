@@ -1,4 +1,4 @@
-title: A manual failover was aborted
+title: A manual failover timed out
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -12,8 +12,8 @@ sql: |
       SELECT 1 FROM log_event AS w
       WHERE w.file = e.file AND w.last_at > e.last_at AND w.kind IN ('election-won', 'became-replica', 'takeover')
     )
-message: "a manual failover that {node:node} took part in was aborted at {last_at}"
-impact: "the roles are unchanged, although a change was requested; clients were paused for five seconds"
+message: "A manual failover involving {node:node} timed out at {last_at}"
+impact: "The replica was not promoted, and clients were paused for five seconds."
 explain: |
   CLUSTER FAILOVER asks the master to stop taking writes until the replica has caught up, and then has it elected. If
   that is not done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. The cause is a

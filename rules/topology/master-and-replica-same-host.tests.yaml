@@ -1,5 +1,5 @@
 tests:
-  - name: the replica on the other machine belongs to another shard
+  - name: the replica on the other host belongs to another shard
     given:
       shard: [{ master: "a:1", master_id: aa }]
       member: [{ node: "a:2", answered: 1, id: dd, master_id: aa }, { node: "b:1", answered: 1, id: ee, master_id: bb }]

@@ -1,4 +1,4 @@
-title: A master and all its replicas are on one machine
+title: A master and all its replicas are on the same host
 severity: warning
 fix_kind: choice
 harm: later
@@ -14,19 +14,19 @@ sql: |
   WHERE (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
   GROUP BY s.master
   HAVING SUM(q.machine <> p.machine) = 0
-message: "{master:node} and its {replicas:plural(replica)} run on the same machine, {machine}"
-impact: "nothing fails yet; if that machine fails, the slots of this shard are down and may be lost"
+message: "The master {master:node} and its {replicas:plural(replica)} run on the same host, {machine}"
+impact: "If that host fails, the slots of the shard go down and their data may be lost."
 words:
-  certain: { "0": judging by their addresses, "1": seen on the machines }
+  certain: { "0": "inferred from the addresses", "1": "confirmed on the hosts" }
 explain: |
-  A replica protects against the loss of its master's machine only if it is on another one. redis-cli --cluster create
+  A replica protects against the loss of its master's host only if it is on another one. redis-cli --cluster create
   tries to arrange that; nodes that were added or failed over later may end up together.
-  By hand: compare the hosts of a master and its replicas in CLUSTER NODES.
+  To check manually: compare the hosts of a master and its replicas in CLUSTER NODES.
 evidence:
   - { source: "{certain}", text: "{master} and its replicas: {machine}" }
 falsepositives:
-  - "All nodes on one machine: a lab."
-  - "Several machines behind one announced address (NAT)."
+  - "All nodes on one host: a lab."
+  - "Several hosts behind one announced address (NAT)."
 references:
   - "redis/redis#3229"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
@@ -41,7 +41,7 @@ fix:
       - text: Alternatively, swap replicas with a shard on another host. Move one replica at a time, and wait until it
           has synced.
 tests:
-  - name: both on one of two machines
+  - name: both on one of two hosts
     given:
       shard: [{ master: "a:1", master_id: aa }]
       member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }]
@@ -53,7 +53,7 @@ tests:
       member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }, { id: ee, node: "b:1", master_id: aa, answered: 1 }]
       placement: [{ node: "a:1", machine: a }, { node: "a:2", machine: a }, { node: "b:1", machine: b }]
     expect: []
-  - name: all on one machine, a lab
+  - name: all on one host, a lab
     given:
       shard: [{ master: "a:1", master_id: aa }]
       member: [{ id: dd, node: "a:2", master_id: aa, answered: 1 }]

@@ -1,4 +1,4 @@
-title: A master gave away its last slot and became a replica of another shard
+title: A master became a replica after its last slot was migrated away
 severity: notice
 applies: ">=7.0"
 for: cluster
@@ -20,17 +20,16 @@ sql: |
   LEFT JOIN command_stat AS f ON f.node = m.node AND f.command = 'cluster|setslot'
   LEFT JOIN config AS c ON c.node = m.node AND c.origin = 'live' AND c.name = 'cluster-allow-replica-migration'
   WHERE COALESCE(c.value, 'yes') = 'yes'
-message: >-
-  {node:node} was a master until its last slot was moved away; now it is one of {replicas} replicas of {master:node}
-impact: >-
-  a node that was to be removed, or to get other slots, follows another master; SETSLOT on it fails with "only with
-  masters"
+message: "{node:node} was a master until its last slot was migrated away. It is now one of {replicas} replicas of
+  {master:node}"
+impact: "Tools that expect an empty master may fail, because a replica rejects CLUSTER SETSLOT (\"only with
+  masters\")."
 explain: |
   A master that loses its last slot to another node becomes a replica of that node, with its own replicas, so that no
   empty masters stay behind. That is cluster-allow-replica-migration yes, the default. Tools that empty a master in
   order to remove it, or to give it other slots afterwards, find a replica instead, and their next SETSLOT fails (eased
   in Valkey 8).
-  By hand: INFO commandstats of the replica shows that it ran MIGRATE as a master.
+  To check manually: INFO commandstats of the replica shows that it ran MIGRATE as a master.
 evidence:
   - { source: "{node:node} INFO commandstats", text: "migrate was called here; cluster|setslot failed {refused} times" }
   - { node: node, config: cluster-allow-replica-migration }

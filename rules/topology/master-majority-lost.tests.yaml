@@ -22,7 +22,7 @@ tests:
         - { node: "h:5", role: master, slot_count: 0, config_epoch: 1, last_s: 1.0 }
         - { node: "h:6", role: master, slot_count: 0, config_epoch: 1, last_s: 1.0 }
     expect: []
-  - name: two of five masters are gone
+  - name: two of five masters are down
     given:
       bus_coverage: [{ unheard: 2 }]
       bus_node:
@@ -30,7 +30,7 @@ tests:
         - { node: "h:2", slot_count: 9, last_s: 9.0, cluster_down: 1 }
         - { node: "h:3", slot_count: 9, last_s: 9.0, cluster_down: 1 }
     expect: []
-  - name: one of two masters is gone
+  - name: one of two masters is down
     given:
       bus_coverage: [{ unheard: 1 }]
       bus_node: [{ node: "h:1", slot_count: 9, last_s: 9.0, cluster_down: 1 }]

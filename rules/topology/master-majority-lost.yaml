@@ -1,4 +1,4 @@
-title: Most masters are gone, so no replica can be elected
+title: At least half of the masters are down, so no replica can be elected
 severity: critical
 fix_kind: repair
 client_effect: slots_down
@@ -23,35 +23,34 @@ sql: |
   HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)
     -- If half of them may be running elsewhere, that is minority-side.
     AND (SUM(o.silent) * 2 < COUNT(*) OR SUM(o.dead) * 2 >= COUNT(*))
-message: "{lost} of {owners} masters are gone, {needed} must be alive to replace one"
-impact: >-
-  no failover can happen and no node is even marked fail; the slots of the lost masters stay down until masters come
-  back
+message: "{lost} of {owners} masters are down, and a failover requires the votes of {needed} masters"
+impact: "The cluster cannot mark nodes as failed or promote replicas. The affected slots stay down until enough masters
+  return."
 words:
   nodes:
-    unheard: "not heard at all"
+    unheard: "not seen in the capture"
 explain: |
-  A master is marked fail, and its replica elected, only with the votes of more than half of the masters that own slots.
-  Here fewer are left. The survivors suspect the others (fail?) and wait, however many good replicas there are. Masters
-  without slots have no vote and do not count. A majority on one machine or in one zone is lost as a whole: this is why
-  masters are spread over three or more.
-  By hand: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO shows a
-  large cluster_slots_pfail.
+  A master is marked as failed, and its replica elected, only with the votes of more than half of the masters that own
+  slots. Here fewer are left. The remaining masters mark the unreachable ones as PFAIL (fail?) and wait, however many
+  good replicas there are. Masters without slots have no vote and do not count. A majority on one host or in one zone is
+  lost as a whole: this is why masters are spread over three or more.
+  To check manually: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO
+  shows a large cluster_slots_pfail.
 breaks: [responses, election]
 explains: [topology/machine-unreachable, topology/shard-down]
 replaces: [traffic/majority-lost]
 evidence:
-  - { source: "CLUSTER NODES of those that answer", text: "gone, and owners of slots: {nodes}" }
+  - { source: "CLUSTER NODES of the responding nodes", text: "masters with slots that are down: {nodes}" }
 falsepositives:
-  - "The masters are silent rather than gone: that is minority-side."
-  - "Masters that refuse the password or are busy are alive."
+  - "The masters are unreachable but may still be running: that is minority-side."
+  - "Masters that reject the password or are busy are alive."
   - "A capture that ends at the same moment."
 references:
   - "bitnami/charts#15698"
   - "redis/redis#6424"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: destructive
     procedure: recover-nodes
   - advice:
@@ -68,7 +67,7 @@ fix:
 cases:
   capture:
     parameters:
-      seconds: { default: 3, unit: "s", meaning: "silence of a master from which it counts as gone" }
+      seconds: { default: 3, unit: "s", meaning: "time without messages after which a master counts as down" }
     sql: |
       WITH ending AS (
         SELECT n.cluster AS cluster, MAX(n.last_s) AS s, COUNT(*) OVER () AS clusters
@@ -92,12 +91,11 @@ cases:
       FROM master AS m
       GROUP BY m.cluster
       HAVING (SUM(m.gone) + m.unheard) * 2 >= COUNT(*) + m.unheard AND SUM(m.gone) + m.unheard >= 2
-    message: >-
-      {lost} of {owners} masters are gone ({nodes}): without a majority no node is declared failed and no replica takes
-      over
-    impact: "the whole cluster refuses requests until enough masters are back"
+    message: "{lost} of {owners} masters are down ({nodes}). Without a majority of masters, no replica can be
+      promoted"
+    impact: "The entire cluster rejects requests until enough masters return."
     evidence:
-      - { source: "the cluster bus, {at}", text: "not heard any more: {nodes}, the first after frame {frame}" }
+      - { source: "the cluster bus, {at}", text: "no further messages: {nodes}, the first after frame {frame}" }
     fix:
       - advice:
           - text: Start the stopped masters whose data files are current, because replicas copy whatever their master
@@ -173,7 +171,7 @@ tests:
         - { id: "1", reason: host_unreachable, suspected: 1, may_serve: 1 }
         - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
     expect: []
-  - name: a frozen server that the others still hear is not gone
+  - name: a frozen server that the others still hear is not down
     given:
       member:
         - { id: "1", node: "h:1", slot_count: 9 }
@@ -202,7 +200,7 @@ tests:
         - { node: "h4:7001", last_s: 12.0, last_frame: 91, cluster_down: 1 }
       bus_coverage: [{ masters: 3, unheard: 0 }]
     expect: [{ case: capture, lost: 2, owners: 3, nodes: "h1:7001, h2:7001", frame: 40 }]
-  - name: in a capture, two that were gone before the capture began
+  - name: in a capture, two that were down before the capture began
     given:
       bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }]
       bus_coverage: [{ masters: 1, unheard: 2 }]
@@ -215,7 +213,7 @@ tests:
         - { node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 1 }
       bus_coverage: [{ masters: 3, unheard: 0 }]
     expect: []
-  - name: in a capture, a capture on one machine, all is well
+  - name: in a capture, a capture on one host, all is well
     given:
       bus_node: [{ node: "h3:7001", slot_count: 5000, last_s: 12.0, last_frame: 90, cluster_down: 0 }]
       bus_coverage: [{ masters: 1, unheard: 2 }]

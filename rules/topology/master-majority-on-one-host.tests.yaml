@@ -1,5 +1,5 @@
 tests:
-  - name: the replicas share a machine with one master
+  - name: the replicas share a host with one master
     given:
       placement:
         - { node: "a:1", machine: a, owner: 1 }

@@ -1,4 +1,4 @@
-title: Most masters are on one machine
+title: At least half of the masters are on the same host
 severity: warning
 fix_kind: choice
 harm: later
@@ -15,23 +15,23 @@ sql: |
   HAVING (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) >= 3
     AND COUNT(*) >= (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) - (SELECT COUNT(*) FROM placement AS o
       WHERE o.owner = 1) / 2
-message: "{here} of {owners} masters are on {machine}"
-impact: >-
-  nothing fails yet; if that machine fails no majority is left to elect replacements, and the whole cluster stops
+message: "{here} of {owners} masters run on the same host, {machine}"
+impact: "If that host fails, too few masters remain to authorize a failover, and the entire cluster goes
+  down."
 explain: |
   A failed master is replaced by the vote of more than half of the masters that own slots. If so many of them are on one
-  machine that the rest is not a majority, no number of replicas elsewhere can make up for losing it.
-  It happens by itself: a machine that was restarted for maintenance loses its masters to the other ones.
+  host that the rest is not a majority, no number of replicas elsewhere can make up for losing it. It happens by itself:
+  a host that was restarted for maintenance loses its masters to the other ones.
 evidence:
   - { source: "CLUSTER NODES", text: "{here} of {owners} owners of slots: {machine}" }
 falsepositives:
-  - "All nodes on one machine: a lab."
-  - "With two machines it is unavoidable: a third one is needed, for at least one master."
+  - "All nodes on one host: a lab."
+  - "With two hosts it is unavoidable: a third one is needed, for at least one master."
 references:
   - "redis/redis#6736"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "fail masters over to replicas elsewhere"
+  - title: "fail over masters to replicas on other hosts"
     risk: disruptive
     procedure: failover-elsewhere
   - advice:
@@ -39,7 +39,7 @@ fix:
           masters.
         rcdoctor: fix {all.seed} --spread
 tests:
-  - name: two of three on one of three machines
+  - name: two of three on one of three hosts
     given:
       placement:
         - { node: "a:1", machine: a, owner: 1 }
@@ -62,7 +62,7 @@ tests:
         - { node: "b:1", machine: b, owner: 1 }
         - { node: "c:1", machine: c, owner: 1 }
     expect: []
-  - name: all on one machine, a lab
+  - name: all on one host, a lab
     given:
       placement:
         - { node: "a:1", machine: a, owner: 1 }

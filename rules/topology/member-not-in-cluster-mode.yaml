@@ -1,4 +1,4 @@
-title: A member of the cluster was started without cluster mode
+title: A cluster node was started without cluster mode
 severity: critical
 applies: ">=3.0"
 for: cluster
@@ -10,20 +10,21 @@ sql: |
   FROM node AS n
   JOIN member AS m ON m.node = n.node AND m.observers > 0
   WHERE n.state = 'not_cluster'
-message: "{node:node} is a member of the cluster ({role}), but runs as a standalone server"
-impact: "the cluster has lost it, and clients that reach it read and write outside the cluster"
+message: "{node:node} is listed as a {role} in the cluster, but runs as a standalone server"
+impact: "The node no longer takes part in the cluster. Clients that connect to it read and write data outside the
+  cluster."
 explain: |
   The process was started without cluster-enabled yes: with another config file, or without any. It takes no part in the
-  bus, so the others mark it fail. At the same time it answers clients as a plain master: it serves all keys it has and
-  takes writes for slots that belong to others. These writes are unknown to the cluster. redis-cli --cluster check
-  prints an error line about it and exits with code 0.
-  By hand: CLUSTER INFO on it answers "ERR This instance has cluster support disabled".
+  bus, so the other nodes mark it as failed. At the same time it serves clients as a standalone master: it serves all
+  keys it has and takes writes for slots that belong to others. These writes are unknown to the cluster. redis-cli
+  --cluster check prints an error line about it and exits with code 0.
+  To check manually: CLUSTER INFO on it replies "ERR This instance has cluster support disabled".
 breaks: [replication, election]
 explains: [config/cluster-mode-off, topology/shard-down]
 evidence:
   - { source: "{node:node}", text: "{detail}" }
-  - { source: "CLUSTER NODES of the others",
-      text: "{role} with {slot_count:plural(slot)}; {fail_votes} of {observers} mark it fail" }
+  - { source: "CLUSTER NODES of the other nodes",
+      text: "{role} with {slot_count:plural(slot)}; {fail_votes} of {observers} mark it as failed" }
 falsepositives:
   - "A server that no cluster knows: then it was named as a target by mistake."
 references:
@@ -45,8 +46,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'cluster-mode-off'
-    message: "{node:node} was a member of a cluster, and has restarted without cluster mode"
-    impact: "its shard has one fewer copy, or its slots are down if it was a master"
+    message: "{node:node} was a cluster node, but has restarted without cluster mode"
+    impact: "If the node was a master, its slots are down. Otherwise its shard has one fewer replica."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

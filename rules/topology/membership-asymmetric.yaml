@@ -1,4 +1,4 @@
-title: Some nodes do not know a member of the cluster
+title: A cluster member is missing from the node list of some nodes
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -24,31 +24,31 @@ sql: |
   LEFT JOIN member AS m ON m.id = u.id
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
-message: >-
-  {node:node} is known to {known_by:plural(node)}, but {lacking:plural(node does|nodes do)} not know it, for example
-  {observer:node}{effect}
-impact: >-
-  failovers, redirections and reshards that involve this node fail on those that do not know it, and cluster_state stays
-  ok
+message: "{node:node} is listed in CLUSTER NODES on {known_by:plural(node)}, but is missing on {lacking:plural(node)},
+  including
+  {observer:node}{effect}"
+impact: "Failovers, redirects and slot migrations that involve this node fail on the nodes that do not list it, although
+  cluster_state stays ok."
 words:
   effect:
-    slots_unserved: "; they see its slots as unserved, as after a CLUSTER FORGET of the wrong node"
+    slots_unserved: ". Its slots appear unassigned there, possibly after an accidental CLUSTER FORGET"
     none: ""
 explain: |
   Membership spreads by gossip: a node that one trusted node knows is known to all after a few seconds. CLUSTER FORGET
-  removes a node from one view only, and bans its id there for a minute so that all others can be told too. If the
-  others are not told within that minute, it comes back; with a node that hears of nobody new, it stays away for good.
-  If it should leave, all nodes must forget it at once. If it should stay, those that lack it must meet it again. A node
-  that was removed but still runs keeps coming back by itself: stop it or reset it first. redis-cli --cluster check
-  looks at one view and exits with code 0. By hand: compare cluster_known_nodes of all nodes.
+  removes a node from one view only, and bans its ID there for a minute so that the command can be sent to all other
+  nodes. If they do not receive it within that minute, gossip adds the node again. A node that receives no such gossip
+  never lists it again. To remove the node, run CLUSTER FORGET on all nodes at once. To keep it, run CLUSTER MEET on the
+  nodes that do not list it. A node that was removed but still runs keeps coming back by itself: stop it or reset it
+  first. redis-cli --cluster check looks at one view and exits with code 0.
+  To check manually: compare cluster_known_nodes of all nodes.
 breaks: [agreement, service]
 explains: [topology/machine-unreachable]
 evidence:
-  - { source: "CLUSTER NODES of {observer}", text: "no line with the id {id}" }
+  - { source: "CLUSTER NODES of {observer}", text: "no line with the ID {id}" }
   - { source: "CLUSTER NODES of {known_by:plural(other node)}", text: "{id} {node}" }
 falsepositives:
   - "A node has just been met or is being removed: gossip takes a few seconds."
-  - "An id that no node has any more is a ghost-node."
+  - "An ID that no node has any more is a ghost-node."
 references:
   - "valkey-io/valkey#1251"
   - "redis/redis#2437"
@@ -56,10 +56,10 @@ references:
   - "valkey-io/valkey#2788"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "introduce it to the nodes that do not know it"
+  - title: "add the missing node again with CLUSTER MEET"
     risk: safe
     procedure: meet-node
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:

@@ -1,4 +1,4 @@
-title: This may be the minority side of a network partition
+title: The reachable nodes may be on the minority side of a network partition
 severity: critical
 client_effect: cluster_down
 applies: ">=3.0"
@@ -20,26 +20,28 @@ sql: |
     (SELECT 'pasted' FROM node AS p WHERE p.origin = 'pasted') AS "case"
   FROM owner AS o
   HAVING COUNT(*) >= 3 AND SUM(o.silent) * 2 >= COUNT(*) AND SUM(o.dead) * 2 < COUNT(*)
-message: "{silent} of {owners} masters are unreachable from here and from the nodes that answer: {why}"
-impact: "this side serves nothing until the network is back; a takeover here would give the same slots two masters"
+message: "{silent} of {owners} masters are unreachable from rcdoctor and from the remaining nodes. {why}"
+impact: "The reachable nodes serve no requests until connectivity is restored. CLUSTER FAILOVER TAKEOVER on this side
+  would create two masters for the same slots."
 words:
   why:
-    new_addresses: >-
-      no node has been heard since the restart, so all probably have new addresses; otherwise this is a partition
-    partition: "they may serve clients on the other side of a partition"
+    new_addresses: "No cluster bus message has arrived since the restart, so the node addresses have probably changed,
+      or the network is
+      partitioned"
+    partition: "These masters may still be serving clients on the other side of a network partition"
 explain: |
-  Nodes on the minority side of a partition suspect all others, stop serving after cluster-node-timeout, and can't elect
-  a master. The majority side replaces the masters that it lost and continues. Seen from the minority side both cases
-  look alike: the others are dead, or cut off. A machine that refuses connections is up, but its server is not. A silent
-  machine may be on the other side.
-  By hand: try the silent addresses from another machine.
+  Nodes on the minority side of a partition mark all other nodes as PFAIL, stop serving after cluster-node-timeout, and
+  can't elect a master. The majority side replaces the masters that it lost and continues. Seen from the minority side
+  both cases look alike: the other nodes are dead, or cut off. A host that refuses connections is up, but its server is
+  not. A host that does not respond may be on the other side.
+  To check manually: try the unreachable addresses from another host.
 symptom_of: [connections]
 breaks: [replication, election, service]
 explains: [topology/node-unresponsive, topology/shard-down, network/partition]
 evidence:
-  - { source: rcdoctor, text: "no answer from {nodes}" }
+  - { source: rcdoctor, text: "no response from {nodes}" }
 falsepositives:
-  - "The machines of these masters are really down: then start them, or prove it from another machine."
+  - "The hosts of these masters are really down: then start them, or prove it from another host."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
@@ -55,11 +57,11 @@ fix:
         rcdoctor: scan {nodes:words}
 cases:
   pasted:
-    title: A node reaches only a minority of the masters
-    message: >-
-      {silent} of {owners} masters do not answer the node that gave this view: they are down, it is cut off by the
-      network or a firewall, or the nodes have new addresses since a restart
-    impact: "this node answers CLUSTERDOWN; a takeover here could give the same slots two masters"
+    title: A node cannot reach a majority of the masters
+    message: "The node that produced this output cannot reach {silent} of {owners} masters. They are down, are cut off
+      by the network or a firewall, or have new addresses after a
+      restart"
+    impact: "The node replies with CLUSTERDOWN. CLUSTER FAILOVER TAKEOVER could create two masters for the same slots."
     evidence: [{ source: CLUSTER NODES, text: "fail or fail? for {nodes}" }]
     fix:
       - advice:

@@ -1,4 +1,4 @@
-title: No replica of a shard could take over now
+title: A master has no replica that is eligible for failover
 severity: warning
 applies: ">=3.0"
 key: [master]
@@ -13,12 +13,13 @@ sql: |
   HAVING SUM(t.eligible) = 0 AND SUM(t.obstacle = 'syncing') = 0
     -- If nothing but votes is missing, the findings about the masters say so: too few of them, or some are down.
     AND SUM(t.obstacle <> 'no-majority') > 0
-message: "{master:node} has {replicas:plural(replica that cannot|replicas, none of which can)} take over"
-impact: "nothing fails yet; if {master:node} fails, its slots stay down"
+message: "The master {master:node} has {replicas:plural(replica, which is not|replicas, but none is)} eligible for
+  automatic failover"
+impact: "If {master:node} fails, its slots stay down."
 explain: |
-  rcdoctor simulates the failure of each master: is there a replica that answers, looks healthy to the others, may start
-  an election, has data that is recent enough, and would get the votes of more than half of the slot owners? For this
-  shard the answer is no. cluster_state stays ok throughout. The words after each replica say what blocks it:
+  rcdoctor simulates the failure of each master: is there a replica that responds, looks healthy to the other nodes, may
+  start an election, has data that is recent enough, and would get the votes of more than half of the slot owners? For
+  this shard the answer is no. cluster_state stays ok throughout. The words after each replica say what blocks it:
   not-answering, failed-in-view, failover-disabled, no-data (never synced since its start), too-old, no-majority.
 symptom_of: [failover]
 evidence:

@@ -1,4 +1,4 @@
-title: A node keeps dropping out and coming back
+title: A node repeatedly drops out of the cluster and returns
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -31,26 +31,26 @@ sql: |
   JOIN node AS n ON n.node = l.node
     AND (n.state = 'answered' OR n.state IN ('unresponsive', 'timed_out', 'unreachable') AND l.times IS NOT NULL)
   GROUP BY l.node
-message: "the others keep losing {node:node} and finding it again"
+message: "The other nodes repeatedly lose and regain contact with {node:node}"
 cause: "{how}"
-impact: "its clients wait for seconds each time, and each loss may end in a failover"
+impact: "Each outage blocks the node's clients for seconds and may trigger a failover."
 words:
   how:
-    restarts: "it is restarted each time"
-    stalls: "its process keeps running, so it or its network stalls for seconds"
+    restarts: "the server restarts each time"
+    stalls: "the server or its network stalls for seconds at a time, without a restart"
 explain: |
   A process that stalls for longer than half of cluster-node-timeout loses its bus links; for longer than the timeout,
   it is marked as failed. If that keeps happening, look for what stalls it: a virtual machine that is paused or
   migrated, CPU or disk contention, swapping, long commands, kill -STOP by a backup script. A network that loses packets
   in bursts, or a node timeout that is too short for the workload, has the same effect.
-  By hand: CLUSTER LINKS on the others (create-time), "Marking node … as failing" in their logs.
+  To check manually: CLUSTER LINKS on the other nodes (create-time), "Marking node … as failing" in their logs.
 symptom_of: [bus]
 breaks: [replication, agreement, service]
 explains: [topology/node-slow, topology/node-unresponsive, network/link-flapping, traffic/pfail, traffic/node-failed]
 replaces: [traffic/flapping]
 evidence:
   - { source: "{observer:node} CLUSTER LINKS or log",
-      text: "{node} lost within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }
+      text: "{node} was unreachable within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }
 falsepositives:
   - "One restart, or one pause: it must be ongoing, or have happened three times in ten minutes."
 references:
@@ -84,12 +84,11 @@ cases:
       ) AS w
       WHERE w.seconds >= 2.0
       GROUP BY w.node
-    message: >-
-      {node:node} dropped out and came back {times:plural(time)} in {seconds:duration}: frames {first_frame} to
-      {last_frame}
+    message: "{node:node} became unreachable and recovered {times:plural(time)} in {seconds:duration} (frames
+      {first_frame} to {last_frame})"
     evidence:
       - { source: "{node:node}",
-          text: "returns after a suspicion or a failure: {times} from frame {first_frame} to {last_frame}" }
+          text: "recoveries from PFAIL or FAIL: {times} from frame {first_frame} to {last_frame}" }
 tests:
   - name: it hangs every few seconds
     given:

@@ -22,42 +22,42 @@ sql: |
   LEFT JOIN absent_member AS b ON b.id = m.id
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
   WHERE m.role = 'master'
-    -- A node that lives elsewhere announces a wrong address, and a machine that says nothing may be cut off: other
+    -- A node that lives elsewhere announces a wrong address, and a host that says nothing may be cut off: other
     -- findings.
     AND n.state IN ('refused', 'not_redis') AND m.elsewhere IS NOT 1
-message: "the master {node:node} is down, and its slots are not served{hint}"
-impact: "requests for these slots fail until it returns or a replica takes over"
+message: "The master {node:node} is down, and its slots are not served{hint}"
+impact: "Requests for these slots fail until the master returns or a replica is promoted."
 words:
   hint:
-    other_program: "; another program answers at its port"
-    no_ssh: "; ssh is refused there too: the machine is booting, or another one has taken its IP address"
-    removed: "; its files are missing from its host"
+    other_program: ". Another process is listening on its port"
+    no_ssh: ". SSH connections are refused too, so the host is booting or its IP address now belongs to another host"
+    removed: ". Its files are missing from its host"
     none: ""
   owns: { slots: ", and still owns the slots {slots:slots}", nothing: "" }
 explain: |
-  When a master stops answering on the bus, the others first suspect it (fail?), and after cluster-node-timeout a
-  majority of masters marks it fail. Then its replicas hold an election, and the winner takes over its slots within
-  seconds. A failed master without slots has been through all this: it is the former master of a shard that works again,
-  and will become a replica when it returns. A failed master that still owns slots waits for an election that has not
-  happened. Then look at its replicas: none alive, failover disabled, a broken replication link, or no majority of
-  masters left. "Connection refused" is proof that no process listens at the port.
-  By hand: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
+  When a master stops responding on the cluster bus, the other nodes first mark it as PFAIL (fail?), and after
+  cluster-node-timeout a majority of masters marks it as failed. Then its replicas hold an election, and the winner
+  takes over its slots within seconds. A failed master without slots has been through all this: it is the former master
+  of a shard that works again, and will become a replica when it returns. A failed master that still owns slots waits
+  for an election that has not happened. Then look at its replicas: none alive, failover disabled, a broken replication
+  link, or no majority of masters left. "Connection refused" is proof that no process listens at the port.
+  To check manually: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
 symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/replica-follows-dead-or-replica]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
   - { source: "connect to {node:node}", text: "{detail}" }
-  - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }
+  - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
   - "Unreachable for rcdoctor only, while the other nodes see it as healthy."
-  - "The process runs and answers that it is loading, busy, full or requires a password."
-  - "A process that accepts connections and says nothing is frozen, not down."
+  - "The process runs and replies that it is loading, busy, full or requires a password."
+  - "A process that accepts connections but does not respond is frozen, not down."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -82,10 +82,10 @@ cases:
   replaced:
     title: A former master is down
     client_effect: none
-    message: "the former master {node:node} is down; it no longer owns slots{hint}"
-    impact: "its shard has one fewer copy until it is back"
+    message: "The former master {node:node} is down. It no longer owns slots{hint}"
+    impact: "The shard has one fewer replica until the node returns."
     fix:
-      - title: "start or replace the nodes that are down, from their newest data"
+      - title: "restart or replace the nodes that are down, using the most recent data"
         risk: disruptive
         procedure: recover-nodes
       - advice:
@@ -111,7 +111,7 @@ cases:
         'nothing') AS owns
       FROM reported_fault AS r WHERE r.kind = 'master-failed'
     message: "{node:node} is marked as failed{owns}"
-    impact: "any slots that it owns are not served, and its shard has one copy fewer"
+    impact: "Any slots that the node owns are not served, and its shard has less redundancy."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -120,14 +120,15 @@ cases:
           - text: If the node is stopped and has a replica, start it only after the failover, because the replica copies
               whatever it loads. Use its original nodes.conf and data files.
   suspected:
-    title: A node is suspected to be down
+    title: A node may be down
     severity: warning
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('node-suspected', 'node-unreachable')
-    message: "{node:node} can't be reached from one place; whether the other nodes reach it is not known"
-    impact: "if most masters lose it too, it is marked as failed"
+    message: "{node:node} is reported as unreachable by one node or client. The input does not show whether other nodes
+      can reach it"
+    impact: "The node will be marked as failed if a majority of the masters cannot reach it."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -151,7 +152,7 @@ tests:
       member: [{ node: "h:9001", role: master, slot_count: 0, fail_votes: 5, observers: 5 }]
       node: [{ node: "h:9001", state: refused }]
     expect: [{ case: replaced, node: "h:9001" }]
-  - name: the machine says nothing, which is machine-unreachable
+  - name: the host says nothing, which is machine-unreachable
     given:
       member:
         - { node: "h:9001", role: master, slot_count: 1, fail_votes: 3, observers: 5 }

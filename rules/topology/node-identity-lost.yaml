@@ -1,4 +1,4 @@
-title: A node came back with a new id and has lost its place
+title: A node has a new node ID and is no longer part of the cluster
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -35,26 +35,29 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM node AS n
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
-message: "{node:node} {how}; the cluster still waits for {old_id}, a {role} with {slot_count:plural(slot)}"
-impact: "its shard has one fewer copy, or its slots are down if it was a master"
+message: "{node:node} {how}. The cluster still lists the old node ID {old_id} as a {role} with
+  {slot_count:plural(slot)}"
+impact: "If the node was a master, its slots are down. Otherwise its shard has one fewer replica."
 words:
   how:
-    alone: "runs under a new id and knows no other node"
-    foreign: "has the nodes.conf of another cluster and knows none of these nodes"
-    displaced: "has lost its place: a server with another id answers at its address"
+    alone: "has a new node ID and is no longer connected to any other node"
+    foreign: "is running with the nodes.conf of another cluster"
+    displaced: "has been replaced by a server with a different node ID at the same address"
 explain: |
-  A node keeps its id, its slots and the list of members in nodes.conf, in its working folder. If that file is missing
-  at startup (another folder, a volume that was not mounted, a reset), the node generates a new id and starts alone. If
-  it was a replica, it is added again as a new one. If it was a master whose slots nobody took over, do not let it join
-  empty: stop it, restore nodes.conf and the data files, and start it in the right folder. redis-cli --cluster check
-  from another node passes. By hand: CLUSTER INFO here says cluster_known_nodes:1.
+  A node keeps its ID, its slots and the list of members in nodes.conf, in its working directory. If that file is
+  missing at startup (another directory, a volume that was not mounted, a reset), the node generates a new ID and starts
+  alone. If it was a replica, it is added again as a new one. If it was a master and no replica was promoted, do not let
+  it join empty: stop it, restore nodes.conf and the data files, and start it in the right directory. redis-cli
+  --cluster check from another node passes.
+  To check manually: CLUSTER INFO here shows cluster_known_nodes:1.
 breaks: [replication, election, slot_owners, migration]
 explains: [network/address-lost, topology/failover-disabled, topology/replica-of-unknown-master, topology/isolated-node,
   slots/slot-already-busy]
 replaces: [traffic/came-back-as-another, traffic/slots-of-lost-id]
 evidence:
   - { source: "{address} CLUSTER INFO", text: "cluster_known_nodes:1" }
-  - { source: "CLUSTER NODES of the others", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
+  - { source: "CLUSTER NODES of the other
+    nodes", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
 falsepositives:
   - "A fresh spare next to a cluster with no missing node: that is isolated-node."
   - "A node that was removed and reset on purpose."
@@ -63,7 +66,7 @@ references:
   - "redis/redis#2965"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "forget the old id everywhere, introduce the node, make it a replica of the same master"
+  - title: "remove the old node ID from all nodes, and add the node again as a replica of the same master"
     risk: disruptive
     procedure: meet-node
   - advice:
@@ -104,10 +107,10 @@ cases:
       JOIN bus_node AS o ON o.node = n.node AND o.last_s < n.epoch_s
       -- The new one is empty: it knows no epoch.
       WHERE n.current_epoch = 0 AND o.current_epoch > 0
-    message: >-
-      {node:node} has run under a new node id since {at:time}: it lost its nodes.conf or was reset, or another server
-      got its address; the cluster still waits for the old one
-    impact: "the others don't know the new node, so its shard has one fewer copy"
+    message: "{node:node} has had a new node ID since {at:time}, but the cluster still lists the old ID. The node lost
+      its nodes.conf or was reset, or another server now has its
+      address"
+    impact: "The cluster does not recognize the new node ID, so the shard has one fewer replica."
     evidence:
       - { source: "the bus", text: "{node}: {old_id}, {role}, then {new_id}, frame {frame}" }
     fix:
@@ -123,12 +126,13 @@ cases:
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   slots_lost:
     client_effect: slots_down
-    title: A node lost its id, and its slots with it
+    title: A master came back with a new node ID, and its slots are not served
     severity: critical
-    message: >-
-      {node:node} came back empty under a new node id at {at:time}: its slots {slots} belong to the old id, and nobody
-      serves them
-    impact: "requests for these slots fail, and with cluster-require-full-coverage (the default) all others, too"
+    message: "{node:node} came back empty with a new node ID at {at:time}. Slots {slots} are still assigned to its old
+      ID and are not
+      served"
+    impact: "Requests for these slots fail. With cluster-require-full-coverage yes (the default), requests for all other
+      slots fail too."
     evidence:
       - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
     fix:
@@ -146,7 +150,7 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text, k.text AS kept
       FROM reported_fault AS r LEFT JOIN log_warning AS k ON k.node = r.node AND k.topic = 'identity'
       WHERE r.kind = 'identity-lost'
-    message: "{node:node} started without its nodes.conf, and has not joined the cluster under its new id"
+    message: "{node:node} started without its nodes.conf, so it has a new node ID and has not rejoined the cluster"
     evidence: [{ source: "{source}", text: "{text}" }, { source: "{source}", text: "{kept}" }]
     fix:
       - advice:
@@ -226,7 +230,7 @@ tests:
     given:
       bus_node: [{ node: "h:1", id: aa, role: replica, current_epoch: 6, epoch_s: 0.1, last_s: 9.6, cluster: 1 }]
     expect: []
-  - name: in a capture, a master without replicas, and its volume is gone
+  - name: in a capture, a master without replicas, and its volume is missing
     given:
       bus_node:
         - { node: "h2:7001", id: aa, role: master, slots: "5461-10922", slot_count: 5462, current_epoch: 6,

@@ -1,4 +1,4 @@
-title: A node answers much more slowly than the others
+title: A node responds much more slowly than the other nodes
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -16,15 +16,17 @@ sql: |
   JOIN middle AS m ON r.ms > 500 AND r.ms > 10 * m.ms
   JOIN node AS n ON n.node = r.node
   WHERE r.nodes >= 3
-message: "{node:node} took {ms:number} ms for queries that take the others {usual_ms:number} ms, twice in a row"
-impact: "all its clients wait this long{#cluster}; beyond cluster-node-timeout the others consider it failed{/cluster}"
+message: "{node:node} took {ms:number} ms to respond, compared with {usual_ms:number} ms for the other nodes. It was
+  slow in two consecutive checks"
+impact: "All clients of the node see this latency.{#cluster} If it exceeds cluster-node-timeout, the node is marked as
+  failed.{/cluster}"
 explain: |
-  Its machine accepts connections at once and no packets get lost, so the server itself is slow: its CPU is
-  limited or used up by others, its memory is in swap, or one long command follows another.
-  By hand: redis-cli --latency, and --intrinsic-latency on its machine.
+  Its host accepts connections at once and no packets get lost, so the server itself is slow: its CPU is limited or used
+  up by others, its memory is in swap, or one long command follows another.
+  To check manually: redis-cli --latency, and --intrinsic-latency on its host.
 symptom_of: [speed]
 evidence:
-  - { source: "{node:node} INFO and others", text: "answered after {ms} ms" }
+  - { source: "{node:node} INFO and other commands", text: "responded after {ms} ms" }
 falsepositives:
   - "A node far away: then the connection itself is slow, too."
 references:

@@ -19,30 +19,29 @@ sql: |
   GROUP BY n.node
 message: "{node:node} accepts connections but does not respond"
 cause: "{why}"
-impact: >-
-  clients hang on it until their own timeout{#cluster}; the others mark it fail after cluster-node-timeout, and a master
-  is replaced if it has an eligible replica{/cluster}
+impact: "Requests to the node hang until the client times out.{#cluster} After cluster-node-timeout the node is marked
+  as failed, and a master fails over if it has an eligible replica.{/cluster}"
 words:
   why:
-    frozen_or_paused: "it is frozen, or its clients are paused"
-    frozen: "it is frozen"
+    frozen_or_paused: "the process is frozen, or CLIENT PAUSE is in effect"
+    frozen: "the process is frozen"
 explain: |
   The operating system accepts a connection on behalf of the process, so connecting works even when the process itself
-  is stalled. A server runs all commands in one thread: as long as that thread is stuck, nobody gets an answer, neither
+  is stalled. A server runs all commands in one thread: as long as that thread is stuck, the server responds to neither
   clients nor the cluster bus. The usual reasons: the process was stopped (SIGSTOP, a debugger, a frozen container or
   virtual machine), its memory was swapped out, the disk hangs, or one command runs for minutes, such as KEYS or DEL of
-  a huge key. A busy script is different: after a while it makes the server answer BUSY.
-  By hand: redis-cli PING connects and hangs. On the host, ps shows the state: T is stopped, D waits for the disk, R
-  runs.
+  a huge key. A busy script is different: after a while it makes the server reply with BUSY.
+  To check manually: redis-cli PING connects and hangs. On the host, ps shows the state: T is stopped, D waits for the
+  disk, R runs.
 symptom_of: [responses, connections]
 breaks: [replication, migration]
 evidence:
-  - { source: "connect to {node:node}", text: "accepted, then no answer to any command" }
-  - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }
+  - { source: "connect to {node:node}", text: "accepted, then no response to any command" }
+  - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
-  - "Another program listens there: no node of a cluster and no replica names this address."
-  - "A node behind a slow link answers late: raise --timeout."
-  - "A node that answers BUSY or LOADING is not frozen."
+  - "Another process listens there: no node of a cluster and no replica names this address."
+  - "A node behind a slow link responds late: raise --timeout."
+  - "A node that replies BUSY or LOADING is not frozen."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
   - "redis/redis#6205"

@@ -1,4 +1,4 @@
-title: A nodes.conf is damaged
+title: A nodes.conf file is corrupt
 severity: critical
 fix_kind: repair
 blocks_restart: node
@@ -15,21 +15,20 @@ sql: |
   WHERE n.state = 'corrupt'
     -- Older servers rewrite the file in place, so a scan may catch it halfway.
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
-message: "{file}, the cluster state of {node:node}, is damaged: {problem}"
-impact: >-
-  the server refuses to start; emptying or deleting the file makes it unknown to the cluster, and its slots stay
-  uncovered if it was a master without a replica
+message: "The cluster state file {file} of {node:node} is corrupt: {problem}"
+impact: "The server cannot start with this file. Emptying or deleting the file drops the node from the cluster, which
+  leaves its slots unserved if it was a master without a replica."
 explain: |
-  nodes.conf is written by the server itself: its node id, all other nodes, who owns which slots, and in the last line,
-  vars, the epochs. It is a node's only state across restarts. A full disk, a machine crash or an editor can
-  truncate it; then the server says "Unrecoverable error: corrupted cluster config file" and exits.
-  An empty file is different: the server assumes it is a new node and generates a new id. So don't
-  empty it to get the server to start: the node comes back as an unknown node without slots.
+  nodes.conf is written by the server itself: its node ID, all other nodes, who owns which slots, and in the last line,
+  vars, the epochs. It is a node's only state across restarts. A full disk, a host crash or an editor can truncate it;
+  then the server logs "Unrecoverable error: corrupted cluster config file" and exits. An empty file is different: the
+  server assumes it is a new node and generates a new ID. So don't empty it to get the server to start: the node comes
+  back as an unknown node without slots.
 breaks: [startup]
 explains: [topology/failover-stuck, topology/node-identity-lost]
 evidence:
   - { source: "{file}", text: "{problem}" }
-  - { source: "{file}", text: "{problems:plural(problem)} in all" }
+  - { source: "{file}", text: "{problems:plural(problem)} in total" }
 falsepositives:
   - "The file is missing: the node was never started."
   - "The file is empty: a new node, or one that was reset on purpose."
@@ -38,7 +37,7 @@ references:
   - "redis/redis#14137"
   - "src/cluster.c"
 fix:
-  - title: "rebuild the file of a stopped node from another node's"
+  - title: "rebuild the nodes.conf of the stopped node from the file of another node"
     risk: safe
     procedure: rebuild-nodes-conf
   - advice:
@@ -57,8 +56,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'nodes-conf-corrupt'
-    message: "{node:node} refuses its nodes.conf: {text}"
-    impact: "the server does not start"
+    message: "{node:node} cannot load its nodes.conf: {text}"
+    impact: "The server does not start."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

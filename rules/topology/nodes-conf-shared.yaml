@@ -14,27 +14,25 @@ sql: |
     AND (g.host = f.host OR f.in_container = 1)
   -- A setting that is known only at startup may name another file.
   WHERE f.deployment IS NULL OR MIN(f.complete, g.complete) IS NOT 0
-message: "{origin} and {other_origin} resolve to the same nodes.conf, {real_path}"
-impact: >-
-  only one of the two can run; the other exits at startup or, if the lock does not work, they overwrite each other's
-  identity
+message: "{origin} and {other_origin} both use {real_path} as their cluster-config-file"
+impact: "The second node to start exits because the file is locked. If locking does not work, the two nodes overwrite
+  each other's node ID."
 explain: |
-  Each node keeps its id and its view of the cluster in a file of its own, cluster-config-file, in its working folder
-  (dir, else the folder in which it is started). The server locks it, so a second one says "the cluster configuration
+  Each node keeps its ID and its view of the cluster in a file of its own, cluster-config-file, in its working directory
+  (dir, else the directory in which it is started). The server locks it, so a second one logs "the cluster configuration
   file nodes.conf is already used by a different Redis Cluster node" and exits; as a daemon without a logfile it does so
-  silently. The lock fails on some network file systems. It happens when all servers are started in one folder, when dir
-  is the same everywhere, or through a symbolic link. Their AOF and RDB files then collide as well, and these are not
-  locked.
+  silently. The lock fails on some network file systems. It happens when all servers are started in one directory, when
+  dir is the same everywhere, or through a symbolic link. Their AOF and RDB files then collide as well, and these are
+  not locked.
 breaks: [startup]
 explains: [topology/cloned-node, persistence/persistence-files-shared]
 evidence:
   - { source: "{origin}", text: "{file}" }
   - { source: "{other_origin}", text: "{other_file}" }
 falsepositives:
-  - >-
-    The files belong to different machines: say so with cluster-announce-ip or an address in bind, and they are told
-    apart.
-  - "The servers are started in other folders than those of their files, and dir is relative or missing."
+  - "The files belong to different hosts. Set cluster-announce-ip or an address in bind, so that rcdoctor can
+    distinguish them."
+  - "The servers are started in other directories than those of their files, and dir is relative or missing."
 references:
   - "redis/redis#8273"
   - "src/cluster.c"
@@ -46,21 +44,21 @@ fix:
           {other_origin}, and keep cluster-config-file relative. This also separates the data files.
 cases:
   volume:
-    message: "{node:node} and {other:node} share one nodes.conf, {real_path}"
+    message: "{node:node} and {other:node} both use {real_path} as their cluster-config-file"
     fix:
       - advice:
           - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node
               may keep the file.
           - text: Stop the containers, then give each its own volume or mounted directory for {file}.
 tests:
-  - name: one data folder for two
+  - name: one data directory for two
     given:
       nodes_conf:
         - { node: "h:9001", origin: /c/9001.conf, file: /data/nodes.conf, real_path: /data/nodes.conf }
         - { node: "h:9002", origin: /c/9002.conf, file: /link/nodes.conf, real_path: /data/nodes.conf }
       config_file: [{ node: "h:9001", file: /c/9001.conf, host: h }, { node: "h:9002", file: /c/9002.conf, host: h }]
     expect: [{ node: "h:9001", other: "h:9002", real_path: /data/nodes.conf, other_file: /link/nodes.conf }]
-  - name: folders of their own
+  - name: directories of their own
     given:
       nodes_conf:
         - { node: "h:9001", origin: /c/1/redis.conf, file: /c/1/nodes.conf, real_path: /c/1/nodes.conf }
@@ -69,7 +67,7 @@ tests:
         - { node: "h:9001", file: /c/1/redis.conf, host: h }
         - { node: "h:9002", file: /c/2/redis.conf, host: h }
     expect: []
-  - name: one path on two machines
+  - name: one path on two hosts
     given:
       nodes_conf:
         - { node: "g:7000", origin: /c/g.conf, file: /data/nodes.conf, real_path: /data/nodes.conf }

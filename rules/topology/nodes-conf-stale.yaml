@@ -1,4 +1,4 @@
-title: A nodes.conf does not match its node's state
+title: A nodes.conf file does not match the state of the running node
 severity: warning
 fix_kind: repair
 blocks_restart: node
@@ -34,20 +34,20 @@ sql: |
       OR COALESCE(w.master_id, '') <> COALESCE(b.master_id, '')
       -- A node known only from gossip is written with the next change, and learned again after a restart.
       OR f.known_nodes * 2 < n.known_nodes)
-message: "{file} does not match the state of {node:node}: {what}"
-impact: "after its next restart the node comes back with a different identity, or with outdated slots and peers"
+message: "{file} does not match the running state of {node:node}: {what}"
+impact: "After its next restart, the node will have a different node ID or an outdated cluster configuration."
 words:
   what:
-    missing: "the file is gone"
+    missing: "the file is missing"
     empty: "the file is empty"
-    other_id: "it was written by another node"
-    role: "it says that the node is a {written}"
-    master: "it names another master"
-    slots: "it has different slots"
-    members: "it knows {written_nodes:plural(node)}"
+    other_id: "the file was written by another node"
+    role: "the file lists the node as a {written}"
+    master: "the file lists a different master for the node"
+    slots: "the file assigns different slots to the node"
+    members: "the file lists only {written_nodes:plural(node)}"
 explain: |
   A node writes nodes.conf at each change of roles, slots or members, so the file and its own line in CLUSTER NODES
-  agree within milliseconds. If they don't, writing failed (disk, permissions, a folder that was moved), the file was
+  agree within milliseconds. If they don't, writing failed (disk, permissions, a directory that was moved), the file was
   deleted or restored from a backup under the running server, or the server uses a different file. Ping times and
   failure flags are not compared: those are written only occasionally.
 evidence:
@@ -55,12 +55,12 @@ evidence:
   - { source: "{file}", text: "slots {written_slots}" }
   - { source: "{node:node} CLUSTER NODES", text: "{role}, slots {running_slots}, {known_nodes:plural(node)}" }
 falsepositives:
-  - "The folder that was given is an older copy of the files, and the node runs elsewhere."
+  - "The directory that was given is an older copy of the files, and the node runs elsewhere."
 references:
   - "bitnami/charts#10774"
   - "src/cluster.c (clusterSaveConfig)"
 fix:
-  - title: "make {node} rewrite it"
+  - title: "make {node} rewrite its nodes.conf"
     risk: safe
     on: node
     run: [CLUSTER, SAVECONFIG]

@@ -1,4 +1,4 @@
-title: A node can't write its nodes.conf
+title: A node cannot write its nodes.conf
 severity: critical
 blocks_restart: node
 applies: ">=3.0"
@@ -16,17 +16,17 @@ sql: |
     -- A node that went on running for a day has written it since.
     AND (COALESCE(n.state, '') <> 'answered' OR n.uptime_seconds = 0 OR COALESCE(e.age_seconds, 0) < 86400)
   WHERE f.writable = 0 OR e.kind IS NOT NULL
-message: "{node:node} can't write {file}"
+message: "{node:node} cannot write {file}"
 cause: "{why}"
-impact: "the server exits at the next change of a role, slot, address or epoch, even during a failover"
+impact: "The server will exit at the next change of a role, slot, address or epoch, for example during a failover."
 words:
   why:
     no_permission: "the server's user lacks write permission"
-    failed: "the last attempt failed"
+    failed: "the log shows that the last write failed"
 explain: |
   A cluster node keeps its state in nodes.conf and treats a failure to write it as fatal: "Fatal: can't update cluster
   config file." and exit. Since 7.0 it writes a new file beside the old one and renames it, so it needs write access to
-  the folder; before that, to the file itself. Valkey 9 can be told to continue (cluster-config-save-behavior
+  the directory; before that, to the file itself. Valkey 9 can be configured to continue (cluster-config-save-behavior
   best-effort).
 symptom_of: [disk]
 explains: [topology/nodes-conf-stale, host/server-ends-at-start]
@@ -52,7 +52,7 @@ fix:
       - text: If the server is still running, make it write the file.
         run: CLUSTER SAVECONFIG
 tests:
-  - name: a folder lies in its place
+  - name: a directory lies in its place
     given:
       host_process: [{ node: "h:9000", user: root }, { node: "h:9001", user: redis }]
       nodes_conf:

@@ -1,4 +1,4 @@
-title: The loss of one availability zone would stop the cluster or a shard
+title: An outage of one availability zone would stop the cluster or a shard
 severity: warning
 harm: later
 applies: ">=8.0"
@@ -17,8 +17,9 @@ sql: |
   SELECT zone, COUNT(*) AS here, (SELECT COUNT(*) FROM master) AS masters, SUM(confined) AS shards
   FROM master WHERE zone IS NOT NULL
   GROUP BY zone HAVING here * 2 >= masters OR shards > 0
-message: "zone {zone} has {here} of {masters} masters; shards with no node elsewhere: {shards:number}"
-impact: "nothing fails yet; if the zone goes down, replicas in the other zones cannot take over all its slots"
+message: "Availability zone {zone} contains {here} of {masters} masters, and {shards:plural(shard has|shards have)} both
+  the master and all replicas in this zone"
+impact: "If the zone goes down, some of its masters cannot fail over to another zone."
 explain: |
   A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in
   one zone by themselves, since they do not move back after maintenance. The zones are those of the setting

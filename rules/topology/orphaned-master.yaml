@@ -14,15 +14,15 @@ sql: |
   FROM shard AS s
   WHERE s.master_alive = 1 AND s.live_replicas = 0
     AND (s.replicas > 0 OR EXISTS (SELECT 1 FROM shard AS o WHERE o.live_replicas > 0))
-message: "{master:node} has no live replica for its {slot_count:plural(slot)}"
-impact: "if it fails, these slots are down until it returns, and there is only one copy of its data"
+message: "The master {master:node} ({slot_count:plural(slot)}) has no live replica"
+impact: "If the master fails, its slots are down until it returns. No other running node has its data."
 explain: |
   A failed master is replaced by one of its own replicas, never by those of another shard. A shard without a live
   replica has no replacement, however many replicas the other shards have. With cluster-allow-replica-migration yes, the
-  default, the cluster lends a spare: if another shard has at least two good replicas, one of them moves over. This
-  helps only a master that had replicas and lost them. One that never had any is left alone. cluster_state stays ok and
-  redis-cli --cluster check exits with code 0, so nothing else warns.
-  By hand: no line of CLUSTER NODES with the flag slave and without fail names the id of this master.
+  default, the cluster reassigns a spare replica: if another shard has at least two good replicas, one of them moves
+  over. This helps only a master that had replicas and lost them. One that never had any is left alone. cluster_state
+  stays ok and redis-cli --cluster check exits with code 0, so nothing else warns.
+  To check manually: no line of CLUSTER NODES with the flag slave and without fail names the ID of this master.
 symptom_of: [redundancy]
 explains: [config/replica-migration-ineffective, replication/min-replicas-blocks-writes]
 evidence:
@@ -37,7 +37,7 @@ references:
   - "redis/redis#2924"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "move over a replica from a shard that can spare one"
+  - title: "reassign a spare replica from another shard"
     risk: disruptive
     procedure: add-replica
   - advice:

@@ -1,4 +1,4 @@
-title: All pods may be scheduled on one machine
+title: All pods may be scheduled on the same host
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -10,14 +10,15 @@ sql: |
   WHERE c.spread = 0 AND c.replicated = 1
   GROUP BY c.deployment
   HAVING COUNT(*) > 1
-message: "{place}: nothing keeps {pods:plural(pod)}, such as those of {workload}, on different machines"
-impact: "one machine that fails or is drained may take a master and its replicas with it"
+message: "{place}: no podAntiAffinity or topologySpreadConstraints are set, so {pods:plural(pod)}, including those of
+  {workload}, may be scheduled on the same host"
+impact: "If that host fails or is drained, a master and its replicas may go down together."
 explain: |
-  The scheduler prefers to spread pods, but does not have to. Only podAntiAffinity or topologySpreadConstraints tell it
-  that these pods stand in for each other.
-  By hand: kubectl get pods -o wide.
+  The scheduler prefers to spread pods, but does not have to. Only podAntiAffinity or topologySpreadConstraints make it
+  keep these pods apart.
+  To check manually: kubectl get pods -o wide.
 evidence: [{ source: "{place}", text: "neither podAntiAffinity nor topologySpreadConstraints" }]
-falsepositives: ["A cluster of one machine, or default constraints in the scheduler's configuration."]
+falsepositives: ["A cluster of one host, or default constraints in the scheduler's configuration."]
 references: ["https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/"]
 fix:
   - advice:

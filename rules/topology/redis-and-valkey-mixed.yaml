@@ -1,4 +1,4 @@
-title: Redis 8 and Valkey nodes are in one cluster
+title: The cluster mixes Redis 8 and Valkey nodes
 severity: error
 client_effect: wrong_address
 applies: ">=8.0"
@@ -17,22 +17,23 @@ sql: |
   FROM misread AS m
   JOIN node AS v ON v.flavour = 'valkey'
   GROUP BY m.node
-message: "Valkey nodes misread the address of {who}: Redis 8 and Valkey can't share a cluster"
-impact: "the cluster state is ok, but clients that a Valkey node redirects to this node can't connect"
+message: "Valkey nodes misread the address of {who}, because Redis 8 and Valkey use incompatible cluster bus extensions"
+impact: "Clients that a Valkey node redirects to the Redis node cannot connect, although cluster_state is ok."
 words:
   who:
     unknown: "a Redis node"
 explain: |
   Redis and Valkey have extended the cluster bus separately since 7.2, and give different meanings to the same extension
-  type. A Valkey node takes other data of a Redis 8 node for the address that clients should use, and puts it into MOVED
-  and CLUSTER SLOTS. No DNS entry or setting corrects that. rcdoctor shows not-an-address.invalid instead of that data.
-  By hand: CLUSTER NODES on a Valkey node lists the Redis nodes with 40 hex digits as their host.
+  type. A Valkey node interprets unrelated data from a Redis 8 node as the address that clients should use, and puts it
+  into MOVED and CLUSTER SLOTS. No DNS entry or setting corrects that. rcdoctor shows not-an-address.invalid instead of
+  that data.
+  To check manually: CLUSTER NODES on a Valkey node lists the Redis nodes with 40 hex digits as their host.
 explains: [operations/mixed-versions, network/hostname-unresolvable, network/unreachable-from-here,
   topology/machine-unreachable, topology/endpoint-collision]
 evidence:
   - { source: "{valkey_node:node} CLUSTER NODES", text: "Valkey {valkey_version} has no valid host for {who}" }
 falsepositives:
-  - "Redis up to 7.2 beside Valkey, as during a migration: these understand each other."
+  - "Redis up to 7.2 beside Valkey, as during a migration: these versions are compatible."
 references:
   - "src/cluster_legacy.h"
 fix:

@@ -1,4 +1,4 @@
-title: A replica follows a node that is not a master of any slots
+title: A replica is attached to a failed master or to another replica
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -18,17 +18,18 @@ sql: |
       m.role = 'replica'
       OR (m.slot_count = 0 AND m.answered = 0 AND (m.fail_votes * 2 > m.observers))
     )
-message: "{node:node} follows {master:node}, which is a {master_role} and owns no slots"
-impact: "its copy is second-hand or out of date, and it can't be elected for the shard that it should protect"
+message: "{node:node} is configured to replicate from {master:node}, which is a {master_role} and owns no slots"
+impact: "The replica may have stale data, and it cannot be promoted if the current master of the shard fails."
 explain: |
-  A replica should follow the master that owns its shard's slots. After a failover the other replicas of the shard
-  switch to the new master by themselves. One that was down at the time, or cut off, may be left behind: it follows a
-  master that is gone, or one that has become a replica itself.
-  By hand: the fourth field of its line in CLUSTER NODES is the id of a node that is marked fail or slave.
+  A replica should replicate from the master that owns its shard's slots. After a failover the other replicas of the
+  shard switch to the new master by themselves. One that was down at the time, or cut off, may be left behind: it is
+  still attached to a master that is down, or to one that has become a replica itself.
+  To check manually: the fourth field of its line in CLUSTER NODES is the ID of a node that is marked as failed or
+  slave.
 breaks: [replication]
 evidence:
   - { source: "CLUSTER NODES",
-      text: "{node} follows {master}, {master_role}; answers: {master_answered}; its own master: {upstream}" }
+      text: "{node} replicates from {master}, {master_role}; responds: {master_answered}; its own master: {upstream}" }
 falsepositives:
   - "A failover happened a moment ago."
   - "The master is dead and still owns its slots: that is node-down, and a failover is due."
@@ -37,7 +38,7 @@ references:
   - "redis/redis#5101"
   - "valkey-io/valkey#2090"
 fix:
-  - title: "make it follow the master that owns the slots"
+  - title: "attach the replica to the master that owns the slots"
     risk: disruptive
     procedure: follow-owner
   - advice:

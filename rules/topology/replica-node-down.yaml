@@ -24,22 +24,21 @@ sql: |
     AND (n.state = 'refused' OR IIF(c.clustered, n.state = 'not_redis',
       n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers))
   GROUP BY m.node, m.id
-message: "the replica {node:node} is down{hint}"
-impact: >-
-  its shard has one fewer copy; if that was the last replica, the next failure of the master takes its slots down
+message: "The replica {node:node} is down{hint}"
+impact: "The shard has one fewer replica. If none is left and the master fails, its slots go down."
 words:
   hint:
-    other_program: "; another program answers at its port"
-    removed: "; its files are missing from its host"
+    other_program: ". Another process is listening on its port"
+    removed: ". Its files are missing from its host"
     none: ""
 explain: |
-  The cluster carries on as if nothing had happened when a replica dies: slots belong to masters, so cluster_state stays
-  ok. redis-cli --cluster check exits with code 0 as well. That makes a dead replica easy to miss, until the day when
-  its master fails and nobody is there to take over. "Connection refused" is proof that no process listens at the port.
-  Silence is not: then the machine may be cut off. Without a cluster, a master forgets a replica as soon as its
-  connection ends. Only Sentinels still list it (s_down in SENTINEL REPLICAS NAME), and they never forget it by
-  themselves.
-  By hand: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
+  The cluster keeps working when a replica fails: slots belong to masters, so cluster_state stays ok. redis-cli
+  --cluster check exits with code 0 as well. That makes a dead replica easy to miss, until the day when its master fails
+  and there is no replica to promote. "Connection refused" is proof that no process listens at the port. A timeout is
+  not proof, because the host may be unreachable. Without a cluster, a master stops listing a replica as soon as its
+  connection closes. Only Sentinels still list it (s_down in SENTINEL REPLICAS NAME), and they never remove it
+  automatically.
+  To check manually: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
 symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
@@ -47,17 +46,17 @@ replaces: [replication/replica-down]
 evidence:
   - { source: "connect to {node:node}", text: "{state}" }
   - { source: "connect to {node:node}", text: "{detail}" }
-  - { source: "CLUSTER NODES of the others", text: "{fail_votes} of {observers} mark it fail" }
+  - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
   - "Unreachable for rcdoctor only, while the other nodes see it as healthy."
-  - "The process runs and answers that it is loading, busy or requires a password."
+  - "The process runs and replies that it is loading, busy or requires a password."
   - "It was replaced and should have been removed: then forget it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -76,13 +75,13 @@ fix:
         rcdoctor: fix {all.seed} --gone {node}
 cases:
   replication:
-    message: "the replica {node:node} is down; the current master is {master:node}"
-    impact: "there is one copy fewer; if that was the last replica, nothing can take over from the master"
+    message: "The replica {node:node} is down. The current master is {master:node}"
+    impact: "The master has one fewer replica. If none is left, no failover is possible."
     evidence:
       - { source: "connect to {node:node}", text: "{state}" }
-      - { source: "those who follow or watch it", text: "{fail_votes} of {observers} can't reach it" }
+      - { source: "its replicas and Sentinels", text: "{fail_votes} of {observers} can't reach it" }
     fix:
-      - title: "start or replace the nodes that are down, from their newest data"
+      - title: "restart or replace the nodes that are down, using the most recent data"
         risk: disruptive
         procedure: recover-nodes
       - advice:
@@ -114,8 +113,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'replica-failed'
-    message: "the replica {node:node} is marked as failed"
-    impact: "its shard has one copy fewer"
+    message: "The replica {node:node} is marked as failed"
+    impact: "The shard has one fewer replica."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -133,7 +132,7 @@ tests:
         - { node: "h:9002", state: answered }
         - { node: "h:9004", state: refused }
     expect: [{ node: "h:9004", id: dd, master: "h:9001", state: refused, living: "h:9001" }]
-  - name: the machine says nothing, which is machine-unreachable
+  - name: the host says nothing, which is machine-unreachable
     given:
       member:
         - { node: "h:9004", role: replica, fail_votes: 3, observers: 5 }

@@ -1,4 +1,4 @@
-title: A replica connects to itself
+title: A replica tries to replicate from itself
 severity: error
 applies: ">=3.0"
 for: cluster
@@ -9,12 +9,12 @@ sql: |
   FROM replication AS r
   JOIN node AS n ON n.node = r.node AND n.host = r.master_host AND n.port = r.master_port
   LEFT JOIN member AS m ON m.node = n.node
-message: "{node:node} uses {master_host}:{master_port} as its master, which is itself"
-impact: "it can never sync, and its shard has one fewer copy"
+message: "{node:node} tries to replicate from {master_host}:{master_port}, which is its own address"
+impact: "The replica can never sync, so its shard has one fewer working replica."
 explain: |
-  The cluster tells a replica which id to follow, and the address of that id comes from gossip. If the master announces
-  an address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.
-  By hand: INFO replication shows its own address as master_host and master_port.
+  A replica identifies its master by node ID, and the address of that ID comes from gossip. If the master announces an
+  address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.
+  To check manually: INFO replication shows its own address as master_host and master_port.
 symptom_of: [address]
 breaks: [replication]
 explains: [replication/replica-wrong-master-address]
@@ -22,7 +22,7 @@ evidence:
   - { node: node, info: master_host }
   - { node: node, info: master_port }
 falsepositives:
-  - "Two machines with the same address in separate networks, seen from one of them."
+  - "Two hosts with the same address in separate networks, seen from one of them."
 references:
   - "redis/redis#2420"
   - "redis/redis#11918"

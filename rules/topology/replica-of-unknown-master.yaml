@@ -1,4 +1,4 @@
-title: A replica follows an unknown master
+title: A replica is attached to a master that is not in the cluster
 severity: error
 fix_kind: repair
 applies: ">=3.0"
@@ -17,24 +17,24 @@ sql: |
     AND b.master_id NOT IN (SELECT o.id FROM member AS o WHERE o.answered = 1 OR o.observers > 1)
     -- While nobody else has taken the slots, this replica may have the only copy of their keys.
     AND b.master_id NOT IN (SELECT s.master_id FROM shard AS s WHERE s.slot_count > 0 AND s.master_id IS NOT NULL)
-message: "{node:node} is a replica of {master_id}, an id that no node knows"
-impact: "it replicates nothing and can't take over from any master"
+message: "{node:node} is a replica of the node ID {master_id}, which does not exist in the cluster"
+impact: "The replica receives no data and cannot be promoted in any shard."
 explain: |
-  A replica knows its master by id. Here nobody, neither the replica nor any other node that answered, has an entry for
-  that id: it was forgotten everywhere while the replica was away, or nodes.conf was edited or restored from another
-  time. A master that is merely down or out of reach is still listed, so this is not about passwords or firewalls.
-  By hand: the fourth field of its line in CLUSTER NODES names an id that has no line of its own.
+  A replica knows its master by ID. Here no responding node has an entry for that ID. It was removed with CLUSTER FORGET
+  while the replica was offline, or nodes.conf was edited or restored from an old backup. A master that is merely down
+  or out of reach is still listed, so this is not about passwords or firewalls.
+  To check manually: the fourth field of its line in CLUSTER NODES names an ID that has no line of its own.
 breaks: [replication]
 explains: [topology/membership-asymmetric]
 evidence:
   - { source: "{node:node} CLUSTER NODES, own line", text: "slave of {master_id}" }
-  - { source: "CLUSTER NODES of all", text: "no line for that id" }
+  - { source: "CLUSTER NODES of all nodes", text: "no line for that ID" }
 falsepositives:
   - "The master is only unreachable for rcdoctor, or requires another password: then it is still listed."
 references:
   - "redis/redis#3033"
 fix:
-  - title: "make it follow the master with the fewest replicas"
+  - title: "attach the replica to the master with the fewest replicas"
     risk: disruptive
     procedure: follow-owner
   - advice:

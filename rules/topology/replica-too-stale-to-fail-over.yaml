@@ -1,4 +1,4 @@
-title: A replica's data is too old for it to take over
+title: A replica's data is too old for an automatic failover
 severity: error
 applies: ">=3.0"
 key: [replica]
@@ -8,19 +8,20 @@ sql: |
     t.allowed_age_seconds AS allowed_seconds
   FROM takeover AS t
   WHERE t.obstacle = 'too-old'
-message: "{replica:node} has heard nothing from {master:node} for {age_seconds:duration} and may not take over"
-impact: "if {master:node} fails now, this replica does not start an election, and its data is that old"
+message: "{replica:node} has received nothing from its master {master:node} for {age_seconds:duration}, so it is no
+  longer eligible for automatic failover"
+impact: "The replica's data is stale. If {master:node} fails now, this replica will not be promoted."
 explain: |
   A replica that has been cut off from its master for a long time would bring back stale data. So it starts an election
   only if the link broke no longer ago than cluster-node-timeout x (cluster-replica-validity-factor + 1) +
-  repl-ping-replica-period. A factor of 0 disables the limit. What is really wrong is the link: if rcdoctor found out
-  why it is down, this is listed below it.
-  By hand: INFO replication on the replica shows master_link_down_since_seconds.
+  repl-ping-replica-period. A factor of 0 disables the limit. The underlying problem is the replication link. If
+  rcdoctor finds the root cause, this finding is listed as its consequence.
+  To check manually: INFO replication on the replica shows master_link_down_since_seconds.
 symptom_of: [redundancy]
 explains: [topology/no-replica-can-take-over]
 evidence:
   - { node: replica, info: master_link_down_since_seconds }
-  - { source: "longest age with which it may stand", text: "{allowed_seconds:duration}" }
+  - { source: "maximum data age for a failover", text: "{allowed_seconds:duration}" }
 falsepositives:
   - "The link is up: then the data is fresh, whatever the master's state."
   - "The validity factor is 0."

@@ -1,4 +1,4 @@
-title: A shard is down, including all its replicas
+title: A master is down and has no live replica
 severity: critical
 fix_kind: repair
 client_effect: slots_down
@@ -23,39 +23,40 @@ sql: |
       THEN 'idle_master' ELSE 'none' END AS together
   FROM shard AS s
   WHERE s.slot_count > 0 AND s.master_alive = 0 AND s.live_replicas = 0
-message: "the shard of {master:node} is down{together}: nobody serves its {slot_count:plural(slot)} ({slots:slots})"
-impact: >-
-  the keys of these slots are unreachable; unless cluster-require-full-coverage is no, the whole cluster answers
-  CLUSTERDOWN
+message: "The master {master:node} is down and has no live replica, so {slot_count:plural(slot is|slots are)} not served
+  ({slots:slots}){together}"
+impact: "The keys in these slots are unavailable. With cluster-require-full-coverage yes (the default), the entire
+  cluster replies with CLUSTERDOWN."
 words:
   together:
-    one_machine: ", since its master and its replicas were on one machine"
-    idle_master: ", and had no replica, while another node idles as an empty master"
+    one_machine: ". The master and its replicas were on the same host"
+    idle_master: ". The shard had no replica assigned, although the cluster has an unused master without slots"
     none: ""
 explain: |
   The slots of a shard are served by its master. When it fails, one of its replicas may be elected in its place. Here
-  the master and every replica it had are gone, so nobody is left to take over, and nobody else has the data. The
-  cluster keeps the slots assigned to the dead master, and that is right: its data may still be on its disk. When one of
-  these nodes starts again with its data and its nodes.conf, the shard comes back by itself. Tools that see the slots as
-  "not covered" offer to hand them to other masters. Those masters are empty for these slots, so the keys are lost to
-  clients, and a master that returns later has to drop its copy.
-  By hand: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail above 0.
+  the master and all its replicas are down, so no node can be promoted and no running node has the data. The cluster
+  keeps the slots assigned to the dead master, and that is right: its data may still be on its disk. When one of these
+  nodes starts again with its data and its nodes.conf, the shard comes back by itself. Tools that see the slots as "not
+  covered" offer to assign them to other masters. Those masters are empty for these slots, so the keys are lost to
+  clients, and a master that returns later has to discard its dataset.
+  To check manually: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail
+  above 0.
 symptom_of: [startup, process]
 breaks: [responses, slot_owners]
 explains: [topology/node-down, topology/replica-node-down, topology/failover-blocked-few-voters]
 evidence:
-  - { source: "the nodes that answered",
+  - { source: "the responding nodes",
       text: "{master} owns {slots} and is down; replicas alive: 0 of {replicas}" }
 falsepositives:
   - "A replica is alive: it is about to be elected, which takes a little longer than cluster-node-timeout."
-  - "The node answers that it is busy, loading, full or requires another password: then it is alive."
+  - "The node replies that it is busy, loading, full or requires another password: then it is alive."
   - "A failed master without slots has been replaced already."
 references:
   - "redis/redis#4375"
   - "redis/redis#3161"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
-  - title: "start or replace the nodes that are down, from their newest data"
+  - title: "restart or replace the nodes that are down, using the most recent data"
     risk: disruptive
     procedure: recover-nodes
   - advice:
@@ -75,15 +76,15 @@ fix:
         rcdoctor: fix {all.seed} --gone {members}
 cases:
   reported:
-    title: Slots belong to masters that do not answer
+    title: Some slots belong to masters that do not respond
     severity: error
     key: [node]
     subjects: [node]
     sql: |
       SELECT r.node AS node, r.slots AS slots, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slots-failed'
-    message: "{node:node} can't reach the masters of some slots: {text}"
-    impact: "keys in these slots are not served until a replica takes over"
+    message: "{node:node} cannot reach the masters of some slots: {text}"
+    impact: "The keys in these slots are unavailable until a replica is promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -98,7 +99,7 @@ tests:
         - { master: "h:9002", master_id: bb, slots: "5461-16383", slot_count: 10923, replicas: 1, live_replicas: 1,
             master_alive: 1 }
     expect: [{ master: "h:9001", slots: "0-5460", slot_count: 5461, replicas: 1, members: "h:9001" }]
-  - name: both were on the machine that is gone
+  - name: both were on the host that is down
     given:
       shard:
         - { master: "a:1", master_id: aa, slots: "0-5460", slot_count: 5461, replicas: 1, live_replicas: 0,

@@ -1,4 +1,4 @@
-title: A replica and its master have different shard ids on disk
+title: A replica and its master have different shard IDs in nodes.conf
 severity: error
 harm: later
 applies: ">=7.0"
@@ -23,14 +23,13 @@ sql: |
     ), 0)
     AND NOT COALESCE(n.state = 'answered' AND n.version_num IS NULL, 0)
     AND r.shard_id <> m.shard_id
-message: "{file} gives {replica:node} a different shard id than its master {master:node}"
-impact: >-
-  {node:node} may fail to restart with this file (before Redis 7.4.3 and Valkey 8.1.3): "Unrecoverable error: corrupted
-  cluster config file"
+message: "{file} lists different shard IDs for the replica {replica:node} and its master {master:node}"
+impact: "Before Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable error: corrupted
+  cluster config file\"."
 explain: |
-  Since 7.2 each shard has an id, which master and replicas share, and which is stored in nodes.conf as shard-id=. While
-  nodes of 7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an id of its
-  own. The running cluster does not care; a server that reads such a file does, and refuses to start.
+  Since 7.2 each shard has an ID, which master and replicas share, and which is stored in nodes.conf as shard-id=. While
+  nodes of 7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an ID of its
+  own. The running cluster is not affected, but a server that loads such a file refuses to start.
 evidence:
   - { source: "{file} {replica:node}", text: "shard-id={replica_shard}" }
   - { source: "{file} {master:node}", text: "shard-id={master_shard}" }

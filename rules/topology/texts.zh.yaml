@@ -2,11 +2,12 @@ cloned-node:
   title: 两个运行中的服务器有相同的节点 ID
   message: "{node:node} 和 {clone:node} 以同一个节点 ID 运行"
   cause: "其中一个是另一个的副本"
-  impact: 集群把两者当成一个不断移动的节点：客户端时而被引到这个，时而被引到那个，数据逐渐不一致
-  explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制机器、镜像或数据目录时，ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：\
+  impact: 集群把两者当成一个不断移动的节点：客户端时而被引到这个，时而被引到那个，数据逐渐不一致。
+  explain: "节点的身份是 nodes.conf 中的 ID，而不是地址。复制主机、镜像或数据目录时，\
+    ID 也会一起复制。于是两个服务器在总线上使用同一个身份，其他节点相信最后发言的那个。手动查看：\
     两边的 CLUSTER MYID 相同，而 INFO server 中的 run_id 不同。"
   fix:
-    - 如果所有服务器都是空的，为每个服务器生成新的 id
+    - 如果所有服务器都是空的，为每个服务器生成新的 ID
     - 确认确实有两个服务器使用此节点 ID：它们的 run_id 不同。两台主机使用同一 IP 地址时也会有类似现象。
     - 停止克隆出来的那个服务器。如需继续使用，请把 nodes.conf、AOF 和 RDB 文件移出其目录，启动后作为新节点加入。
   cases:
@@ -15,7 +16,7 @@ cloned-node:
 cluster-down:
   title: 集群拒绝客户端
   message: "{nodes:number} 个节点的客户端得到 CLUSTERDOWN：没有规则能说明原因"
-  impact: 带键的命令在这些节点上都会失败
+  impact: 带键的命令在这些节点上都会失败。
   explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提供服务的集群被称为健康。\
     手动查看：在每个节点上执行 CLUSTER INFO。"
   fix:
@@ -23,7 +24,7 @@ cluster-down:
 cluster-not-formed:
   title: 节点以集群模式运行，但还没有组成集群
   message: 还没有集群：{nodes:number} 个节点处于集群模式，互不相识，也没有槽
-  impact: 所有带键的命令都会得到 CLUSTERDOWN Hash slot not served
+  impact: 所有带键的命令都会得到 CLUSTERDOWN Hash slot not served。
   explain: "cluster-enabled yes 只是让服务器可以加入集群。每个节点启动时都是独立的：它给自己生成一个 ID，不认识其他节点，也没有槽。让节点相互认识（CLUSTER MEET），\
     把 16384 个槽分给各主节点（CLUSTER ADDSLOTS），再指定从节点（CLUSTER REPLICATE），集群才算建成。redis-cli --cluster create 会完成这三步，\
     Redis 5 之前用的是 redis-trib.rb create。两者都要求输入 “yes”，否则不创建集群就退出。至少需要三个主节点，因为取代其中一个需要多数派。手动查看：CLUSTER NODES 只有一行，\
@@ -39,7 +40,7 @@ cluster-not-formed:
 clusters-merged:
   title: 两个集群合并成了一个
   message: 两个集群被合并：{one:node} 和 {two:node} 等节点曾各自是相同槽的主节点
-  impact: 每个槽由配置纪元高的一侧获胜；落败的主节点变成从节点，丢弃自己的全部数据
+  impact: 每个槽由配置纪元高的一侧获胜；落败的主节点变成从节点，丢弃自己的全部数据。
   explain: "只要从一个集群的节点对另一个集群的节点执行一次 CLUSTER MEET，或者某个地址被另一个集群的容器占用，就足以造成合并：gossip 会让所有节点互相认识。两侧声称拥有相同的槽，配置纪元较高的一方获胜；\
     失去最后一个槽的主节点会成为胜方的从节点，并丢弃自己的键。几秒之内一切看起来都恢复正常，而一半数据已经没有了。事后在 CLUSTER NODES 中看不出任何痕迹；\
     但主节点与它自己的从节点上 ADDSLOTS 的计数能够说明（7.0 起）。给不同的集群设置不同的网络或端口可以防止这种情况，使用不同签发机构的 TLS 则最为可靠。"
@@ -54,7 +55,7 @@ clusters-merged:
 config-epoch-collision:
   title: 两个主节点有相同的配置纪元
   message: "{node:node} 和 {other:node} 的配置纪元都是 {epoch}"
-  impact: 现在还没有失败；一旦两者声称拥有同一个槽，就无法判定以谁为准
+  impact: 现在还没有失败；一旦两者声称拥有同一个槽，就无法判定以谁为准。
   explain: "配置纪元是主节点对槽的声明的版本号：两个主节点声称拥有同一个槽时，纪元较高的获胜。所以它必须唯一。纪元相同的节点相遇后，会在一秒之内自行解决，由 ID 较小的节点取得新的纪元。如果一直相同，\
     说明两者收不到对方的消息。6.0 起，从节点显示的是主节点的纪元，之前显示自己的；这里只比较主节点。相同的纪元来自 CLUSTER SET-CONFIG-EPOCH、在两处执行的强行接管，或者被编辑过、\
     从备份恢复的 nodes.conf。只要它们的槽不同，就不会丢失任何东西。"
@@ -63,7 +64,7 @@ config-epoch-collision:
   cases:
     at_rest:
       message: "{node:node} 和 {other:node} 的 nodes.conf 中配置纪元都是 {epoch}"
-      impact: 如果两者启动时声称拥有同一个槽，归属将由节点 ID 决定，而不是看哪一方的数据正确
+      impact: 如果两者启动时声称拥有同一个槽，归属将由节点 ID 决定，而不是看哪一方的数据正确。
       fix:
         - 比较 {file} 和 {other_file} 中 “myself” 行的槽。如果没有重叠，直接启动两个节点，它们会自行解决冲突。
         - 如果槽有重叠，先只启动数据正确的节点 CORRECT_NODE。给它新的配置纪元后，再启动另一个节点。
@@ -75,7 +76,7 @@ config-epoch-collision:
 duplicate-primary-in-shard:
   title: 一个分片有两个主节点
   message: "{node:node} 和 {other:node} 都是同一个分片的主节点"
-  impact: 两者都可能接受相同槽的写入，其中一方的写入会丢失
+  impact: 两者都可能接受相同槽的写入，其中一方的写入会丢失。
   explain: "7.2 起，同一分片的节点有相同的分片 ID。如果其中两个同时自称主节点，要么是其中一个没有得知故障转移，要么是分片 ID 随 nodes.conf 一起被复制了。配置纪元较低的一方是已被取代的。手动查看：\
     CLUSTER SHARDS 中有一个条目包含两个角色为 master 的节点。"
   fix:
@@ -85,7 +86,7 @@ duplicate-primary-in-shard:
 empty-master:
   title: 主节点没有任何槽
   message: "{node:node} 是没有槽的主节点"
-  impact: 它不提供任何键，没有投票权，也不保障任何分片
+  impact: 它不提供任何键，没有投票权，也不保障任何分片。
   explain: "刚加入集群的节点是没有槽的主节点，直到分给它槽，或让它成为从节点。旧主节点的槽被全部迁走之后，也会变成这样。手动查看：在 CLUSTER NODES 中，它的那一行标有 master，\
     并以 “connected” 结尾。"
   fix:
@@ -95,7 +96,7 @@ empty-master:
 empty-node-after-loss:
   title: 一个成员消失了，另一个地址上启动了一个空节点
   message: "{gone:node} 消失了，此后 {node:node} 以空节点启动：很可能是同一台服务器丢了 nodes.conf 并换了地址"
-  impact: "集群还在等待 {old_id}，并且不认识新节点，因此不会自行恢复"
+  impact: "集群还在等待 {old_id}，并且不认识新节点，因此不会自行恢复。"
   explain: "其他节点靠 nodes.conf 中的 ID 识别节点，与地址无关。没有持久卷的容器或 Pod 重启后会有新的 ID 和新的地址，而且没有数据。\
     于是集群中多了一个宕机的成员，旁边则运行着一个谁也不认识的节点。只有把新节点也列为目标，rcdoctor 才能看到它。"
   fix:
@@ -106,7 +107,7 @@ empty-node-after-loss:
 endpoint-collision:
   title: 两个节点宣告同一个地址
   message: "{node:node} 和 {other:node} 都宣告 {address}"
-  impact: 访问其中一个的客户端会连到另一个，集群的其他节点也总会失去两者之一
+  impact: 访问其中一个的客户端会连到另一个，集群的其他节点也总会失去两者之一。
   explain: "每个节点都告诉其他节点可以通过哪个地址访问自己。这里有两个在线的节点，ID 不同，宣告的地址却相同。其他节点连接该地址，只找到其中一个 ID，于是删除另一个的地址；等另一个再次发言，又重新记下。\
     多半是 cluster-announce-port 或 cluster-announce-ip 随配置文件一起被复制了。手动查看：在该地址执行 CLUSTER MYID，只会得到其中一个 ID。"
   fix:
@@ -116,7 +117,7 @@ endpoint-collision:
 epoch-view-disagreement:
   title: 有节点记着某个主节点的旧配置纪元
   message: "{node:node} 的配置纪元是 {epoch}，而 {observers:number} 个节点仍记着 {seen_epoch}"
-  impact: 没有失败；但槽的归属有争议时，这些节点会按旧的纪元判断
+  impact: 没有失败；但槽的归属有争议时，这些节点会按旧的纪元判断。
   explain: "主节点在每次 ping 中都会带上自己的配置纪元，所以新的纪元一两秒之后就会传遍集群。仍然记着旧纪元的节点，从那以后就没有收到过该主节点的消息：请查看有关总线端口和总线连接的发现。\
     总线上每条消息都带有的当前纪元（currentEpoch）也是如此。一直落后的节点收不到任何消息：它的总线有一个方向不通，或者它属于另一个集群。"
   fix:
@@ -127,13 +128,13 @@ epoch-view-disagreement:
     capture:
       title: 节点没有得知最新的纪元
       message: "{node:node} 仍说纪元为 {epoch}，而 {other:node} 在 {seconds:duration}前就说过 {newest}：第 {frame} 帧"
-      impact: 它在选举中的投票无效，也看不到其他节点商定的结果
+      impact: 它在选举中的投票无效，也看不到其他节点商定的结果。
       fix:
         - 确认该节点与 {other} 属于同一个集群，且各连接正常。
 fail-flag-stuck:
   title: 节点正常，但其他节点仍认为它已失效
   message: "{node:node} 有应答，也看得见所有节点，但 {observers} 个节点中仍有 {fail_votes} 个把它标记为 FAIL"
-  impact: 这些节点不把它当从节点，不把读取重定向给它，还可能发起不必要的故障转移
+  impact: 这些节点不把它当从节点，不把读取重定向给它，还可能发起不必要的故障转移。
   explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。\
     手动查看：另一个节点的 CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
   fix:
@@ -143,7 +144,7 @@ fail-flag-stuck:
 failover-blocked-few-voters:
   title: 主节点已失效，而剩下的节点太少，选不出新的
   message: "{master:node} 已失效且无法被取代：拥有槽的主节点共 {owners:number} 个，没有它就没有多数派"
-  impact: "{slot_count:number} 个槽（{slots:slots}）在它回来之前一直下线，尽管有从节点活着"
+  impact: "{slot_count:number} 个槽（{slots:slots}）在它回来之前一直下线，尽管有从节点活着。"
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。如果带槽的主节点只有一两个，剩下的永远达不到多数。所以从节点虽然正常，却怎么等也当选不了。手动查看：\
     CLUSTER INFO 中的 cluster_size 小于 3，从节点的日志反复说明它在等待投票。"
   fix:
@@ -153,7 +154,7 @@ failover-blocked-few-voters:
 failover-churn:
   title: 故障转移一再发生
   message: "{master:node} 所在分片的节点在 {seconds:duration}内发起了 {times} 次选举"
-  impact: 每次都有几秒不可用，并丢失尚未复制的写入
+  impact: 每次都有几秒不可用，并丢失尚未复制的写入。
   explain: "一次故障转移解决一次故障；如果接连发生，说明有什么使健康的节点看起来已经宕机，或者有人在不断下令。可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，\
     虚拟机被迁移，或者两个控制器各自想要不同的主节点。手动查看：CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
     cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
@@ -164,7 +165,7 @@ failover-churn:
 failover-disabled:
   title: 一个分片的从节点都不允许接管
   message: "{replica:node} 不允许接管 {master:node}，它的其他从节点也都不允许"
-  impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线，直到有人处理
+  impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线，直到有人处理。
   explain: "cluster-replica-no-failover yes 禁止从节点参加选举。它适用于远处数据中心的副本或用于备份的副本，前提是至少还有一个可以参选的从节点。这里分片的所有从节点都设置了它，\
     往往是维护时设置的，之后忘了改回来。手动查看：CLUSTER NODES 显示标志 nofailover，CONFIG GET cluster-replica-no-failover 为 yes。"
   fix:
@@ -174,13 +175,13 @@ failover-stuck:
   title: 主节点下线，而它活着的从节点都不能接管
   message: "{master:node} 已下线，它没有从节点能够接管"
   cause: "{why}"
-  impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理"
+  impact: "{slot_count:number} 个槽（{slots:slots}）会一直下线，直到有人处理。"
   explain: "这个主节点的从节点都在线，但各有障碍，所以本该进行的选举没有发生：failover-disabled（设置了 cluster-replica-no-failover）、too-old（复制连接断开太久）、\
     no-data（从未同步过）、no-majority（剩下的主节点太少，无法投票）、failed-in-view（其他节点看不到它）。手动查看：从节点的日志会说明它为什么不发起选举。"
   words:
     why:
       disabled: cluster-replica-no-failover 禁止接管
-      login_refused: 它的数据太旧，因为主节点早已拒绝它登录
+      login_refused: 它的数据太旧，因为主节点早已拒绝它认证
       too_old: 它的复制连接断开太久
       no_data: 它从未有过数据副本
       no_majority: 剩下的主节点太少，无法投票
@@ -207,14 +208,14 @@ failover-stuck:
         - 如果主节点的数据已丢失或过旧，请让它保持停止，并查看提升从节点的计划。尚未复制的写入会丢失。
     reported:
       message: "{node:node} 无法接管它的主节点：{text}"
-      impact: "该主节点的槽无人服务"
+      impact: "该主节点的槽无人服务。"
       fix:
         - 扫描集群，查看是什么阻止了选举。如果票数不足，请恢复多数主节点的集群总线端口的连通性。
         - 如果从节点断开太久，它的数据已经过旧。请使用主节点自己的数据文件启动主节点，不要强制故障转移。
 forgotten-node-returns:
   title: 已被移除的节点又回来了
   message: "{node:node} 在 {back_seconds:duration}前重新加入，而此前有 {forgetters:number} 个节点被要求忘掉某个成员"
-  impact: 特意移除的节点又成了成员：作为从节点或空的主节点，它会参与选举和槽迁移
+  impact: 特意移除的节点又成了成员：作为从节点或空的主节点，它会参与选举和槽迁移。
   explain: "CLUSTER FORGET 使节点删除另一个节点，并在一分钟内不再接受有关它的消息（Valkey：cluster-blacklist-ttl）。如果被移除的节点仍在运行，它就还认识其他节点，\
     并向它们发送 ping；一分钟之后，下一次 gossip 就会把它带回来。在 Valkey 8.1 中，它还可以自行重新加入。移除节点的正确做法：先停止它或执行 CLUSTER RESET，再让其他所有节点忘掉它。手动查看：\
     在忘掉过它的节点上执行 CLUSTER LINKS，去往它的连接比来自它的连接更新。"
@@ -225,11 +226,11 @@ forgotten-node-returns:
     capture:
       title: 已被要求忘记的节点仍然存在
       message: "{forgetter:node} 在第 {frame} 帧要求其他节点忘记 {node:node}；{seconds:duration}后它仍在发送消息"
-      impact: 只要某个节点上 CLUSTER FORGET 的一分钟一过，它就会自行回到集群中
+      impact: 只要某个节点上 CLUSTER FORGET 的一分钟一过，它就会自行回到集群中。
 ghost-node:
   title: 一个节点 ID 仍在列表中，却没有节点以它应答
   message: "{observers:number} 个节点仍列着 {id}（{flags}），而这个节点已不存在"
-  impact: 读取列表的工具和客户端会一再尝试已不存在的节点；它还会在没有从节点的地方被算作从节点
+  impact: 读取列表的工具和客户端会一再尝试已不存在的节点；它还会在没有从节点的地方被算作从节点。
   explain: "节点的身份是保存在 nodes.conf 中的 ID。节点被重置（CLUSTER RESET HARD），或启动时没有 nodes.conf，就会得到新的 ID。其他节点在下一次 ping 时发现应答的已不是它，\
     于是删除旧 ID 的地址，但保留该条目，并标记为 noaddr。它不会自行消失。redis-cli --cluster check 不会提到它。手动查看：CLUSTER NODES 中有带 noaddr 或 “:0@0” 的条目。\
     "
@@ -245,7 +246,7 @@ ghost-node:
 handshake-stuck:
   title: 与某个节点的握手一直没有完成
   message: "{observers:number} 个节点一直在尝试与 {address} 握手，但没有成功"
-  impact: 该节点没有加入；这些尝试会在节点列表中留下 ID 不断变化的条目
+  impact: 该节点没有加入；这些尝试会在节点列表中留下 ID 不断变化的条目。
   explain: "CLUSTER MEET 或 gossip 中出现的陌生节点都会触发握手：用一个临时 ID 连接对方的总线端口，直到对方告知真实的 ID。这只需要不到一秒。如果没有应答，\
     握手会在 cluster-node-timeout 之后放弃；如果仍有什么在不断要求，又会重新开始。要么是总线端口不通（默认为客户端端口加 10000），要么是仍有人在介绍已被移除的节点：例如 operator 的循环，\
     或者一个被遗忘却还在运行的节点。CLUSTER MEET 在这一切发生之前就应答 OK。手动查看：CLUSTER NODES 中，这个地址带有 handshake 标志，而且每次的 ID 都不同。"
@@ -260,7 +261,7 @@ handshake-stuck:
       title: CLUSTER MEET 的地址上没有节点
       message: "{client} 要求 {node:node} 执行 CLUSTER MEET，而 {server:node} 的总线端口没有应答：{count:number} 次尝试（{outcome}），\
         首次在第 {first_frame} 帧"
-      impact: 新节点没有加入；CLUSTER MEET 照样应答 OK
+      impact: 新节点没有加入；CLUSTER MEET 照样应答 OK。
       fix:
         - 确认新节点以 cluster-enabled yes 运行，且其集群总线端口可以访问。
         - 重新引入该节点。NEW_HOST、NEW_PORT 和 NEW_BUS_PORT 是它实际监听的 IP 地址和端口。
@@ -268,7 +269,7 @@ isolated-node:
   title: 节点处于集群模式，却不属于任何集群
   message: "{node:node} 不认识任何其他节点，而其他节点组成了集群"
   cause: "{how}"
-  impact: 它什么都不提供，也什么都不保障；被引到它那里的客户端会得到 CLUSTERDOWN
+  impact: 它什么都不提供，也什么都不保障；被引到它那里的客户端会得到 CLUSTERDOWN。
   explain: "CLUSTER RESET 使节点忘记所有其他节点，从节点会变成空的主节点。其他节点仍记得它，但它不再回应它们。否则，这个节点与一个正常集群的节点一起被指定为目标，但它从未与它们相遇。它要么是备用节点，\
     要么本该加入，而介绍被遗漏了或没有成功：CLUSTER MEET 会立即应答 OK，之后才尝试连接对方的总线端口。手动查看：CLUSTER INFO 在这里显示 cluster_known_nodes:1，在其他节点上则更大。"
   words:
@@ -280,23 +281,26 @@ isolated-node:
     - 把该节点作为从节点加入，除非它是备用节点或将用作主节点。如果命令卡住，请检查两个方向的集群总线端口。
     - 只有空节点才能加入。请备份需要的键，清空该节点后再次扫描。
 loopback-in-multihost:
-  title: 节点在集群中使用其他机器无法访问的回环地址
+  title: 节点在集群中使用其他主机无法访问的回环地址
   message: "{node:node} 宣告的是回环地址，而其他节点宣告的是真实地址，例如 {other:node}"
-  impact: 其他机器上的客户端和节点会被引向它们自己的机器，而不是这个节点
-  explain: "127.0.0.1 表示“本机”，对每台机器来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：如果创建集群时用 127.0.0.1 指定了某个节点，它宣告的、\
-    以及客户端在 MOVED 中得到的就是这个地址。手动查看：在 CLUSTER NODES 中，这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
+  impact: 其他主机上的客户端和节点会被引向它们自己的主机，而不是这个节点。
+  explain: "127.0.0.1 表示“本机”，对每台主机来说各不相同。节点从第一个与它相遇的节点那里得知自己的地址：\
+    如果创建集群时用 127.0.0.1 指定了某个节点，它宣告的、以及客户端在 MOVED 中得到的就是这个地址。手动查看：\
+    在 CLUSTER NODES 中，这个节点显示为 127.0.0.1，其他节点则是可以路由的地址。"
   fix:
     - 让该节点通告 NODE_IP，即其他主机访问它时所用的地址。Redis 4.0 之前的版本请改为用该地址重新引入节点。
 machine-unreachable:
-  title: 从这里和从其他节点都无法到达某个节点的机器
-  message: 无法到达 {node:node}（{role}）的机器：没有数据包返回，{observers:number} 个节点中的 {votes} 个也失去了它{alive}
+  title: 从这里和从其他节点都无法到达某个节点的主机
+  message: "无法到达 {node:node}（{role}）的主机：没有数据包返回，\
+    {observers:number} 个节点中的 {votes} 个也失去了它{alive}"
   impact: "{effect}"
-  explain: "如果机器在线而服务器没有运行，连接会立即被拒绝。这台机器却毫无回应：它已关机，与网络断开，或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台机器，\
-    并从另一个节点的机器上测试端口。"
+  explain: "如果主机在线而服务器没有运行，连接会立即被拒绝。这台主机却毫无回应：它已关机，与网络断开，\
+    或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台主机，\
+    并从另一个节点的主机上测试端口。"
   words:
     effect:
-      copy_lost: 在它恢复之前，它的分片少一个副本
-      slots_down: 在从节点接管之前，它的槽无人服务
+      copy_lost: 在它恢复之前，它的分片少一个副本。
+      slots_down: 在从节点接管之前，它的槽无人服务。
     alive:
       running: ；它的 shell 有回应，服务器也在运行，所以故障在通往它地址的路径上
       unknown: ""
@@ -308,16 +312,16 @@ machine-unreachable:
     - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
   cases:
     capture:
-      title: 一台机器不再应答
-      message: "{node:node} 所在的机器从 {at:time} 起不应答任何人：{hosts:number} 台主机向它的 {ports} 个端口发送了 {count:number} 个 SYN，\
-        首次在第 {first_frame} 帧"
-      impact: 这台机器上的一切都无法到达，它自己也许还在运行而毫不知情
+      title: 一台主机不再应答
+      message: "{node:node} 所在的主机从 {at:time} 起不应答任何人：\
+        {hosts:number} 台主机向它的 {ports} 个端口发送了 {count:number} 个 SYN，首次在第 {first_frame} 帧"
+      impact: 这台主机上的一切都无法到达，它自己也许还在运行而毫不知情。
       fix:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     from_clients:
       title: 一台主机不再应答客户端
       message: "{node:node} 所在的主机 {host} 从第 {first_frame} 帧起不再应答 {client}，而其他主机仍在应答"
-      impact: 发往该主机的请求会超时；主机已停机，或者网络或防火墙丢弃了它的数据包
+      impact: 发往该主机的请求会超时；主机已停机，或者网络或防火墙丢弃了它的数据包。
       fix:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     no_container:
@@ -329,9 +333,9 @@ machine-unreachable:
         - 查看此容器中的服务器为什么没有应答。
         - 如果该节点及其数据已永久丢失，请查看不依赖该节点的恢复计划。
 manual-failover-timeout:
-  title: 一次手动故障转移被放弃
+  title: 手动故障转移超时
   message: "{node:node} 参与的一次手动故障转移于 {last_at} 被放弃"
-  impact: 角色没有变，尽管有人或某个程序想改变它们；客户端被阻塞了五秒
+  impact: 角色没有变，尽管有人或某个程序想改变它们；客户端被阻塞了五秒。
   explain: "CLUSTER FAILOVER 让主节点暂停写入，等从节点追上之后，再让它当选。如果五秒内没有完成（Valkey 9：cluster-manual-failover-timeout），一切都会撤销。\
     原因可能是从节点落后、主节点卡住，或者多数主节点没有投票。在每次重启之前都做故障转移的 operator 和 chart，负载高时就会遇到这种情况。"
   fix:
@@ -340,12 +344,13 @@ manual-failover-timeout:
     - 如果仍需要故障转移，请查看切换到从节点的计划。
 master-and-replica-same-host:
   words:
-    certain: { "0": 根据地址判断, "1": 在机器上确认 }
-  title: 主节点和它的全部从节点在同一台机器上
+    certain: { "0": 根据地址判断, "1": "在主机上确认" }
+  title: 主节点和它的全部从节点在同一台主机上
   message: "{master:node} 和它的 {replicas:number} 个从节点都在 {machine} 上"
-  impact: 现在还没有失败；如果这台机器失效，这个分片的槽会下线，还可能丢失数据
-  explain: "只有位于另一台机器上的从节点，才能在主节点的机器失效时起到保障作用。redis-cli --cluster create 会尽量这样安排；后来加入的节点，或者发生过故障转移之后，就不一定了。手动查看：\
-    在 CLUSTER NODES 中比较主节点和从节点所在的主机。"
+  impact: 现在还没有失败；如果这台主机失效，这个分片的槽会下线，还可能丢失数据。
+  explain: "只有位于另一台主机上的从节点，\
+    才能在主节点的主机失效时起到保障作用。redis-cli --cluster create 会尽量这样安排；后来加入的节点，\
+    或者发生过故障转移之后，就不一定了。手动查看：在 CLUSTER NODES 中比较主节点和从节点所在的主机。"
   fix:
     - 与另一个分片交换从节点
     - 在另一台主机上启动一个空节点，并把它作为从节点加入。NEW_NODE 是它的地址。
@@ -353,7 +358,7 @@ master-and-replica-same-host:
 master-became-replica-after-reshard:
   title: 主节点交出最后一个槽后变成了其他分片的从节点
   message: "{node:node} 曾是主节点，最后一个槽被迁走后，现在是 {master:node} 的 {replicas} 个从节点之一"
-  impact: 本来要移除或要接收其他槽的节点在跟随另一个主节点；对它执行 SETSLOT 会失败，报 "only with masters"
+  impact: 预期它是空主节点的工具可能失败，因为从节点会拒绝 CLUSTER SETSLOT（“only with masters”）。
   explain: "主节点的最后一个槽迁给另一个节点后，它会带着自己的从节点一起成为对方的从节点，以免留下空的主节点。这是 cluster-allow-replica-migration yes 的作用，也是默认行为。\
     有些工具清空主节点是为了移除它，或者之后再分给它别的槽；它们这时面对的却是一个从节点，接下来的 SETSLOT 会失败（Valkey 8 有所改善）。手动查看：从节点的 INFO commandstats 显示，\
     它曾作为主节点执行过 MIGRATE。"
@@ -361,12 +366,15 @@ master-became-replica-after-reshard:
     - 如果该节点可以继续作为从节点，则无需处理。要让它重新成为空的主节点，请重置它（会删除其数据集），再让它重新加入。
     - 今后在迁走主节点的最后一个槽之前，先在该节点上关闭 cluster-allow-replica-migration。
 master-majority-lost:
-  title: 多数主节点已失去，无法进行选举
+  title: 至少一半的主节点已宕机，无法选举从节点
   message: "{owners} 个主节点中失去了 {lost} 个，要取代其中一个必须有 {needed} 个活着"
-  impact: 故障转移无法进行，节点甚至不会被标记为 FAIL；在主节点回来之前，失去的主节点的槽一直下线
-  explain: "只有超过半数的带槽主节点投票，才能把主节点标记为 FAIL，并选出它的从节点。现在剩下的不到这个数。无论有多少正常的从节点，剩下的主节点都只能怀疑其他主节点（fail?）并等待。没有槽的主节点没有投票权，\
-    不计算在内。集中在一台机器或一个可用区中的多数派会同时失去，所以主节点要分布在三个或更多的机器或可用区中。手动查看：在剩下的节点上，CLUSTER NODES 显示若干主节点为 fail?，没有一个是 fail；\
-    CLUSTER INFO 中的 cluster_slots_pfail 很大。"
+  impact: 故障转移无法进行，节点甚至不会被标记为 FAIL；在主节点回来之前，失去的主节点的槽一直下线。
+  explain: "只有超过半数的带槽主节点投票，才能把主节点标记为 FAIL，\
+    并选出它的从节点。现在剩下的不到这个数。无论有多少正常的从节点，\
+    剩下的主节点都只能怀疑其他主节点（fail?）并等待。没有槽的主节点没有投票权，\
+    不计算在内。集中在一台主机或一个可用区中的多数派会同时失去，\
+    所以主节点要分布在三个或更多的主机或可用区中。手动查看：在剩下的节点上，CLUSTER NODES 显示若干主节点为 fail?，\
+    没有一个是 fail；CLUSTER INFO 中的 cluster_slots_pfail 很大。"
   words:
     nodes:
       unheard: 完全没有听到
@@ -379,25 +387,26 @@ master-majority-lost:
   cases:
     capture:
       message: "{owners} 个主节点中有 {lost} 个已消失（{nodes}）：没有多数，就没有节点会被判定失效，也没有从节点接管"
-      impact: 在足够多的主节点恢复之前，整个集群拒绝请求
+      impact: 在足够多的主节点恢复之前，整个集群拒绝请求。
       fix:
         - "只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。多数主节点恢复运行后，故障转移会自动\
           继续。"
         - 只要这些主节点还可能在网络分区的另一侧服务客户端，就绝不要提升从节点。
         - 查看针对运行中集群的恢复计划。提升从节点会丢失它尚未收到的写入。
 master-majority-on-one-host:
-  title: 多数主节点在同一台机器上
+  title: 至少一半的主节点在同一台主机上
   message: "{owners} 个主节点中有 {here} 个在 {machine} 上"
-  impact: 现在还没有失败；如果这台机器失效，就没有多数派来选举接替者，整个集群都会停止
-  explain: "取代失效的主节点，需要超过半数的带槽主节点投票。如果集中在一台机器上的主节点太多，剩下的不够多数，那么一旦失去这台机器，别处有再多从节点也无济于事。这种情况会自然出现：机器因维护而重启时，\
-    它上面的主节点会转移到其他机器。"
+  impact: 现在还没有失败；如果这台主机失效，就没有多数派来选举接替者，整个集群都会停止。
+  explain: "取代失效的主节点，需要超过半数的带槽主节点投票。如果集中在一台主机上的主节点太多，剩下的不够多数，\
+    那么一旦失去这台主机，别处有再多从节点也无济于事。这种情况会自然出现：主机因维护而重启时，\
+    它上面的主节点会转移到其他主机。"
   fix:
-    - 把主节点交给其他机器上的从节点
+    - 把主节点交给其他主机上的从节点
     - 在其他主机上添加从节点，使集群至少分布在三台主机上。然后查看分散主节点的计划。
 member-not-in-cluster-mode:
   title: 集群成员以非集群模式启动
   message: "{node:node} 是集群成员（{role}），却作为单机运行"
-  impact: 集群失去了它，连到它的客户端会绕开集群读写
+  impact: 集群失去了它，连到它的客户端会绕开集群读写。
   explain: "进程启动时没有 cluster-enabled yes：用了另一个配置文件，或者根本没有指定。它不参与集群总线，所以其他节点把它标记为 FAIL。同时，它又像普通主节点那样应答客户端：提供自己拥有的所有键，\
     也接受属于其他节点的槽的写入，而集群对这些写入一无所知。redis-cli --cluster check 会打印一行错误，但退出码仍是 0。手动查看：在它上面执行 CLUSTER INFO，\
     会应答 “ERR This instance has cluster support disabled”。"
@@ -408,13 +417,13 @@ member-not-in-cluster-mode:
   cases:
     reported:
       message: "{node:node} 原是集群成员，重启后没有启用集群模式"
-      impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
+      impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线。
       fix:
         - 确保服务器使用其配置文件启动，且该文件启用了集群模式。
 membership-asymmetric:
   title: 有些节点不认识集群的某个成员
   message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
-  impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok
+  impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok。
   explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。\
     如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，\
     所以要先停止或重置它。redis-cli --cluster check 只看一个视图，退出码为 0。手动查看：比较所有节点的 cluster_known_nodes。"
@@ -433,9 +442,11 @@ membership-asymmetric:
 minority-side:
   title: 这里可能是网络分裂中较小的一侧
   message: "{owners} 个主节点中有 {silent} 个没有回应，对本机和有回应的节点都是如此：{why}"
-  impact: 网络恢复之前，这一侧不提供服务；在这里强行接管会让同样的槽有两个主节点
-  explain: "网络分裂时，较小一侧的节点怀疑其他所有节点，在 cluster-node-timeout 之后停止服务，并且无法进行选举。较大的一侧则取代失去的主节点，继续工作。从较小的一侧看，两种情况没有区别：\
-    其他节点可能已经宕机，也可能只是网络不通。拒绝连接的机器是在线的，只是服务器没有运行；毫无回应的机器则可能在另一侧。手动查看：从另一台机器连接那些没有回应的地址。"
+  impact: 网络恢复之前，这一侧不提供服务；在这里强行接管会让同样的槽有两个主节点。
+  explain: "网络分裂时，较小一侧的节点怀疑其他所有节点，在 cluster-node-timeout 之后停止服务，\
+    并且无法进行选举。较大的一侧则取代失去的主节点，继续工作。从较小的一侧看，两种情况没有区别：其他节点可能已经宕机，\
+    也可能只是网络不通。拒绝连接的主机是在线的，只是服务器没有运行；毫无回应的主机则可能在另一侧。手动查看：\
+    从另一台主机连接那些没有回应的地址。"
   words:
     why:
       new_addresses: 重启以来没有收到任何节点的消息，所以很可能所有节点都换了地址；否则就是网络分裂
@@ -448,14 +459,14 @@ minority-side:
     pasted:
       title: 节点只能联系到少数主节点
       message: "{owners} 个主节点中有 {silent} 个不应答该节点：它们已宕机，或它被网络隔断，或节点重启后换了地址"
-      impact: "该节点应答 CLUSTERDOWN；在这里强行接管可能让同样的槽有两个主节点"
+      impact: "该节点应答 CLUSTERDOWN；在这里强行接管可能让同样的槽有两个主节点。"
       fix:
         - 确认主节点仍在这些地址上运行，且其集群总线端口可以访问。
         - 如果节点的地址已改变，它们就无法找到彼此。请把 NODE_ADDRESSES 换成所有节点的当前地址，查看修复计划。
 no-replica-can-take-over:
   title: 一个分片现在没有从节点能够接管
   message: "{master:node} 的 {replicas:number} 个从节点都不能接管它"
-  impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线
+  impact: 现在还没有失败；如果 {master:node} 失效，它的槽会一直下线。
   explain: "rcdoctor 会对每个主节点的失效进行推演：有没有一个从节点能够应答，其他节点也能看到它，允许参加选举，数据足够新，并且能得到超过半数带槽主节点的选票？对这个分片来说，答案是没有。\
     在此期间 cluster_state 始终是 ok。每个从节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（禁止故障转移）、\
     no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。"
@@ -465,7 +476,7 @@ node-comes-and-goes:
   title: 一个节点反复丢失又出现
   message: "其他节点不断丢失 {node:node}，又重新找到它"
   cause: "{how}"
-  impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移
+  impact: 每次它的客户端都要等几秒，而且每次丢失都可能导致故障转移。
   explain: "进程停顿超过 cluster-node-timeout 的一半，就会失去总线连接；超过整个超时，就会被标记为失败。如果反复发生，就找出让它停下的原因：被暂停或迁移的虚拟机、被别人占满的处理器或磁盘、交换、\
     耗时的命令、备份脚本中的 kill -STOP。网络时断时续地丢包，或者节点超时相对于负载太短，也有同样的效果。手动查看：其他节点的 CLUSTER LINKS（create-time），\
     以及它们日志中的“Marking node … as failing”。"
@@ -483,14 +494,14 @@ node-comes-and-goes:
 node-down:
   title: 主节点已下线
   message: 主节点 {node:node} 已下线：它的槽无人服务{hint}
-  impact: 在从节点接管之前，它的槽无人服务
+  impact: 在从节点接管之前，它的槽无人服务。
   explain: "主节点在总线上停止应答后，其他节点先怀疑它（fail?），过了 cluster-node-timeout，多数主节点就把它标记为 FAIL。随后它的从节点进行选举，胜出者在几秒之内接管它的槽。\
     没有槽的失效主节点已经走完了这个过程：它是某个分片的前任主节点，该分片已恢复工作，它回来后会成为从节点。仍然拥有槽的失效主节点，则在等待一次没有发生的选举。这时要看它的从节点：没有一个在线，禁止了故障转移，复制连接断开，\
     或者剩下的主节点不够多数。“Connection refused” 说明没有进程监听该端口。手动查看：任意在线节点的 CLUSTER NODES 都会显示 “master,fail”，以及它仍然拥有的槽。"
   words:
     hint:
       other_program: ；另一个程序在它的端口上应答
-      no_ssh: ；ssh 也被拒绝：机器正在启动，或者它的 IP 地址被另一台机器占用
+      no_ssh: "；ssh 也被拒绝：主机正在启动，或者它的 IP 地址被另一台主机占用"
       removed: ；它的文件已不在它的主机上
       none: ""
     owns: { slots: "，且仍持有槽 {slots:slots}", nothing: "" }
@@ -506,7 +517,7 @@ node-down:
     replaced:
       title: 原主节点已下线
       message: 主节点 {node:node} 已下线：它已被取代{hint}
-      impact: 在它恢复之前，它的分片少一个副本
+      impact: 在它恢复之前，它的分片少一个副本。
       fix:
         - 用最新的数据启动或替换已下线的节点
         - 使用包含其 nodes.conf 的目录启动服务器。它会作为从节点重新加入并自动同步。
@@ -516,7 +527,7 @@ node-down:
     reported:
       title: 节点被标记为失效
       message: "{node:node} 被标记为失效{owns}"
-      impact: "它持有的槽无人服务，所在分片少了一份副本"
+      impact: "它持有的槽无人服务，所在分片少了一份副本。"
       fix:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
         - "如果该节点已停止且有从节点，请等故障转移完成后再启动它，因为从节点会复制它加载的任何数据。启动时使用原来的 \
@@ -524,13 +535,13 @@ node-down:
     suspected:
       title: 节点疑似下线
       message: "有一处无法连接 {node:node}；其他节点能否连接它尚不清楚"
-      impact: "如果多数主节点也联系不上它，它将被标记为失效"
+      impact: "如果多数主节点也联系不上它，它将被标记为失效。"
       fix:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
 node-identity-lost:
   title: 节点以新的 ID 回来，失去了原来的位置
   message: "{node:node} {how}；集群还在等待 {old_id}（{role}，{slot_count:number} 个槽）"
-  impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线
+  impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线。
   explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，\
     把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。\
     从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
@@ -556,7 +567,7 @@ node-identity-lost:
         - 否则，请查看重新加入该节点的计划。CLUSTER_MEMBER 是仍在集群中的某个节点的地址。
     capture:
       message: "{node:node} 从 {at:time} 起以新的节点 ID 运行：它被重置或丢失了 nodes.conf，或者它的地址被另一个服务器占用；集群仍在等待旧的 ID"
-      impact: 其他节点不认识这个新节点，所以它的分片少一个副本
+      impact: 其他节点不认识这个新节点，所以它的分片少一个副本。
       fix:
         - 如果新服务器属于另一个集群，请不要改动它，并从客户端中移除它的地址。
         - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
@@ -564,16 +575,16 @@ node-identity-lost:
     slots_lost:
       title: 节点丢失了它的 ID 和它的槽
       message: "{node:node} 在 {at:time} 以新的节点 ID 空着回来：它的槽 {slots} 属于旧的 ID，没有节点提供它们"
-      impact: 对这些槽的请求失败；在 cluster-require-full-coverage（默认开启）下，其他请求也全部失败
+      impact: 对这些槽的请求失败；在 cluster-require-full-coverage（默认开启）下，其他请求也全部失败。
       fix:
         - 如果原来的 nodes.conf 和数据文件还在（例如在未挂载的卷上），请停止服务器，恢复这些文件后再启动。
         - 如果文件已永久丢失，请查看重新分配这些槽的计划，其中的键只能从备份恢复。在此之前不要让节点忘记旧的节点 ID。
 node-slow:
   title: 某个节点的应答比其他节点慢得多
   message: "{node:node} 回答问题用了 {ms:number} 毫秒，其他节点只用 {usual_ms:number} 毫秒，连续两次如此"
-  impact: 它的所有客户端都这样等待{#cluster}；超过 cluster-node-timeout，其他节点会以为它已失败{/cluster}
-  explain: "它的机器立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，或耗时的命令一个接一个。手动查看：redis-cli --latency，\
-    以及在它的机器上 --intrinsic-latency。"
+  impact: 它的所有客户端都这样等待{#cluster}；超过 cluster-node-timeout，其他节点会以为它已失败{/cluster}。
+  explain: "它的主机立即接受连接，也没有丢包，所以是服务器自己轮不到工作：处理器被限制或被别人占满，内存在交换区，\
+    或耗时的命令一个接一个。手动查看：redis-cli --latency，以及在它的主机上 --intrinsic-latency。"
   fix:
     - 排查慢命令、CPU 限制和 swap。
     - 查看哪些进程在占用主机的 CPU。
@@ -581,7 +592,8 @@ node-unresponsive:
   title: 节点接受连接，却没有任何应答
   message: "{node:node} 接受连接，但不应答任何请求"
   cause: "{why}"
-  impact: 客户端会在它上面一直挂到自己超时{#cluster}；cluster-node-timeout 之后其他节点会把它标记为 FAIL，主节点如果有合适的从节点就会被取代{/cluster}
+  impact: "客户端会在它上面一直挂到自己超时{#cluster}；cluster-node-timeout 之后其他节点会把它标记为 FAIL，\
+    主节点如果有合适的从节点就会被取代{/cluster}。"
   explain: "操作系统会代替进程接受连接，所以即使进程完全停住，也能连上。服务器用一个线程执行所有命令：只要这个线程卡住，客户端和集群总线就都得不到应答。常见原因：进程被暂停（SIGSTOP、调试器、冻结的容器或虚拟机），\
     内存被换出，磁盘没有响应，或者一条命令执行了数分钟，例如 KEYS 或对巨大的键执行 DEL。耗时的脚本有所不同：过一段时间后，服务器会应答 BUSY。手动查看：redis-cli PING 能连上，但一直没有结果。\
     在主机上用 ps 查看状态：T 表示已暂停，D 表示在等待磁盘，R 表示正在运行。"
@@ -598,10 +610,12 @@ node-unresponsive:
 nodes-conf-corrupt:
   title: nodes.conf 已损坏
   message: "{node:node} 的 {file} 已损坏：{problem}"
-  impact: 服务器会拒绝启动；清空或删除该文件后，集群将不再认识它；如果它是没有从节点的主节点，它的槽会一直没有属主
-  explain: "nodes.conf 由服务器自己写入，内容包括它的节点 ID、所有其他节点、槽的归属，最后一行 vars 则是纪元。节点重启之后，只能靠它恢复对集群的了解。磁盘写满、机器崩溃或编辑器都可能使文件残缺，\
-    这时服务器会报 “Unrecoverable error: corrupted cluster config file” 并退出。完全空白的文件则不同：服务器会把它当作新节点的文件，并生成新的 ID。所以，\
-    不要为了让服务器启动而清空它：那样节点会作为没有槽的陌生节点回来。"
+  impact: 服务器会拒绝启动；清空或删除该文件后，集群将不再认识它；如果它是没有从节点的主节点，它的槽会一直没有属主。
+  explain: "nodes.conf 由服务器自己写入，内容包括它的节点 ID、所有其他节点、槽的归属，\
+    最后一行 vars 则是纪元。节点重启之后，只能靠它恢复对集群的了解。磁盘写满、主机崩溃或编辑器都可能使文件残缺，\
+    这时服务器会报 “Unrecoverable error: corrupted cluster config file” 并退出。完全空白的文件则不同：\
+    服务器会把它当作新节点的文件，并生成新的 ID。所以，不要为了让服务器启动而清空它：\
+    那样节点会作为没有槽的陌生节点回来。"
   fix:
     - 根据其他节点的文件重建已停止节点的 nodes.conf
     - 备份损坏的文件。节点仍拥有槽时，不要删除或清空该文件。
@@ -611,13 +625,13 @@ nodes-conf-corrupt:
   cases:
     reported:
       message: "{node:node} 拒绝加载它的 nodes.conf：{text}"
-      impact: "服务器无法启动"
+      impact: "服务器无法启动。"
       fix:
         - 不要删除该文件，其中保存着节点 ID 和槽。在服务器的数据目录中运行以下命令，找出损坏的行。
 nodes-conf-shared:
   title: 两个节点共用一个 nodes.conf
   message: "{origin} 和 {other_origin} 指向同一个 nodes.conf：{real_path}"
-  impact: 两者只能运行一个；另一个启动时会退出，或者在文件锁不起作用的地方，两者互相覆盖对方的身份
+  impact: 两者只能运行一个；另一个启动时会退出，或者在文件锁不起作用的地方，两者互相覆盖对方的身份。
   explain: "每个节点都要有自己的 cluster-config-file，用来保存自己的 ID 和对集群的视图。它位于工作目录中（由 dir 指定，否则就是启动时所在的目录）。服务器会锁定这个文件，\
     所以第二个服务器会报 “the cluster configuration file nodes.conf is already used by a different Redis Cluster node” 并退出；\
     如果它是守护进程又没有 logfile，就没有人看得到。在某些网络文件系统上，文件锁不起作用。所有服务器都在同一个目录中启动，各处的 dir 相同，或者有符号连接，都会造成这种情况。这时它们的 AOF 和 RDB 文件也会冲突，\
@@ -635,7 +649,7 @@ nodes-conf-shared:
 nodes-conf-stale:
   title: nodes.conf 与节点所知的不同
   message: "{file} 与 {node:node} 所知的不同：{what}"
-  impact: 下次重启后，节点会以别的身份回来，或者带着过时的槽和成员列表
+  impact: 下次重启后，节点会以别的身份回来，或者带着过时的槽和成员列表。
   explain: "每当角色、槽或成员发生变化，节点都会写 nodes.conf，所以这个文件与它自己在 CLUSTER NODES 中的那一行，几毫秒之内就会一致。如果不一致，说明写入失败（磁盘、权限、目录被移动），\
     文件在服务器运行期间被删除或用备份恢复过，或者这里看的并不是服务器所用的文件。ping 的时间和失效标志不作比较：它们只是偶尔写入。"
   words:
@@ -655,7 +669,7 @@ nodes-conf-unwritable:
   title: 节点无法写入 nodes.conf
   message: "{node:node} 无法写入 {file}"
   cause: "{why}"
-  impact: 下一次角色、槽、地址或纪元发生变化时，服务器会退出，而且偏偏是在故障转移的时候
+  impact: 下一次角色、槽、地址或纪元发生变化时，服务器会退出，而且偏偏是在故障转移的时候。
   explain: "集群节点用 nodes.conf 保存它对集群的了解，一旦写入失败就会退出：“Fatal: can't update cluster config file.”。7.0 起，它先在旁边写一个新文件，再改名替换，\
     所以需要目录的写权限；之前则需要文件本身的写权限。Valkey 9 可以设置为继续运行（cluster-config-save-behavior best-effort）。"
   words:
@@ -670,7 +684,7 @@ nodes-conf-unwritable:
 orphaned-master:
   title: 主节点没有活着的从节点
   message: "{master:node} 没有活着的从节点来保障它的 {slot_count:number} 个槽"
-  impact: 如果它失效，这些槽会一直下线到它回来，而它的数据只有一份
+  impact: 如果它失效，这些槽会一直下线到它回来，而它的数据只有一份。
   explain: "失效的主节点只能由自己的从节点取代，其他分片的从节点不行。没有在线从节点的分片无人接替，其他分片有再多从节点也没有用。cluster-allow-replica-migration 为 yes（默认值）时，\
     集群会调来多余的从节点：如果另一个分片至少有两个正常的从节点，其中一个就会移过来。但这只适用于曾经有过从节点、后来失去的主节点，从未有过的不会得到。cluster_state 仍为 ok，\
     redis-cli --cluster check 的退出码为 0，所以没有别的警告。手动查看：在 CLUSTER NODES 中，没有任何带 slave 标志且不带 fail 的行写有这个主节点的 ID。"
@@ -680,9 +694,9 @@ orphaned-master:
     - 把 {donor} 的一个多余从节点移给该主节点。从节点会通过全量同步替换其数据集。
     - 要添加从节点，请在另一台主机上启动一个空节点。NEW_NODE 是它的地址。
 replica-follows-dead-or-replica:
-  title: 从节点跟随的节点不是任何槽的主节点
+  title: 从节点连接到已故障的主节点或另一个从节点
   message: "{node:node} 跟随 {master:node}，而后者是 {master_role}，没有槽"
-  impact: 它的副本是二手的或过时的，不能在它应当保障的分片中当选
+  impact: 它的副本是二手的或过时的，不能在它应当保障的分片中当选。
   explain: "从节点应当跟随拥有本分片槽的主节点。故障转移之后，分片的其他从节点会自动改为跟随新的主节点。当时不在线或网络不通的从节点可能会被落下：它跟随的主节点已经不在，或者自己也成了从节点。手动查看：\
     在 CLUSTER NODES 中，它那一行的第四个字段是一个标记为 fail 或 slave 的节点的 ID。"
   fix:
@@ -693,7 +707,7 @@ replica-follows-dead-or-replica:
 replica-node-down:
   title: 从节点已下线
   message: "从节点 {node:node} 已下线{hint}"
-  impact: 它的分片少了一个副本；如果它是最后一个从节点，主节点下次失效时槽就会下线
+  impact: 它的分片少了一个副本；如果它是最后一个从节点，主节点下次失效时槽就会下线。
   explain: "从节点宕机后，集群照常工作，仿佛什么也没有发生：槽属于主节点，所以 cluster_state 仍为 ok，redis-cli --cluster check 的退出码也是 0。因此宕机的从节点很容易被忽略，\
     直到有一天主节点失效，却没有节点来接管。“Connection refused” 说明没有进程监听该端口；没有回应则不能说明，那时也可能只是网络不通。没有集群时，连接一断，主节点就会忘记这个从节点。\
     只有 Sentinel 还列着它（SENTINEL REPLICAS NAME 中的 s_down），而且从不自行忘记。手动查看：\
@@ -712,7 +726,7 @@ replica-node-down:
   cases:
     replication:
       message: "{node:node} 宕机，它是 {master:node} 的从节点"
-      impact: 少了一个副本；如果它是最后一个从节点，就没有节点可以接替主节点
+      impact: 少了一个副本；如果它是最后一个从节点，就没有节点可以接替主节点。
       fix:
         - 用最新的数据启动或替换已下线的节点
         - 确认从节点所在的主机在运行且可以访问。
@@ -723,13 +737,13 @@ replica-node-down:
         - 让各 Sentinel 忘记旧的从节点。
     reported:
       message: "从节点 {node:node} 被标记为失效"
-      impact: "所在分片少了一份副本"
+      impact: "所在分片少了一份副本。"
       fix:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
 replica-of-itself:
   title: 从节点连接到自己
   message: "{node:node} 把 {master_host}:{master_port} 当作主节点，而那就是它自己"
-  impact: 它永远无法同步，它的分片少了一个副本
+  impact: 它永远无法同步，它的分片少了一个副本。
   explain: "集群告诉从节点要跟随哪个 ID，而该 ID 的地址来自 gossip。如果主节点宣告的地址属于这个从节点，或者后来转给了它，从节点就会连接到自己，并被拒绝。手动查看：\
     INFO replication 中的 master_host 和 master_port 是它自己的地址。"
   fix:
@@ -738,7 +752,7 @@ replica-of-itself:
 replica-of-unknown-master:
   title: 从节点跟随一个没人认识的主节点
   message: "{node:node} 是 {master_id} 的从节点，而没有节点认识这个 ID"
-  impact: 它什么也没有复制，也不能接管任何节点
+  impact: 它什么也没有复制，也不能接管任何节点。
   explain: "从节点通过 ID 识别主节点。这里，无论是从节点自己，还是其他任何有应答的节点，都没有这个 ID 的条目：从节点离线期间，所有节点都忘掉了它，或者 nodes.conf 被编辑过，或是用以前的备份恢复的。\
     只是宕机或连不上的主节点仍会在列表中，所以这与密码或防火墙无关。手动查看：在 CLUSTER NODES 中，它那一行的第四个字段是一个没有自己那一行的 ID。"
   fix:
@@ -748,7 +762,7 @@ replica-of-unknown-master:
 replica-too-stale-to-fail-over:
   title: 从节点的数据太旧，不能接管
   message: "{replica:node} 已有 {age_seconds:duration}没有收到 {master:node} 的消息，不能接管"
-  impact: 如果 {master:node} 现在失效，这个从节点不会参加选举，它的数据也已那么旧
+  impact: 如果 {master:node} 现在失效，这个从节点不会参加选举，它的数据也已那么旧。
   explain: "与主节点长时间失去联系的从节点，会带回旧的数据。所以，\
     只有复制连接断开的时间不超过 cluster-node-timeout ×（cluster-replica-validity-factor + 1）+ repl-ping-replica-period，它才会参加选举。\
     系数设为 0 则取消这一限制。真正的问题是复制连接：如果 rcdoctor 查明了断开的原因，本发现会列在它的下面。手动查看：\
@@ -757,16 +771,16 @@ replica-too-stale-to-fail-over:
     - 从该从节点的日志中查明复制连接断开的原因，并修复连接。
     - 如果主节点及其数据已永久丢失，请查看提升数据最新的从节点的计划。连接断开之后的所有写入都会丢失。
 shard-down:
-  title: 一个分片已下线，主节点和全部从节点都不在
+  title: 主节点宕机，且没有存活的从节点
   message: "{master:node} 所在分片已下线{together}：它的 {slot_count:number} 个槽不可用（{slots:slots}）"
-  impact: 这些槽的键访问不到；除非 cluster-require-full-coverage 为 no，否则整个集群都应答 CLUSTERDOWN
+  impact: 这些槽的键访问不到；除非 cluster-require-full-coverage 为 no，否则整个集群都应答 CLUSTERDOWN。
   explain: "分片的槽由它的主节点提供服务。主节点失效时，可以由它的一个从节点当选接替。这里主节点和它的所有从节点都不在了，没有节点能够接管，别处也没有这些数据。集群仍把这些槽记在失效的主节点名下，这是对的：\
     它的数据可能还在磁盘上。只要其中一个节点带着数据和 nodes.conf 重新启动，分片就会自行恢复。有些工具看到这些槽 “not covered”，会建议把它们交给其他主节点。那些主节点没有这些槽的数据，\
     客户端就再也找不到原来的键，而之后回来的主节点只能丢弃自己的数据。手动查看：任意在线节点的 CLUSTER NODES 都把主节点标记为 “fail”，\
     CLUSTER INFO 中的 cluster_slots_fail 大于 0。"
   words:
     together:
-      one_machine: ，因为它的主节点和从节点都在同一台机器上
+      one_machine: "，因为它的主节点和从节点都在同一台主机上"
       idle_master: ，它没有从节点，而另一个节点却作为空的主节点闲置
       none: ""
   fix:
@@ -779,13 +793,13 @@ shard-down:
     reported:
       title: 有槽属于不应答的主节点
       message: "{node:node} 联系不上部分槽的主节点：{text}"
-      impact: "在从节点接管之前，这些槽中的键无人服务"
+      impact: "在从节点接管之前，这些槽中的键无人服务。"
       fix:
         - 在节点列表中查找带有 “fail” 或 “fail?” 标记的主节点。
 shard-id-mismatch:
   title: 从节点和它的主节点在磁盘上的分片 ID 不同
   message: "{file} 中 {replica:node} 的分片 ID 与它的主节点 {master:node} 不同"
-  impact: "{node:node} 用这个文件起不来：\"Unrecoverable error: corrupted cluster config file\""
+  impact: "{node:node} 用这个文件起不来：\"Unrecoverable error: corrupted cluster config file\"。"
   explain: "7.2 起，每个分片都有一个 ID，由主节点和从节点共用，在 nodes.conf 中写作 shard-id=。7.0 与 7.2 的节点混用时，或者由于 7.2 和 Valkey 8.1 及以前版本的缺陷，\
     从节点可能会写入自己的 ID。运行中的集群不在乎，但服务器启动时读到这样的文件就会拒绝启动。"
   fix:
@@ -795,7 +809,7 @@ shard-id-mismatch:
 too-few-masters:
   title: 拥有槽的主节点少于三个，无法故障转移
   message: 拥有槽的主节点只有 {owners:number} 个：其中一个失效时，{replicas:number} 个从节点无法接管
-  impact: 现在还没有失败；主节点失效时，它的槽会一直下线到它回来
+  impact: 现在还没有失败；主节点失效时，它的槽会一直下线到它回来。
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：\
     CLUSTER INFO 中的 cluster_size 为 1 或 2。"
   fix:
@@ -804,7 +818,7 @@ too-few-masters:
 uneven-replicas:
   title: 从节点分配不均
   message: "{master:node} 有 {replicas:number} 个从节点，而 {donor:node} 有 {donor_replicas} 个"
-  impact: 再接连发生两次故障时，有的分片承受得住，有的承受不住
+  impact: 再接连发生两次故障时，有的分片承受得住，有的承受不住。
   explain: 分片有几个从节点，就能承受几次故障。如果一个分片的从节点比另一个至少多两个，移一个过去就能让集群更可靠，而且没有任何代价。
   fix:
     - 从从节点最多的分片移一个过来
@@ -812,7 +826,7 @@ uneven-replicas:
 votes-denied:
   title: 主节点拒绝给从节点投票
   message: "{replica:node} 无法接替已停止的 {master:node}：{voters:number} 个主节点拒绝投票{why}"
-  impact: "{slot_count:number} 个槽（{slots:slots}）不可用，尽管有从节点"
+  impact: "{slot_count:number} 个槽（{slots:slots}）不可用，尽管有从节点。"
   explain: "从节点需要多数主节点的票。主节点在一个纪元内只投一票，只投给它认为主节点已失效的从节点，而且该从节点必须知道其槽的最新配置纪元。错过了分片最近一次变化的从节点会带着旧纪元请求投票，永远被拒绝。在线的主节点太少，\
     或者请求没有通过总线送达时，也得不到选票。从节点会用新的纪元重试。手动查看：主节点日志中的 \"Failover auth denied\" 说明了原因。"
   words:
@@ -827,18 +841,18 @@ votes-denied:
       title: 从节点请求投票，却没有成为主节点
       message: "{replica:node} 请求投票 {elections:number} 次都没有成功，最后一次为纪元 {epoch}：看到 {votes:number} 票，\
         第一次请求在第 {first_frame} 帧"
-      impact: 它的槽继续处于下线状态
+      impact: 它的槽继续处于下线状态。
       fix:
         - 确保多数主节点在运行，且能通过集群总线访问。查看目前是什么阻止了选举。
     reported:
       message: "{node:node} 拒绝给从节点投票：{text}"
-      impact: "只有多数其他主节点投票给它，从节点才能接管"
+      impact: "只有多数其他主节点投票给它，从节点才能接管。"
       fix:
         - 日志消息的末尾给出了原因。纪元过旧说明从节点错过了变更，请检查它到所有主节点的集群总线连接。
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
   message: 可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点
-  impact: 目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽
+  impact: 目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽。
   explain: 故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一个可用区。可用区取自配置项 availability-zone。
   fix:
     - 为每个分片在 {zone} 之外添加一个从节点。
@@ -846,14 +860,14 @@ one-zone-decides:
 failover-waits:
   title: 节点超时过长，宕机的主节点迟迟不被取代
   message: "{node:node} 已宕机，它的从节点要等 {seconds:duration}才会接管：cluster-node-timeout 为 {timeout_ms}"
-  impact: 在此之前它的槽无法访问，而 cluster_state 仍为 ok
+  impact: 在此之前它的槽无法访问，而 cluster_state 仍为 ok。
   explain: 即使对方拒绝连接，节点也要等到 cluster-node-timeout 之后才会怀疑它。这个超时常常为了维护而调大，之后被遗忘。
   fix:
     - 除非主节点即将恢复，否则请在所有节点上恢复默认超时。随后故障转移会自动开始。
 redis-and-valkey-mixed:
   title: 同一个集群中既有 Redis 8 节点又有 Valkey 节点
   message: Valkey 节点误读了 {who} 的地址：Redis 8 和 Valkey 不能组成同一个集群
-  impact: 集群状态为 ok，但被 Valkey 节点重定向到该节点的客户端无法连接
+  impact: 集群状态为 ok，但被 Valkey 节点重定向到该节点的客户端无法连接。
   explain: "自 7.2 起，Redis 和 Valkey 各自扩展了集群总线，同一个扩展类型在两者中含义不同。Valkey 节点会把 Redis 8 节点的其他数据当作客户端应使用的地址，\
     并写入 MOVED 和 CLUSTER SLOTS。任何 DNS 记录或设置都无法纠正。rcdoctor 用 not-an-address.invalid 代替这些数据显示。手动查看：\
     在 Valkey 节点上执行 CLUSTER NODES，Redis 节点的主机是 40 位十六进制数。"
@@ -864,9 +878,9 @@ redis-and-valkey-mixed:
     - 所有节点应统一使用 Redis 或 Valkey。如果其中一种节点没有槽，请停止它们并从集群中移除。
     - 如果两种节点都有槽，请用客户端把键复制到独立的集群，再把应用切换过去。RDB 格式不兼容时无法通过主从复制迁移。
 pods-not-spread:
-  title: 所有 Pod 可能被调度到同一台机器上
-  message: "{place}：没有任何约束把 {pods:number} 个 Pod（例如 {workload} 的）分散到不同的机器上"
-  impact: 一台机器故障或被排空时，主节点和它的从节点可能同时消失
+  title: 所有 Pod 可能被调度到同一台主机上
+  message: "{place}：没有任何约束把 {pods:number} 个 Pod（例如 {workload} 的）分散到不同的主机上"
+  impact: 一台主机故障或被排空时，主节点和它的从节点可能同时消失。
   explain: |
     调度器倾向于分散 Pod，但不保证。只有 podAntiAffinity 或 topologySpreadConstraints 能告诉它这些 Pod 互为备份。
     手动查看：kubectl get pods -o wide。

@@ -1,4 +1,4 @@
-title: Fewer than three masters own slots, so no failover is possible
+title: Automatic failover is impossible with fewer than three masters
 severity: warning
 harm: later
 applies: ">=3.0"
@@ -9,15 +9,16 @@ sql: |
   SELECT COUNT(*) AS owners, SUM(s.live_replicas) AS replicas, MIN(s.master) AS master
   FROM shard AS s
   HAVING COUNT(*) BETWEEN 1 AND 2 AND SUM(s.live_replicas) > 0
-message: "only {owners:plural(master)} with slots: the {replicas:plural(replica)} can't take over when one fails"
-impact: "nothing fails yet; when a master fails its slots stay down until it returns"
+message: "The cluster has only {owners:plural(master)} with slots. Automatic failover requires at least 3, so its
+  {replicas:plural(replica)} cannot be promoted"
+impact: "If a master fails, its slots stay down until it returns."
 explain: |
   A replica is elected by more than half of the masters that own slots, counting the failed one. With one owner or two
-  this can't be reached, so the replicas are copies that can't take over.
-  By hand: CLUSTER INFO says cluster_size 1 or 2.
+  this can't be reached, so the replicas are never promoted automatically.
+  To check manually: CLUSTER INFO shows cluster_size 1 or 2.
 explains: [topology/no-replica-can-take-over]
 evidence:
-  - { source: "CLUSTER NODES", text: "{owners:plural(owner)} of slots, {replicas:plural(living replica)}" }
+  - { source: "CLUSTER NODES", text: "{owners:plural(owner)} of slots, {replicas:plural(live replica)}" }
 falsepositives:
   - "A cluster without replicas: then nobody expects a failover."
   - "Slots are being moved away before nodes are removed: the number of owners falls on purpose."

@@ -12,19 +12,19 @@ sql: |
   JOIN shard AS d ON d.master = (SELECT o.master FROM shard AS o ORDER BY o.live_replicas DESC, o.master LIMIT 1)
   -- A difference of one is no better the other way round; a shard without any is orphaned-master.
   WHERE s.master_alive = 1 AND s.live_replicas > 0 AND d.live_replicas >= s.live_replicas + 2
-message: "{master:node} has {replicas:plural(replica)}, {donor:node} has {donor_replicas}"
-impact: "two failures in a row hit one shard harder than another"
+message: "The master {master:node} has only {replicas:plural(replica)}, while {donor:node} has {donor_replicas}"
+impact: "The shard with fewer replicas tolerates fewer node failures."
 explain: |
   Each shard survives as many failures as it has replicas. Where one shard has at least two more than another, moving
   one over makes the cluster more resilient at no cost.
 evidence:
-  - { source: "CLUSTER NODES", text: "{replicas} behind {master}, {donor_replicas} behind {donor}" }
+  - { source: "CLUSTER NODES", text: "replicas: {replicas} of {master}, {donor_replicas} of {donor}" }
 falsepositives:
   - "Spare replicas by design, for replica migration or for reads on a busy shard."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
-  - title: "move over a replica from the shard with the most"
+  - title: "reassign a replica from the shard that has the most replicas"
     risk: disruptive
     procedure: add-replica
   - advice:

@@ -1,4 +1,4 @@
-title: Masters deny a replica their votes
+title: Masters refuse to vote for a replica in a failover election
 severity: critical
 client_effect: slots_down
 applies: ">=3.0"
@@ -17,19 +17,20 @@ sql: |
   GROUP BY s.master
   -- Once by several masters, or again and again.
   HAVING SUM(e.recent_count) >= 2
-message: >-
-  {replica:node} can't take over from {master:node}, which is down: {voters:plural(master)} denied it their votes{why}
-impact: "{slot_count:plural(slot)} ({slots:slots}) are down, although a replica is available"
+message: "The replica {replica:node} cannot replace its failed master {master:node}: {voters:plural(master)} refused to
+  vote for the
+  replica{why}"
+impact: "Requests for {slot_count:plural(slot)} ({slots:slots}) fail, although a replica is available."
 words:
   why:
-    old_epoch: ", because it missed the latest config epoch of its master"
+    old_epoch: ", because its config epoch is out of date"
     other: ""
 explain: |
-  A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it thinks
-  is dead, and only if the replica knows the newest config epoch of its slots. A replica that missed the last change of
-  its shard asks with an old epoch, and is denied forever. Votes also fail to come if too few masters are alive, or if
-  the bus does not carry the request. The replica retries with a new epoch.
-  By hand: "Failover auth denied" in the logs of the masters says why.
+  A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it has
+  marked as failed, and only if the replica knows the newest config epoch of its slots. A replica that missed the last
+  change of its shard asks with an old epoch, and is denied forever. Votes also fail to come if too few masters are
+  alive, or if the bus does not carry the request. The replica retries with a new epoch.
+  To check manually: "Failover auth denied" in the logs of the masters shows why.
 symptom_of: [election]
 breaks: [election, service]
 explains: [topology/node-down, topology/failover-churn]
@@ -50,7 +51,7 @@ fix:
         rcdoctor: fix {all.seed} --gone {master}
 cases:
   capture:
-    title: A replica asked for votes and did not become master
+    title: A replica requested failover votes but was not promoted
     severity: error
     key: [replica]
     subjects: [replica]
@@ -71,13 +72,13 @@ cases:
           WHERE p.kind = 'promoted' AND p.node = e.node AND p.frame > e.frame)
       GROUP BY e.node
       HAVING MIN(e.seconds) + :seconds <= (SELECT MAX(n.last_s) FROM bus_node AS n)
-    message: >-
-      {replica:node} asked for votes {elections:plural(time)} without success, last for epoch {epoch}:
-      {votes:plural(vote was|votes were)} seen, first request in frame {first_frame}
-    impact: "its slots stay down"
+    message: "The replica {replica:node} started {elections:plural(failover election)} but was not promoted. The capture
+      shows {votes:plural(vote)} (latest epoch {epoch}, first request in frame
+      {first_frame})"
+    impact: "The slots of the shard stay down."
     evidence:
       - { source: "{replica:node}",
-          text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots heard" }
+          text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots seen" }
     fix:
       - advice:
           - text: Make sure that a majority of the masters is running and reachable on the cluster bus. Check what
@@ -90,8 +91,8 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'vote-denied'
-    message: "{node:node} denied a replica its vote: {text}"
-    impact: "the replica takes over only if most other masters vote for it"
+    message: "{node:node} refused to vote for a replica in a failover election: {text}"
+    impact: "The replica is promoted only if it still gets the votes of a majority of the masters."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -5,7 +5,7 @@ applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  minimum: { default: 20, unit: "connections", meaning: "fewer may be chance" }
+  minimum: { default: 20, unit: "connections", meaning: "minimum number of delayed connections" }
 sql: |
   SELECT f.server AS node, COUNT(*) AS connections, SUM(f.handshake_ms > 900) AS late,
     MIN(CASE WHEN f.handshake_ms > 900 THEN f.first_frame END) AS first_frame
@@ -13,16 +13,18 @@ sql: |
   GROUP BY f.server
   -- Packet loss would hit the busy connections, too.
   HAVING late >= :minimum AND SUM(CASE WHEN f.replies >= 20 THEN f.retransmissions END) = 0
-message: "{late} of {connections} new connections to {node:node} wait a second or more, while established ones work"
-cause: "its accept queue overflows"
-impact: "clients time out when many connect at once"
+message: >-
+  {late} of {connections} new connections to {node:node} took a second or more to open, while existing connections
+  worked
+cause: "the TCP accept queue of the node overflows"
+impact: "Clients time out when many of them connect at the same time."
 explain: |
   The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog
   and net.core.somaxconn. When it is full, SYNs are dropped, and clients repeat them after a second.
 breaks: [speed, sessions]
 explains: [traffic/dead-peer, network/high-latency]
 evidence:
-  - { source: "{node:node}", text: "SYN sent again: frame {first_frame}" }
+  - { source: "{node:node}", text: "SYN retransmitted: frame {first_frame}" }
 falsepositives:
   - "A firewall that limits the rate of new connections looks the same."
 references:

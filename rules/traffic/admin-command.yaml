@@ -89,30 +89,31 @@ sql: |
   -- Of several outcomes of one command, the most frequent is reported.
   ORDER BY SUM(t.count) DESC
 message: >-
-  {client} sent {node:node} {typed} at {at:time}, and since then {outcome}: {count:plural(time)}, first in frame
-  {first_frame}
-impact: "it can happen again as long as {client} may send this command"
+  {client} sent {typed} to {node:node} at {at:time}. Afterwards, {outcome} (seen {count:plural(time)}, first in frame
+  {first_frame})
+impact: "The problem can recur as long as {client} is allowed to run this command."
 words:
   outcome:
-    writes_refused: "it refuses writes"
-    reads_refused: "it refuses reads"
-    memory_full: "its memory counts as full"
-    few_replicas: "it has too few replicas to write"
-    save_fails: "it can't save"
-    clients_rejected: "it rejects clients"
-    unreachable: "nobody can connect"
-    login_fails: "clients can't log in"
-    no_permission: "clients lack permissions"
-    cluster_down: "the cluster refuses requests"
-    scripts_missing: "scripts are missing"
-    clients_wait: "its clients wait"
-    redirect_loop: "clients are redirected in a loop"
-    misses: "reads find nothing"
-    disconnects: "its client connections drop"
-    stranded: "keys that had moved there are unreachable"
+    writes_refused: "the node rejected writes"
+    reads_refused: "the node rejected reads"
+    memory_full: "the node returned OOM errors"
+    few_replicas: "the node had too few replicas to accept writes"
+    save_fails: "the node could not save to disk"
+    clients_rejected: "the node rejected clients"
+    unreachable: "clients could not connect"
+    login_fails: "clients failed to authenticate"
+    no_permission: "clients got permission errors"
+    cluster_down: "requests failed with CLUSTERDOWN"
+    scripts_missing: "script calls failed because the scripts were missing"
+    clients_wait: "client requests stalled"
+    redirect_loop: "clients were redirected in a loop"
+    misses: "reads no longer found their keys"
+    disconnects: "clients were disconnected"
+    stranded: "keys already migrated to the node were unreachable"
 explain: |
   The problem began after this command and matches its effect. Such commands come from a person, a script or a tool on
-  that host: a wrong terminal, a wrong address, a value without its unit, a job that was meant for another server.
+  that host. Typical mistakes are a wrong terminal, a wrong address, a value without its unit, or a job that was meant
+  for another server.
 explains: [slots/slot-multiple-owners, clients/readonly-writes, persistence/data-lost,
   replication/replica-refuses-stale-reads, memory/oom-noeviction, replication/min-replicas-blocks-writes,
   persistence/rdb-save-failing, clients/maxclients-reached, auth/protected-mode-denied, replication/masterauth-wrong,
@@ -136,7 +137,7 @@ cases:
   interrupted:
     optional: [traffic_command]
     parameters:
-      milliseconds: { default: 500, unit: "ms", meaning: "wait of a client from which a node counts as paused" }
+      milliseconds: { default: 500, unit: "ms", meaning: "request latency at which a node is considered paused" }
     sql: |
       WITH trouble AS (
         SELECT s.node AS node, 'waits' AS kind, s.began_at AS at, s.request_frame AS frame, 1 AS count

@@ -15,12 +15,12 @@ sql: |
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
     )
 message: >-
-  {client} follows ASK from {node:node} to {target:node} for slot {slot}, but does not send ASKING: sent back
-  {count:plural(time)}, first in frame {first_frame}
-impact: "keys that have moved already can't be reached by this client until the reshard ends"
+  {client} follows ASK redirects for slot {slot} from {node:node} to {target:node} without sending ASKING, and was
+  redirected back {count:plural(time)}
+impact: "The client can't access the migrated keys until the slot migration finishes."
 explain: |
-  ASK means: ask there, this once, and say ASKING first. Without it the new node, which is not the owner yet, answers
-  MOVED, and the client loops. Seen with home-made clients and scripts.
+  ASK is a one-time redirect, and the client must send ASKING before it repeats the request. Otherwise the target node,
+  which does not own the slot yet, returns MOVED, and the client loops. This is typical of custom clients and scripts.
 breaks: [routing]
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }

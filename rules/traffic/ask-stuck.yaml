@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [node, slot]
 subjects: { slots: slots, node: node, target: node }
 parameters:
-  seconds: { default: 10, unit: s, meaning: time for which a slot may answer ASK while no key moves }
+  seconds: { default: 10, unit: s, meaning: how long a slot may return ASK while no key is migrated }
 sql: |
   SELECT r.node AS node, r.slot AS slot, CAST(r.slot AS TEXT) AS slots, r.target AS target, SUM(r.count) AS count,
     CAST(MAX(r.seconds) AS INTEGER) AS seconds, MIN(r.first_frame) AS first_frame
@@ -17,13 +17,13 @@ sql: |
     -- Or for most of a shorter capture.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
 message: >-
-  the move of slot {slot} from {node:node} to {target:node} has stopped halfway: ASK for {seconds:duration} and no keys
-  moving, first in frame {first_frame}
-impact: "clients take two more round trips for keys that have moved, and multi-key commands may fail with TRYAGAIN"
+  The migration of slot {slot} from {node:node} to {target:node} has stalled. Clients received ASK for
+  {seconds:duration}, but no keys were migrated
+impact: "Requests for migrated keys need two extra round trips, and multi-key commands may fail with TRYAGAIN."
 explain: |
-  While a slot moves, the old owner answers for keys that it has and sends ASK for those it doesn't. The keys themselves
-  go from node to node with RESTORE-ASKING. Here clients got ASK for a long time and no key was moving: the tool that
-  moved the slot exited early.
+  During a slot migration, the source node serves the keys that it still has and returns ASK for the rest. Keys are
+  transferred with RESTORE-ASKING. If clients receive ASK for a long time and no key is transferred, the migration tool
+  has exited early.
 symptom_of: [migration]
 explains: [clients/ask-tryagain-storm, traffic/ask-ignored]
 evidence:

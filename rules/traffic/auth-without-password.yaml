@@ -1,4 +1,4 @@
-title: A client logs in where no password is set
+title: A client sends AUTH to a node that has no password
 severity: warning
 applies: ">=3.0"
 key: [client, node]
@@ -10,12 +10,13 @@ sql: |
     'AUTH <password> called without any password configured', 'Client sent AUTH, but no password is set'
   )
   GROUP BY e.client, e.node
-message: "{client} logs in to {node:node}, which has no password: {count:plural(time)}, first in frame {first_frame}"
-impact: "the client expects a protected node and talks to an open one; many clients give up at this error"
+message: >-
+  {client} sent AUTH to {node:node}, which has no password set ({count:plural(time)}, first in frame {first_frame})
+impact: "The node is unprotected although the client expects a password. Many clients treat the AUTH error as fatal."
 explain: |
-  The node answers "ERR AUTH <password> called without any password configured". Either this node lost its password, for
+  The node replies "ERR AUTH <password> called without any password configured". Either this node lost its password, for
   example because CONFIG SET was never followed by CONFIG REWRITE and it was restarted, or the client has a password
-  that is not needed. If other nodes of the cluster require one, this is the odd one out.
+  that is not needed. If other nodes of the cluster require one, this node is misconfigured.
 evidence: [{ source: "{client} to {node:node}", text: "AUTH answered -ERR: frame {first_frame}" }]
 falsepositives: ["A test tool that always sends a password."]
 references: ["https://redis.io/docs/latest/commands/auth/"]

@@ -4,15 +4,14 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  bytes: { default: 1048576, unit: B, meaning: size from which a reply counts as large }
+  bytes: { default: 1048576, unit: B, meaning: size at which a reply is considered large }
 sql: |
   SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_reply AS bytes,
     c.largest_reply_frame AS frame, c.calls AS calls
   FROM traffic_command AS c
   WHERE c.largest_reply >= :bytes
-message: "{command} from {client} gets {bytes:bytes} at once from {node:node}, frame {frame}"
-impact: >-
-  the node must hold the reply in memory, and a slow reader makes it hold it longer; others wait while it is built
+message: "{node:node} sent a reply of {bytes:bytes} to a single {command} from {client}"
+impact: Other clients wait while the node builds the reply. The reply stays in memory until the client has read it.
 explain: |
   A reply of this size comes from a huge value, or from a command that asks for everything at once (LRANGE 0 -1,
   SMEMBERS, HGETALL, KEYS). It counts against client-output-buffer-limit, saturates the link between client and node,

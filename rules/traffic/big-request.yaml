@@ -4,18 +4,18 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  bytes: { default: 1048576, unit: B, meaning: size from which a request counts as large }
+  bytes: { default: 1048576, unit: B, meaning: size at which a request is considered large }
 sql: |
   SELECT c.client AS client, c.node AS node, c.command AS command, c.largest_request AS bytes, c.first_frame AS frame,
     c.calls AS calls
   FROM traffic_command AS c
   -- A node that moves a slot or a client that restores a dump sends whole keys.
   WHERE c.largest_request >= :bytes AND c.command NOT IN ('RESTORE', 'RESTORE-ASKING')
-message: "{client} sends {node:node} {bytes:bytes} in one {command}, calls start in frame {frame}"
-impact: "the value goes to every replica and through the backlog in one piece; it may break the links of slow replicas"
+message: "{client} sent {bytes:bytes} to {node:node} in a single {command} request (first {command} in frame {frame})"
+impact: "A large value passes through the replication backlog to every replica, which can disconnect slow replicas."
 explain: |
-  Large values cost more than their bytes: the master copies them into the buffer of each replica, and a value larger
-  than repl-backlog-size or the replica's output limit makes replicas resync. Moving its slot blocks both nodes.
+  Large values are expensive to replicate: the master copies them into the buffer of each replica, and a value larger
+  than repl-backlog-size or the replica's output limit makes replicas resync. Migrating its slot blocks both nodes.
 explains: [traffic/server-not-reading]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: the largest of {calls:plural(request)} has {bytes:bytes}" }

@@ -1,10 +1,13 @@
-title: Nothing listens on a node's bus port
+title: Nothing is listening on the cluster bus port of a node
 severity: error
 applies: ">=3.0"
 key: [node]
 subjects: { node: node, client: about }
 parameters:
-  minimum: { default: 20, unit: "attempts", meaning: "fewer are the restart of a node" }
+  minimum:
+    default: 20
+    unit: "attempts"
+    meaning: "minimum number of refused connections; a few are normal during a restart"
 sql: |
   SELECT c.node AS node, c.server AS server, MIN(c.client) AS client, COUNT(DISTINCT c.client) AS hosts,
     SUM(c.count) AS count, CAST(SUM(c.per_second) AS INTEGER) AS per_second, MIN(c.first_frame) AS first_frame
@@ -17,12 +20,12 @@ sql: |
       SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame
     )
 message: >-
-  {node:node} refuses connections to its bus port {server:node}: {count:plural(SYN)}, {per_second} a second, first in
-  frame {first_frame}
-impact: "the node is not part of the cluster at this time; its slots fail over, or go down"
+  {node:node} refuses connections to its cluster bus port {server:node} ({count:plural(attempt)}, {per_second} per
+  second)
+impact: "The node is disconnected from the cluster. Any slots that it owns fail over or become unavailable."
 explain: |
-  Live nodes try to reach a peer every 100 ms, ten SYNs a second from each, and the machine answers with RST: the
-  process is gone, or it announces a bus port on which it does not listen (cluster-announce-bus-port).
+  Each node tries to reconnect to a peer every 100 ms. If the host replies with RST, either the server is not running,
+  or it announces a bus port on which it does not listen (cluster-announce-bus-port).
 symptom_of: [startup, process]
 breaks: [bus]
 explains: [traffic/connect-refused]

@@ -1,20 +1,20 @@
-title: A node is slow to answer bus pings
+title: A node responds slowly to cluster bus pings
 severity: warning
 applies: ">=3.0"
 key: [node]
 subjects: [node]
 parameters:
-  milliseconds: { default: 500, unit: "ms", meaning: "wait for a pong from which it counts as late" }
+  milliseconds: { default: 500, unit: "ms", meaning: "delay at which a pong is considered late" }
 sql: |
   SELECT l.node AS node, CAST(l.max_ms AS INTEGER) AS ms, l.max_frame AS frame, l.stream AS stream, l.pongs AS pongs
   FROM bus_lag AS l
   WHERE l.max_ms >= :milliseconds
-message: "{node:node} made the others wait {ms} ms for its pong: frame {frame}"
-impact: "after the node timeout they consider it failed"
+message: "{node:node} took {ms} ms to respond to a cluster bus ping"
+impact: "If the delay exceeds the node timeout, other nodes mark the node as failed."
 explain: |
-  The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a stopped
-  machine) shows here as a late pong, even if no client is in the capture. A pong that takes longer than half the node
-  timeout already makes the other side open a new connection.
+  The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a paused VM)
+  shows here as a late pong, even if no client is in the capture. A pong that takes longer than half the node timeout
+  already makes the other side open a new connection.
 symptom_of: [speed, bus]
 evidence:
   - { source: "{node:node}",

@@ -1,4 +1,4 @@
-title: A node had to be told that a slot has a newer owner
+title: A node had an outdated slot map and was sent an update
 severity: notice
 applies: ">=3.0"
 key: [node, subject]
@@ -10,8 +10,8 @@ sql: |
   WHERE e.kind = 'update' AND e.subject IS NOT NULL
   GROUP BY e.node, e.subject
 message: >-
-  {node:node} corrected a node that did not know {subject:node} as the owner of its slots (epoch {epoch}): frame {frame}
-impact: "none if it happens once; a node that keeps being corrected is ignoring the updates"
+  {node:node} notified a node with an outdated slot map that {subject:node} now owns the slots (config epoch {epoch})
+impact: "A single UPDATE message is harmless. Repeated messages mean that the outdated node is ignoring them."
 explain: |
   UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: usually an old
   master that comes back after a failover. It then becomes a replica of the new one.
@@ -19,7 +19,7 @@ symptom_of: [agreement]
 evidence:
   - { source: "{node:node}, {at}", text: "UPDATE about {subject} with epoch {epoch}: frame {frame}" }
 falsepositives:
-  - "The return of a master whose replica took over."
+  - "A former master that rejoins after a failover."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:

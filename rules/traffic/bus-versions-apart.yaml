@@ -8,12 +8,14 @@ sql: |
     MIN(IIF(b.bus_version = 0, b.node, NULL)) AS node, MIN(b.last_frame) AS frame
   FROM bus_node AS b
   HAVING SUM(b.bus_version = 0) > 0 AND SUM(b.bus_version = 1) > 0
-message: "{old:plural(node speaks|nodes speak)} version 0 of the bus ({node:node}) and {new} version 1"
-impact: "the two groups drop each other's messages: they never form one cluster"
+message: >-
+  {old:plural(node uses|nodes use)} cluster bus protocol version 0 (including {node:node}), while version 1 is used by
+  {new} nodes
+impact: "Nodes with different protocol versions drop each other's messages and can't form one cluster."
 explain: |
-  Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver drops the other one
-  silently. So there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that were members before
-  consider each other failed.
+  Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver silently drops
+  messages of the other version. So there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that
+  were members before consider each other failed.
 breaks: [bus]
 explains: [operations/mixed-versions]
 evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }]

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  rate: { default: 500, unit: requests/s, meaning: fewer cost nothing }
+  rate: { default: 500, unit: requests/s, meaning: minimum polling rate }
 sql: |
   WITH timed AS (
     SELECT client, node, command, calls, misses, first_frame,
@@ -20,19 +20,19 @@ sql: |
     'XREADGROUP', 'SET')
     AND c.misses * 10 >= c.calls * 9 AND c.calls >= :rate * c.seconds
 message: >-
-  {client} sends {node:node} {command} {per_second:number} times a second, and {percent} % find nothing: it polls in a
-  tight loop
-impact: "the node is busy sending empty replies and has less time for others"
+  {client} polls {node:node} with {command} {per_second:number} times per second, and {percent}% of the replies are
+  empty
+impact: "The node spends CPU time on empty replies instead of serving other clients."
 explain: |
-  A worker that looks for jobs in a loop, or a program that waits for a lock, keeps the node busy while there is nothing
-  to do. The commands that block until something arrives cost nothing meanwhile.
+  A worker that looks for jobs in a loop, or a client that waits for a lock, keeps the node busy while there is nothing
+  to do. Blocking commands cost nothing while they wait.
 breaks: [balance]
 explains: [slots/one-slot-holds-most]
 evidence:
   - source: "{client} to {node:node}"
-    text: "{command}: {calls:plural(call)}, {percent} % with nothing in the reply, first in frame {first_frame}"
+    text: "{command}: {calls:plural(call)}, {percent}% empty replies, first in frame {first_frame}"
 falsepositives:
-  - "A cache that is asked for keys that it does not have: GET does not count."
+  - "Cache misses, since GET is not counted."
 references:
   - "https://redis.io/docs/latest/commands/blpop/"
 fix:

@@ -4,7 +4,7 @@ applies: ">=2.8"
 key: [client, node]
 subjects: { node: node, client: about }
 parameters:
-  minimum: { default: 300, unit: misses, meaning: fewer are the start of an application }
+  minimum: { default: 300, unit: misses, meaning: minimum number of misses; some are normal when an application starts }
 sql: |
   SELECT g.client AS client, g.node AS node, g.replies AS reads, g.misses AS misses,
     g.misses * 100 / g.replies AS percent, SUM(s.calls) AS sets, g.first_frame AS first_frame
@@ -15,15 +15,16 @@ sql: |
   -- What is not found is fetched elsewhere and stored again: one SET for each miss.
   HAVING ABS(SUM(s.calls) - g.misses) * 20 <= g.misses
 message: >-
-  {percent} % of what {client} reads from {node:node} is missing and is stored again: {misses} of {reads:plural(read)}
-impact: "the work that the cache should save is done anyway, and the database behind it gets the load"
+  {percent}% of the reads from {client} on {node:node} are cache misses followed by a SET ({misses} of
+  {reads:plural(read)})
+impact: "Each cache miss adds load to the database behind the cache."
 explain: |
-  Keys are gone before they are read again: maxmemory is too small for what is in use, so they are evicted; they expire
-  too soon; or a key contains something that differs each time. A cache that was just emptied or started looks the same
-  for a while.
+  Keys disappear before they are read again: maxmemory is too small for the working set, so they are evicted; they
+  expire too soon; or a key contains something that differs each time. A cache that was just emptied or started looks
+  the same for a while.
 evidence:
   - source: "{client} to {node:node}"
-    text: "GET without a value {misses} times, SET {sets} times: from frame {first_frame} on"
+    text: "{misses} GET misses, {sets} SET calls: first in frame {first_frame}"
 falsepositives:
   - "A cache that has just been started."
 references:

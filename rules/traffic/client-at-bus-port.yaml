@@ -1,23 +1,24 @@
-title: A client uses the bus port of a node as its client port
+title: A client connects to the cluster bus port instead of the client port
 severity: error
 client_effect: requests_fail
 applies: ">=3.0"
 key: [client, port]
 subjects: { node: node, client: about }
 parameters:
-  minimum: { default: 3, unit: "connections", meaning: "fewer are a scanner or a typing error" }
+  minimum:
+    default: 3
+    unit: "connections"
+    meaning: "minimum number of connections; fewer may be a port scan or a typo"
 sql: |
   SELECT s.client AS client, COALESCE(s.node, s.server) AS node, s.server AS port, s.count AS count,
     s.first_frame AS first_frame, s.stream AS stream
   FROM traffic_unparsed AS s
   WHERE s.bus = 1 AND s.kind = 'resp' AND s.count >= :minimum
-message: >-
-  {client} sends its commands to {port}, the cluster bus port of {node:node}: {count:plural(connection)}, first in frame
-  {first_frame}
-impact: "none of its commands is ever answered; the node closes the connection"
+message: "{client} sends commands to {port}, which is the cluster bus port of {node:node} ({count:plural(connection)})"
+impact: "The node closes these connections without replying to any command."
 explain: |
   The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from
-  CLUSTER NODES, where it follows the @, gets no answer and reconnects.
+  CLUSTER NODES, where it follows the @, gets no reply and reconnects.
 breaks: [sessions]
 explains: [traffic/foreign-bus-node]
 evidence:

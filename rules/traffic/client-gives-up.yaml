@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [client, node, command]
 subjects: { node: node, client: about }
 parameters:
-  times: { default: 3, unit: times, meaning: fewer may have other reasons }
+  times: { default: 3, unit: times, meaning: minimum number of abandoned requests }
 sql: |
   SELECT c.client AS client, c.node AS node, c.command AS command, c.calls - c.replies AS times, c.calls AS calls,
     MIN(f.stream) AS stream, MIN(f.last_frame) AS frame
@@ -20,22 +20,21 @@ sql: |
   GROUP BY c.client, c.node, c.command
   HAVING COUNT(*) >= :times AND c.calls - c.replies >= :times
 message: >-
-  {client} does not wait long enough for {command}: it disconnects before {node:node} has answered, and retries,
-  {times:plural(time)}
-impact: "the client never gets its answer, and the node does the work each time anyway, while others wait"
+  {client} timed out on {command} {times:plural(time)}, disconnecting and retrying before {node:node} could reply
+impact: "The client never gets a reply. The node still runs every attempt, which delays other clients."
 explain: |
-  The command takes longer than the client's timeout. A busy server can't see that the client has left, so it finishes
-  each of these requests. When the client retries at once, the server is busy with answers that nobody reads.
+  The command takes longer than the client's timeout. A busy server can't see that the client has disconnected, so it
+  finishes each of these requests. When the client retries at once, the server is busy with replies that nobody reads.
 breaks: [speed, sessions]
 explains: [traffic/big-reply, network/packet-loss]
 evidence:
   - source: "{client} to {node:node}"
     text: >-
-      {command}: {times} of {calls:plural(call)} without an answer when the client hung up, first in frame {frame},
+      {command}: {times} of {calls:plural(call)} without a reply when the client disconnected, first in frame {frame},
       tcp.stream eq {stream}
 falsepositives:
   - "Commands that may block, such as BLPOP: they end with their own timeout."
-  - "A server that answers nobody."
+  - "A server that responds to no client."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -1,4 +1,4 @@
-title: A client misuses its connections
+title: A client uses commands or connections incorrectly
 severity: error
 applies: ">=3.0"
 key: [client, access_pattern]
@@ -36,93 +36,85 @@ sql: |
   GROUP BY h.client, h.access_pattern
   HAVING SUM(h.count) >= k.minimum
 explain: |
-  The server does what it is asked, so neither its counters nor its slow log show anything. The mistake is visible only
-  in the order and timing of the requests on one connection.
+  The server behaves correctly, so neither its counters nor its slow log show anything. The mistake is visible only in
+  the order and timing of the requests on one connection.
 breaks: [sessions]
 explains: [clients/commands-refused, traffic/protocol-error]
 evidence:
   - { source: "{client} to {node:node}", text: "frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "Workers that are stopped one by one, or a wrong clock on the capturing machine."
+  - "Workers that are stopped one by one, or a wrong clock on the capturing host."
 references:
   - "https://redis.io/docs/latest/develop/clients/pools-and-muxing/"
 cases:
   behind_blocking:
     message: >-
-      {client} shares one connection between blocking and other commands: {count:plural(time)}, first in frame
-      {first_frame}
-    impact: "the other commands wait until the blocking one returns"
+      {client} sends commands on a connection that is still waiting in a blocking command (seen {count:plural(time)})
+    impact: "The other commands are delayed until the blocking command returns."
     fix:
       - advice:
           - text: Make the application use a separate connection for blocking commands.
   abandons_blocking:
     message: >-
-      {client} keeps hanging up on blocking commands: its socket timeout is shorter than theirs: {count:plural(time)},
-      first in frame {first_frame}
-    impact: "it reconnects all the time, and an element that is popped meanwhile is lost"
+      {client} disconnected during a blocking command {count:plural(time)} because its socket timeout is shorter than
+      the command's timeout
+    impact: "The client reconnects constantly. An element that is popped during a disconnect is lost."
     fix:
       - advice:
           - text: Make the application's socket timeout longer than the timeout of the blocking command.
   abandons_pipeline:
-    message: >-
-      {client} closes connections without reading the replies to its pipelines: {count:plural(time)}, first in frame
-      {first_frame}
-    impact: "the server drops the requests that it has not read yet"
+    message: "{client} closes connections without reading the replies to its pipelines (seen {count:plural(time)})"
+    impact: "The server drops the requests that it has not read yet."
     fix:
       - advice:
           - text: Make the application read all replies before it closes a connection.
   reads_while_muted:
     message: >-
-      {client} reads keys on a connection that was left with CLIENT REPLY OFF: {count:plural(time)}, first in frame
-      {first_frame}
-    impact: "these requests never get a reply"
+      {client} sends reads on a connection where CLIENT REPLY OFF is still in effect (seen {count:plural(time)})
+    impact: "These requests never get a reply."
     fix:
       - advice:
           - text: Make the application turn replies back on before it returns a connection to the pool.
   malformed_request:
-    message: >-
-      {client} sends requests whose lengths do not match their data: {count:plural(time)}, first in frame {first_frame}
-    impact: "values are stored truncated, or the connection is closed"
+    message: "{client} sends requests whose declared lengths do not match their data (seen {count:plural(time)})"
+    impact: "The server stores truncated values or closes the connection."
     fix:
       - advice:
           - text: Make the application count lengths in bytes rather than characters, and give each thread its own
               connection.
   reads_from_now:
-    message: >-
-      {client} passes $ to every XREAD instead of the last id that it has read: {count:plural(time)}, first in frame
-      {first_frame}
-    impact: "entries that arrive between two calls are skipped"
+    message: "{client} passes $ to every XREAD instead of the last ID that it received (seen {count:plural(time)})"
+    impact: "The client misses entries that are added between two calls."
     fix:
       - advice:
           - text: Make the application pass $ only to the first XREAD, and the last ID it received to each later call.
   open_transaction:
-    message: "{client} has left a connection inside MULTI: {count:plural(time)}, first in frame {first_frame}"
-    impact: "its commands get QUEUED and do not run"
+    message: "{client} keeps using a connection with an unfinished MULTI transaction (seen {count:plural(time)})"
+    impact: "Commands on that connection return QUEUED and are not executed."
     fix:
       - advice:
           - text: Make the application send EXEC or DISCARD on every code path before it returns a connection to the
               pool.
   split_request:
-    message: >-
-      {client} writes requests in pieces without TCP_NODELAY: {count:plural(time)}, first in frame {first_frame}
-    impact: "each request waits 40 ms for a delayed ACK"
+    message: "{client} splits requests into several TCP writes without TCP_NODELAY (seen {count:plural(time)})"
+    impact: "Each request waits 40 ms for a delayed ACK."
     fix:
       - advice:
           - text: Make the application set TCP_NODELAY, or send each request in a single write.
   expiry_in_past:
     message: >-
-      {client} sets expiry times in the past: its clock, time zone or unit is wrong: {count:plural(time)}, first in
-      frame {first_frame}
-    impact: "these keys are deleted at once"
+      {client} sets expiration times in the past (seen {count:plural(time)}). The client's clock, time zone or time unit
+      is wrong
+    impact: "The affected keys are deleted immediately."
     fix:
       - advice:
           - text: Check the clock, time zone and time unit on {client}, or make the application use EXPIRE with a
               duration.
   expiry_in_ms:
     message: >-
-      {client} sets expiry times in a unit that is 1000 times too small: {count:plural(time)}, first in frame
-      {first_frame}
-    impact: "these keys never expire"
+      {client} sets expiration timestamps that are 1000 times too large, such as milliseconds instead of seconds (seen
+      {count:plural(time)})
+    impact: "The affected keys effectively never expire."
     fix:
       - advice:
           - text: "Correct the unit in the application: EXPIREAT takes seconds, and PEXPIREAT takes milliseconds."

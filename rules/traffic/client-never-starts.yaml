@@ -1,4 +1,4 @@
-title: A client does not get past its first requests
+title: A client fails during connection setup
 severity: error
 applies: ">=3.0"
 key: [client]
@@ -33,25 +33,25 @@ sql: |
         -- A pool that is filled in advance keeps its connections.
         AND (s.hellos > 0 OR s.empty > 0
           OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10))
-    -- Failed logins have their own rules.
+    -- Authentication failures have their own rules.
     AND NOT EXISTS (SELECT 1 FROM traffic_login AS l WHERE l.client = s.client AND l.outcome <> 'late')
-message: "{client} connects and never sends a request for data"
+message: "{client} connects but never sends a data command"
 cause: "{why}"
-impact: "this application does not work at all"
+impact: "The application can't read or write any data."
 words:
   why:
-    master_name: the Sentinels do not know the master name that it asks for
-    hello_first: it sends HELLO before its password, and gives up
-    client_command: it gives up when a CLIENT command is refused, which is newer than the server or disabled
-    no_fallback: its HELLO is refused, and it does not fall back to RESP2
+    master_name: the client requests a master name that the Sentinels do not monitor
+    hello_first: the client sends HELLO before authenticating, and gives up on the NOAUTH error
+    client_command: the client gives up when the server rejects an unsupported or disabled CLIENT subcommand
+    no_fallback: the server rejects HELLO, and the client does not fall back to RESP2
 explain: |
-  Libraries begin with HELLO, or ask a Sentinel for the master. A refusal at that point is harmless if the client goes
-  on. This one hangs up.
+  Libraries begin with HELLO, or ask a Sentinel for the master. An error at that point is harmless if the client
+  continues, but this client disconnects.
 breaks: [sessions]
 evidence:
   - { source: "{client} to {node:node}", text: "{count:plural(attempt)}, first in frame {first_frame}" }
 falsepositives:
-  - "The capture lacks its other connections."
+  - "The client's other connections are not in the capture."
 references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:

@@ -12,7 +12,7 @@ tests:
         - { client_host: c, server: "h:1", kind: replication, closed_by: server, errors: 0, unanswered: 1 }
         - { client_host: d, server: "h:1", replies: 9 }
     expect: []
-  - name: a limit was lowered, and a login fails, too
+  - name: a limit was lowered, and authentication fails, too
     given:
       flow:
         - { client_host: c, server: "h:1", kind: resp, closed_by: server, errors: 0, unanswered: 1, first_frame: 1,

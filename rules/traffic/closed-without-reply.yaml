@@ -1,4 +1,4 @@
-title: Connections are closed instead of answered
+title: Client connections are closed without a reply
 severity: error
 client_effect: requests_fail
 applies: ">=3.0"
@@ -27,16 +27,15 @@ sql: |
   HAVING COUNT(*) >= 3 AND (MAX(f.first_frame) > MIN(f.last_frame) OR EXISTS (
     SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.closed_by IS NULL AND o.unanswered = 0 AND o.replies > 0
       AND f.last_frame BETWEEN o.first_frame AND o.last_frame))
-message: "{node:node} closes {connections:plural(connection)} of {client} without a reply"
+message: "{connections:plural(connection)} from {client} to {node:node} were closed without a reply"
 cause: "{why}"
-impact: "these requests fail, and the client sees only a closed connection"
+impact: "The requests fail, and the client sees only a closed connection."
 words:
   why:
     big_request: "the requests are larger than client-query-buffer-limit"
-    idle_closed: "it closes idle connections (timeout), and the client uses them afterwards"
-    idle_reset: >-
-      they were idle and are reset at their next request: a firewall, NAT or load balancer has forgotten them
-    reset: "they are reset, by a firewall or proxy on the path or by a client memory limit"
+    idle_closed: "the client reuses idle connections that the node has already closed (timeout setting)"
+    idle_reset: a firewall, NAT or load balancer dropped the idle connections and reset them on the next request
+    reset: "a firewall, a proxy or a client memory limit reset the connections"
     big_reply: "the replies probably exceed client-output-buffer-limit or maxmemory-clients"
 explain: |
   A server sends no error when a client exceeds one of its buffer limits: it logs the reason and closes the connection.

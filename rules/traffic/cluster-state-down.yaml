@@ -1,11 +1,11 @@
-title: Nodes consider the cluster down
+title: Nodes report that the cluster is down
 severity: error
 client_effect: cluster_down
 applies: ">=3.0"
 key: [scope]
 subjects: []
 parameters:
-  seconds: { default: 1, unit: "s", meaning: "time for which it may be down before it counts" }
+  seconds: { default: 1, unit: "s", meaning: "minimum time for which the cluster must be down" }
 sql: |
   SELECT 'cluster' AS scope, COUNT(DISTINCT d.node) AS nodes, MIN(d.node) AS node, MIN(d.frame) AS frame,
     MIN(d.at) AS at
@@ -17,15 +17,15 @@ sql: |
     )
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node considers|nodes consider)} the cluster down, {node:node} first in frame {frame}"
-impact: "they refuse requests with CLUSTERDOWN, for all slots if full coverage is required"
+message: "{nodes:plural(node reports|nodes report)} that the cluster is down (including {node:node})"
+impact: "These nodes reject requests with CLUSTERDOWN. If full coverage is required, all slots are affected."
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't
   reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage is yes.
 symptom_of: [service]
 explains: [clients/clusterdown-errors]
 evidence:
-  - { source: "{node:node}, {at}", text: "its messages say that the cluster is down from frame {frame} on" }
+  - { source: "{node:node}, {at}", text: "bus messages report that the cluster is down: first in frame {frame}" }
 falsepositives:
   - "A moment during a failover or a start."
 references:

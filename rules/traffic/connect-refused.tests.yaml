@@ -1,5 +1,5 @@
 tests:
-  - name: it served clients only before, and the machine serves them on another port
+  - name: it served clients only before, and the host serves them on another port
     given:
       connect_failure: [{ client: c, server: "h:1", outcome: refused, count: 9, bus: 0, last_frame: 50, seconds: 1.0 }]
       flow:

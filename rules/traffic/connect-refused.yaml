@@ -1,11 +1,14 @@
-title: Nothing listens where clients connect
+title: Client connections are refused
 severity: error
 client_effect: connections_fail
 applies: ">=3.0"
 key: [server]
 subjects: { server: node, client: about }
 parameters:
-  minimum: { default: 3, unit: "attempts", meaning: "fewer are a restart" }
+  minimum:
+    default: 3
+    unit: "attempts"
+    meaning: "minimum number of refused connections; a few are normal during a restart"
 sql: |
   SELECT r.*, (
     SELECT MIN(f.server) FROM flow AS f
@@ -44,26 +47,25 @@ sql: |
     AND EXISTS (SELECT 1 FROM flow AS f
       WHERE f.server = r.server AND f.handshake = 'answered' AND f.first_frame > r.last_frame)
   )
-message: >-
-  {server:node} refuses connections: {count:plural(attempt)} from {clients:plural(host)}, first in frame {first_frame};
-  {what}
-impact: "no requests are served there; its machine is up, since it answers each SYN with a RST"
+message: "{server:node} refused {count:plural(connection attempt)} from {clients:plural(host)}. {what}"
+impact: "The affected clients can't send requests. The host itself is up, because it replies to each SYN with RST."
 words:
   what:
     rejected: >-
-      it serves other connections meanwhile, so a firewall rejects these, or it has stopped listening on this address
-    no_listener: "nothing listens there"
-    wrong_port: "its machine has a cluster node on another port, so the clients have the wrong port"
-    no_member: "it is not a node of the cluster, so the clients' node list is out of date"
+      Other connections still work, so a firewall rejects the attempts or the server has stopped listening on this
+      address
+    no_listener: "Nothing is listening on that port"
+    wrong_port: "The cluster node on that host uses a different port, so the clients have the wrong port"
+    no_member: "The address is not part of the cluster, so the clients' node list is out of date"
 explain: |
-  The machine is up, but nothing listens on this port: the node is not running, listens on another address (bind) or
-  port, or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
+  The host is up, but nothing listens on this port: the node is not running, listens on another address (bind) or port,
+  or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
 symptom_of: [startup, process]
 breaks: [redundancy, sessions]
 evidence:
   - { source: "{client} to {server:node}",
       text: "SYN answered by RST: first in frame {first_frame}, tcp.stream eq {stream}" }
-  - { source: "{other:node}", text: "the same machine takes clients here: is this the port that was meant?" }
+  - { source: "{other:node}", text: "this port on the same host accepts clients and may be the intended port" }
 falsepositives:
   - "A moment during a restart."
   - "A bus port: bus-port-refused covers it."

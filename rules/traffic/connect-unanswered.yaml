@@ -1,4 +1,4 @@
-title: Connections to a port get no answer at all
+title: Connection attempts get no response
 severity: error
 client_effect: connections_fail
 applies: ">=3.0"
@@ -33,26 +33,26 @@ sql: |
     AND EXISTS (SELECT 1 FROM flow AS f
       WHERE f.client_host = c.client AND (f.handshake = 'answered' OR f.server_bytes > 0) AND f.one_sided = 0)
   GROUP BY c.server
-message: "{server:node} does not answer {client}: {count:plural(attempt)}, first in frame {first_frame}; {others}"
+message: "{server:node} did not respond to {count:plural(connection attempt)} from {client}. {others}"
 impact: >-
-  clients wait for their timeout each time; a firewall drops packets, the machine is gone, or the address is unreachable
+  Each attempt hangs until the client times out. A firewall is dropping packets, or the host is down or unreachable.
 words:
   others:
-    dropped: "others reach it, so something between the two drops the packets"
-    answered: "the server did answer at another time in this capture"
-    no_member: "it is not a node of the cluster, so the clients' node list is out of date"
-    unreached: "no client was seen to reach it"
+    dropped: "Other clients can connect, so packets are being dropped between these two hosts"
+    answered: "The server did respond at another time in the capture"
+    no_member: "The address is not part of the cluster, so the clients' node list is out of date"
+    unreached: "No client in the capture reached this address"
 explain: |
-  SYN packets go out and neither an answer nor a refusal comes back. A machine that is up with no listener on the port
-  would refuse, so something drops the packets: a firewall rule (DROP), a security group, a route, a machine that is
-  off, or a full accept queue.
+  SYN packets get neither a SYN-ACK nor an RST. A host that is up with no listener on the port would refuse, so
+  something drops the packets: a firewall rule (DROP), a security group, a route, a host that is down, or a full accept
+  queue.
 symptom_of: [connections]
 breaks: [replication, sessions]
 evidence:
   - { source: "{client} to {server:node}",
-      text: "SYN without answer: first in frame {first_frame}, tcp.stream eq {stream}" }
+      text: "SYN without a response: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A capture at a point that the answers don't pass: other connections of this client show both directions."
+  - "A capture that misses the return path. The rule requires other connections of this client in both directions."
   - "A bus port: bus-port-blocked covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"

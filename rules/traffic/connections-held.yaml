@@ -1,11 +1,14 @@
-title: One client holds most connections of a node that is full
+title: One client holds most connections to a node that has reached maxclients
 severity: critical
 client_effect: connections_fail
 applies: ">=3.0"
 key: [client, node]
 subjects: { node: node, client: about }
 parameters:
-  minimum: { default: 20, unit: connections, meaning: fewer are a common pool }
+  minimum:
+    default: 20
+    unit: connections
+    meaning: minimum number of connections from one client; fewer are a normal pool
 sql: |
   WITH refused AS (
     SELECT l.node AS node, SUM(l.count) AS refusals, MIN(l.first_frame) AS first_frame FROM traffic_login AS l
@@ -22,20 +25,17 @@ sql: |
     h.first_frame AS first_frame, h.frame AS frame
   FROM held AS h
   WHERE h.count >= :minimum AND h.count * 2 > h.total
-message: >-
-  {client} holds {count} of the {total} connections seen to {node:node}, which has reached maxclients and rejects others
-impact: "{refusals:plural(connection)} refused: new clients, replicas and operators can't connect"
+message: "{node:node} has reached maxclients, and {client} holds {count} of the {total} connections in the capture"
+impact: "The node rejected {refusals:plural(connection)}. New clients, replicas and operators can't connect."
 explain: |
-  When the node began to reject clients, most of its open connections came from this host. A program there opens
-  connections and never closes them, or has a pool for each thread or worker. A higher limit only helps until it has
-  used that up, too.
+  When the node began to reject clients, most of its open connections came from this host. An application on that host
+  opens connections and never closes them, or has a pool for each thread or worker. A higher limit only delays the
+  problem.
 breaks: [sessions]
 explains: [clients/maxclients-reached, traffic/replica-refused]
 evidence:
   - source: "{client} to {node:node}"
-    text: >-
-      {count:plural(connection)} open when the first was refused in frame {first_frame}; the first of them from frame
-      {frame} on
+    text: "{count:plural(connection)} open at the first rejection (frame {first_frame}), the oldest since frame {frame}"
 falsepositives:
   - "Many hosts with a few connections each."
 references:

@@ -1,5 +1,5 @@
 tests:
-  - name: a Sentinel reconfigures replicas, and a person on its machine sends KEYS and REPLICAOF elsewhere
+  - name: a Sentinel reconfigures replicas, and a person on its host sends KEYS and REPLICAOF elsewhere
     given:
       traffic_command:
         - { client: s, node: "h:1", command: KEYS, dangerous: 1 }

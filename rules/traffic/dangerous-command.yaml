@@ -16,8 +16,8 @@ sql: |
       SELECT 1 FROM traffic_action AS a
       WHERE a.client = c.client AND a.node = c.node AND a.command = c.command AND a.by_sentinel = 1
     )
-message: "{client} sends {command} to {node:node}: {calls:plural(time)}, first in frame {first_frame}"
-impact: "such commands can block, slow down or stop a node, change its role, or delete its data"
+message: "{client} sent the dangerous command {command} to {node:node} {calls:plural(time)}"
+impact: "Such commands can block, slow down or stop a node, change its role, or delete its data."
 explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
   REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a sign of manual work;

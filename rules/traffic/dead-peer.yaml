@@ -1,10 +1,10 @@
-title: One end of a connection silently disappeared
+title: One end of a connection stopped responding without closing it
 severity: error
 applies: ">=3.0"
 key: [server, client]
 subjects: { server: node, client: about }
 parameters:
-  seconds: { default: 2, unit: "s", meaning: "time for which one side sends and nothing comes back" }
+  seconds: { default: 2, unit: "s", meaning: "minimum time without an acknowledgment" }
 sql: |
   SELECT f.server AS server, f.client_host AS client, MAX(f.unanswered_probes) AS probes, COUNT(*) AS connections,
     MIN(f.stream) AS stream, MIN(f.last_frame) AS frame, SUM(f.unanswered) AS requests,
@@ -18,7 +18,7 @@ sql: |
   -- That there is no answer can be told only where answers pass: others at this server are seen in both directions.
   WHERE (f.one_sided = 0 OR EXISTS (SELECT 1 FROM flow AS o WHERE o.server = f.server AND o.one_sided = 0)
       OR f.retransmissions >= 5)
-    -- A kernel acknowledges within half a second, whatever its program does.
+    -- A kernel acknowledges within half a second, whatever the process does.
     AND (f.unanswered_probes >= 2 OR f.client_unheard_s >= :seconds OR f.server_unheard_s >= :seconds)
     -- A full receive window is probed, too: that is slow-reader.
     AND COALESCE(f.client_zero_windows, 0) + COALESCE(f.server_zero_windows, 0) = 0
@@ -29,24 +29,23 @@ sql: |
       WHERE c.client = f.client_host AND c.server = f.server AND c.outcome = 'unanswered' AND c.syns >= 2)
   GROUP BY f.server, f.client_host
 message: >-
-  between {client} and {server:node} packets of {connections:plural(connection)} are lost: they are retransmitted for up
-  to {seconds} s and never acknowledged, stream {stream}{why}
-impact: >-
-  the other end holds a dead connection; a client waits on it until its timeout, a node counts it against maxclients
+  Packets on {connections:plural(connection)} between {client} and {server:node} were retransmitted for up to {seconds}
+  s and never acknowledged{why}
+impact: The dead connection stays open. A client hangs on it until a timeout, and a node counts it toward maxclients.
 words:
   why:
-    forgotten: "; newer connections work, so a firewall or NAT has forgotten these"
+    forgotten: ". Newer connections work, so a firewall or NAT has dropped the older connections"
     unknown: ""
 explain: |
-  Every packet with data is acknowledged, and so are keep-alive probes. The kernel does that, so even a frozen program
-  answers; silence means that the machine is gone, that the network is cut, or that a firewall or NAT has forgotten the
-  connection.
+  Every packet with data is acknowledged, and so are keep-alive probes. The kernel does this even for a frozen process.
+  Missing ACKs mean that the host is down, the network is partitioned, or a firewall or NAT has dropped its state for
+  the connection.
 symptom_of: [network]
 breaks: [replication]
 explains: [traffic/server-stall, network/packet-loss]
 evidence:
   - { source: "{client} and {server:node}",
-      text: "sent again and again without an answer: tcp.stream eq {stream}, frame {frame}" }
+      text: "retransmitted without an ACK: tcp.stream eq {stream}, frame {frame}" }
 falsepositives:
   - "A capture that has one direction only."
 references:

@@ -4,7 +4,7 @@ applies: ">=3.0"
 key: [client, node]
 subjects: { node: about, client: about }
 parameters:
-  minimum: { default: 5, unit: "transactions", meaning: "fewer say nothing" }
+  minimum: { default: 5, unit: "transactions", meaning: "minimum number of aborted transactions" }
 sql: |
   SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, c.calls AS calls,
     SUM(e.count) * 100 / c.calls AS percent, MIN(e.first_frame) AS first_frame,
@@ -14,18 +14,17 @@ sql: |
   WHERE e.command = 'EXEC' AND e.code IN ('(null)', 'EXECABORT')
   GROUP BY e.client, e.node
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 4 >= c.calls
-message: >-
-  {percent} % of the transactions of {client} on {node:node} are aborted: {count} of {calls}, first in frame
-  {first_frame}
-impact: "the work is repeated or lost; {conflicts} of them hit a watched key that had changed"
+message: "{percent}% of the transactions from {client} on {node:node} were aborted ({count} of {calls})"
+impact: >-
+  Aborted transactions are lost unless the client retries them. WATCH conflicts caused {conflicts} of the aborts.
 explain: |
   EXEC returns null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was
-  queued. Many of the former mean that several clients contend for the same key; the latter is a bug in the client, or a
-  node that refuses writes.
+  queued. Frequent null replies mean that several clients contend for the same key. EXECABORT indicates a bug in the
+  client, or a node that refuses writes.
 evidence:
-  - { source: "{client} to {node:node}", text: "EXEC without effect: {count} of {calls}, first in frame {first_frame}" }
+  - { source: "{client} to {node:node}", text: "EXEC aborted: {count} of {calls}, first in frame {first_frame}" }
 falsepositives:
-  - "A conflict now and then: that is what WATCH is for."
+  - "Occasional conflicts, which are normal with WATCH."
 references:
   - "https://redis.io/docs/latest/develop/interact/transactions/"
 fix:

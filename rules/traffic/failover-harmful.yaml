@@ -1,4 +1,4 @@
-title: Manual failovers lose writes or undo each other
+title: A manual failover lost writes, timed out or was reverted
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -19,16 +19,18 @@ sql: |
   GROUP BY a.node
   HAVING r.master IS NOT NULL OR s.node IS NOT NULL
     OR (SELECT COUNT(*) FROM traffic_event AS e WHERE e.kind = 'promoted' AND e.node = a.node) >= 3
-message: "{client} sent {node:node} {typed} {how}"
-impact: "each failover pauses and redirects the clients of the shard; FORCE and TAKEOVER drop what was not replicated"
+message: "{client} sent {typed} to {node:node} {how}"
+impact: >-
+  Each failover pauses and redirects the clients of the shard. FORCE and TAKEOVER lose writes that were not yet
+  replicated.
 words:
   how:
-    timed_out: "while it lagged behind: its master paused all writes for 5 s, and the failover timed out"
-    repeated: "again and again, and each time another failover undoes it"
-    writes_lost: "while it lagged behind its master: acknowledged writes are lost"
+    timed_out: "while that replica was lagging. The master paused all writes for 5 s, and the failover timed out"
+    repeated: "repeatedly. Each time, another failover reverted the promotion"
+    writes_lost: "while that replica was lagging behind its master. Acknowledged writes were lost"
 explain: |
   A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not, so they are for a master
-  that is dead. Repeated failovers mean that two controllers want different masters.
+  that is down. Repeated failovers mean that two controllers are promoting different masters.
 explains: [replication/link-flapping, topology/node-comes-and-goes, replication/two-masters, slots/slot-multiple-owners,
   traffic/keys-missing]
 evidence:
@@ -40,7 +42,7 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-failover/"
 fix:
   - advice:
-      - text: Let only one program manage the roles of the nodes.
+      - text: Let only one process manage the roles of the nodes.
         if: how = repeated
       - text: Make the tool on {client} wait until the replica is in sync before it requests a failover.
         if: how = timed_out

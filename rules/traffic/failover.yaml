@@ -1,4 +1,4 @@
-title: A replica has taken over
+title: A replica was promoted to master
 severity: notice
 applies: ">=3.0"
 key: [node]
@@ -20,13 +20,14 @@ sql: |
     (SELECT COUNT(*) FROM traffic_event AS v WHERE v.kind = 'vote' AND v.epoch = p.epoch) AS votes
   FROM traffic_event AS p
   WHERE p.kind = 'promoted' AND p.epoch > 0
-message: "{node:node} became master in frame {frame} ({reason}), config epoch {epoch}"
-impact: "clients of its slots are redirected once; writes that had not reached it are lost if the old master died"
+message: "{node:node} was promoted to master with config epoch {epoch} ({reason})"
+impact: >-
+  Clients of the shard are redirected once. If the old master failed, any writes that it had not replicated are lost.
 words:
   reason:
     manual: "requested by CLUSTER FAILOVER"
     automatic: "elected after its master had failed"
-    takeover: "without votes, by CLUSTER FAILOVER TAKEOVER"
+    takeover: "forced by CLUSTER FAILOVER TAKEOVER, without an election"
 explain: |
   A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config
   epoch. The timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
@@ -36,7 +37,7 @@ symptom_of: [bus]
 breaks: [routing]
 explains: [traffic/bus-update]
 evidence:
-  - { source: "{node:node}, {at}", text: "its first message as a master: frame {frame}" }
+  - { source: "{node:node}, {at}", text: "first message as a master: frame {frame}" }
   - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} were seen" }
 falsepositives:
   - "A failover that was planned."

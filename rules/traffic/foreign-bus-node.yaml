@@ -1,4 +1,4 @@
-title: Something other than a node talks to a bus port
+title: A cluster bus port receives traffic in another protocol
 severity: warning
 applies: ">=3.0"
 key: [client, server]
@@ -9,24 +9,22 @@ sql: |
   FROM traffic_unparsed AS s
   WHERE s.bus = 1 AND NOT EXISTS (SELECT 1 FROM bus_node AS b
     WHERE b.host = s.client AND s.kind = 'tls' AND s.count >= 3)
-message: >-
-  {client} speaks another protocol to the bus port {port}: {count:plural(connection)}, first in frame {first_frame}
-impact: >-
-  the node logs "Bad message length or signature" each time and disconnects; a scanner may be looking for open ports
+message: "{client} sends non-cluster traffic to the cluster bus port {port} ({count:plural(connection)})"
+impact: The node logs "Bad message length or signature" and closes each connection. The sender may be a port scanner.
 explain: |
   The bus port understands messages from nodes only. Monitoring agents and port scanners that try every port, and
   clients that were given port + 10000 by mistake, get disconnected. The bus has no password: restrict it to the nodes.
 replaces: [traffic/bus-stranger]
 evidence:
   - { source: "{client} to {port}",
-      text: "bytes that are no bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }
+      text: "data that is not a bus message ({kind}): frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "Nodes whose messages are truncated in the capture."
 references:
   - "redis/redis#9781"
 fix:
   - advice:
-      - text: Find the program on {client}, and point it at the client port. Allow only cluster nodes to reach the bus
+      - text: Find the process on {client}, and point it at the client port. Allow only cluster nodes to reach the bus
           ports.
 tests:
   - name: INFO to the bus port
@@ -43,7 +41,7 @@ tests:
         - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 3, first_frame: 5, stream: 1 }
       bus_node: [{ node: "h2:7001", host: h2 }]
     expect: []
-  - name: somebody on the machine of a node tries TLS twice; a node would go on
+  - name: somebody on the host of a node tries TLS twice; a node would go on
     given:
       traffic_unparsed:
         - { client: h2, server: "h1:17001", node: "h1:7001", kind: tls, bus: 1, count: 2, first_frame: 5, stream: 1 }

@@ -1,4 +1,4 @@
-title: Something on the path resets connections
+title: A device on the network path resets connections
 severity: error
 client_effect: disconnected
 applies: ">=3.0"
@@ -7,20 +7,19 @@ subjects: { node: node, client: about }
 sql: |
   SELECT h.client AS client, h.node AS node, h.count AS count, h.first_frame AS first_frame, h.stream AS stream
   FROM traffic_pattern AS h
-  -- In merged captures, the order of packets depends on the clocks of the machines.
+  -- In merged captures, the order of packets depends on the clocks of the hosts.
   WHERE h.access_pattern = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
 message: >-
-  a firewall or intrusion prevention system resets connections between {client} and {node:node}: {count:plural(time)},
-  first in frame {first_frame}
-impact: "requests in flight fail; if their content is the trigger, so does every retry"
+  A firewall or intrusion prevention system reset connections between {client} and {node:node} {count:plural(time)}
+impact: "Requests in flight fail. If the content of a request triggers the reset, every retry also fails."
 explain: |
-  A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset went on using the
+  A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset kept using the
   connection, so the reset came from somewhere else.
 breaks: [full_sync, sessions]
 explains: [traffic/closed-without-reply]
 evidence:
   - { source: "{client} and {node:node}",
-      text: "a packet after its sender's RST: frame {first_frame}, tcp.stream eq {stream}" }
+      text: "the apparent sender of the RST kept sending: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A network that reorders the last packets of connections."
 references:
@@ -35,7 +34,7 @@ tests:
       traffic_pattern: [{ client: c, node: "h:1", access_pattern: forged_reset, count: 40 }]
       capture_file: [{ file: a }]
     expect: [{ node: "h:1" }]
-  - name: captures of two machines
+  - name: captures of two hosts
     given:
       traffic_pattern: [{ client: c, node: "h:1", access_pattern: forged_reset, count: 40 }]
       capture_file: [{ file: a }, { file: b }]

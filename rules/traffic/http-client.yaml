@@ -1,4 +1,4 @@
-title: Something speaks HTTP to a node
+title: A client sends HTTP requests to a node
 severity: warning
 applies: ">=3.0"
 key: [client, node]
@@ -15,9 +15,10 @@ sql: |
     FROM traffic_unparsed AS s WHERE s.kind = 'http' AND s.bus = 0
   ) AS h
   GROUP BY h.client, h.node
-message: "{client} speaks HTTP to {node:node}: {count:plural(request)}, first in frame {first_frame}"
+message: "{client} sent {count:plural(HTTP request)} to {node:node}"
 impact: >-
-  harmless by itself: the server disconnects at once; but a scanner looks for open servers, and a browser may be misused
+  The requests are harmless because the server disconnects immediately, but they may indicate a port scan or an attack
+  through a browser.
 explain: |
   A server that reads POST or Host: as a command treats it as an attack through a web page (cross-protocol scripting)
   and silently disconnects. Seen with port scanners, with monitoring that checks every port by HTTP, and with load

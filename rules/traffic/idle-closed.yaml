@@ -14,10 +14,8 @@ sql: |
     AND f.server NOT IN (SELECT a.node FROM traffic_action AS a WHERE a.command = 'CLIENT KILL')
   GROUP BY f.server
   HAVING COUNT(*) >= 2 AND MAX(f.idle_seconds) - MIN(f.idle_seconds) <= 2.0
-message: >-
-  {server:node} closes connections after {seconds:duration} of inactivity: {count:plural(connection)}, first in frame
-  {frame}
-impact: "a client that reuses an idle connection gets an error first; with a pool this keeps happening"
+message: "{server:node} closed {count:plural(connection)} after {seconds:duration} of inactivity"
+impact: "A client gets an error when it reuses a closed connection. This happens repeatedly with connection pools."
 explain: |
   Several connections were closed by the server after the same time without a request: the timeout setting, or a
   firewall or load balancer that ends idle connections on the server's behalf. Clients that check a connection before

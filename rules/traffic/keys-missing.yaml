@@ -1,4 +1,4 @@
-title: Keys that exist on one node are read from another that lacks them
+title: Reads on one node miss keys that were seen on another node
 severity: warning
 applies: ">=3.0"
 key: [node]
@@ -27,23 +27,23 @@ sql: |
     FROM missed AS m
   )
   SELECT x.*, NULLIF(x.why, 'replica') AS "case" FROM explained AS x WHERE x.why IS NOT NULL
-message: "{client} does not find keys on {node:node} that another node had ({count:plural(time)}): {why}"
-impact: "the application sees acknowledged writes disappear, and gets no error"
+message: "{count:plural(read)} from {client} on {node:node} missed keys that existed on another node: {why}"
+impact: "Acknowledged writes appear to be lost, and the application gets no error."
 words:
   why:
-    slot: their slot was given to it by CLUSTER SETSLOT NODE, without MIGRATE
-    failover: it became master without these writes
-    replica: it is a replica, and has not received these writes yet
-    independent: both are independent masters, and requests for one key go to either
+    slot: the slot was reassigned with CLUSTER SETSLOT NODE without migrating its keys
+    failover: a replica was promoted before it had received the writes
+    replica: the client reads from a replica that has not received the writes yet
+    independent: requests for the same key are spread across independent masters
 explain: |
-  A key was written or read on one node, the capture shows no deletion or expiry, and a later read on this node found
-  nothing. The role of the node and the events before that read tell why.
+  A key was written or read on one node, the capture shows no deletion or expiration, and a later read on this node
+  found nothing. The role of the node and the events before that read indicate the cause.
 symptom_of: [redundancy]
 explains: [traffic/failover]
 evidence:
   - { source: "{client} to {node:node}", text: "empty reply: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "The keys were evicted, had a TTL from before the capture, or were deleted by a client that it does not show."
+  - "The keys were evicted, had a TTL from before the capture, or were deleted by a client outside the capture."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

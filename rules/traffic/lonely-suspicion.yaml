@@ -1,4 +1,4 @@
-title: Only one node suspects certain others
+title: A node is flagged as PFAIL by only one other node
 severity: warning
 applies: ">=3.0"
 key: [reporter]
@@ -16,17 +16,19 @@ sql: |
     AND (SELECT COUNT(*) FROM bus_node AS b
       WHERE b.last_frame > g.last_frame AND b.node <> g.reporter AND b.node <> g.subject) >= 2
   GROUP BY g.reporter
-message: "only {reporter:node} suspects {subject:node} (PFAIL): first in frame {first_frame}"
-impact: "its own path to that node is broken; it may miss a vote, and clients get different answers from it"
+message: "{reporter:node} is the only node that flags {subject:node} as PFAIL"
+impact: >-
+  The link between the two nodes is broken. The reporting node may miss a failover vote and give clients a different
+  view of the cluster.
 explain: |
-  PFAIL is each node's own opinion. If one of many has it, the problem is between the two: a firewall rule in one
-  direction, an address that this one alone has wrong, or this node itself stalls now and then.
+  Each node sets PFAIL independently. If only one node sets it, the problem is between that node and the flagged node. A
+  firewall may block one direction, or the reporting node may have a wrong address or stall intermittently.
 symptom_of: [bus]
 evidence:
   - { source: "{reporter:node}",
       text: "gossip about {subject}: fail?, {count:plural(time)}, first in frame {first_frame}" }
 falsepositives:
-  - "The first of several to suspect: others follow within a second."
+  - "The first node to detect a real failure. The other nodes follow within a second."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:

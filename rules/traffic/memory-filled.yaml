@@ -22,9 +22,9 @@ sql: |
   -- It was full before this client wrote anything.
   HAVING MIN(e.first_frame) > w.first_frame
 message: >-
-  {client} wrote {bytes:bytes} to {node:node} until its memory was full, {percent} % of all that was written:
-  {refusals:plural(refusal)} with OOM, first in frame {frame}
-impact: "no client can write to this node, no matter which one filled it"
+  {client} filled the memory of {node:node} by writing {bytes:bytes} ({percent}% of all bytes written). The node then
+  rejected {refusals:plural(request)} with OOM
+impact: "The node rejects writes from all clients."
 explain: |
   The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host:
   a batch job, an import, or values that have grown (the largest request had {largest:bytes}).
@@ -32,7 +32,7 @@ breaks: [memory]
 explains: [traffic/big-request]
 evidence:
   - { source: "{client} to {node:node}",
-      text: "{calls:plural(write)} with {bytes:bytes}, the largest {largest:bytes}: from frame {first_frame} on" }
+      text: "{calls:plural(write)} with {bytes:bytes}, the largest {largest:bytes}: first in frame {first_frame}" }
   - { source: "{node:node}", text: "-OOM: first in frame {frame}" }
 falsepositives:
   - "A node that was full when the capture began."

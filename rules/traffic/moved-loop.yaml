@@ -1,4 +1,4 @@
-title: Two nodes send clients to each other for one slot
+title: Two nodes redirect clients to each other in a loop
 severity: critical
 client_effect: wrong_address
 applies: ">=3.0"
@@ -18,17 +18,16 @@ sql: |
     -- Both at the same time: a slot that moved there and back gives one after the other.
     AND a.first_frame < b.last_frame AND b.first_frame < a.last_frame
 message: >-
-  {node:node} and {other:node} send {client} to each other for slot {slot}: {why}; {count:plural(redirect)}, first in
-  frame {first_frame}
-impact: "no client can use the keys of this slot; clients follow redirects until they give up"
+  {node:node} and {other:node} redirect client {client} back and forth for slot {slot} ({count:plural(redirect)}): {why}
+impact: "The keys in the slot are unavailable. Clients follow the redirects until they reach their retry limit."
 words:
   why:
-    ask: "the first is migrating it, but the second is not importing it"
-    moved: "each considers the other its owner"
+    ask: "the first node is migrating the slot, but the second node is not importing it"
+    moved: "each node lists the other as the owner of the slot"
 explain: |
-  Each of the two considers the other the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of
-  them only, or when slots were edited by hand. It does not resolve itself: the bus carries only what a node claims for
-  itself, and here nobody claims the slot.
+  Each node lists the other as the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of them only,
+  or when slots were edited manually. It does not resolve itself: the bus carries only what a node claims for itself,
+  and here neither node claims the slot.
 breaks: [routing]
 explains: [traffic/ask-stuck, clients/slot-map-storm]
 evidence:

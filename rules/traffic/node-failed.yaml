@@ -1,4 +1,4 @@
-title: The cluster declared a node failed
+title: The cluster marked a node as failed
 severity: error
 applies: ">=3.0"
 key: [subject]
@@ -10,24 +10,24 @@ sql: |
   FROM traffic_event AS e
   WHERE e.kind = 'fail' AND e.subject IS NOT NULL
   GROUP BY e.subject
-message: "{subject:node} was declared failed by {reporter:node} in frame {frame}; {afterwards}"
+message: "{reporter:node} marked {subject:node} as FAIL. {afterwards}"
 impact: >-
-  if it was a master, its slots are down until a replica has taken over; if it was a replica, its master has none
+  The slots of a failed master are unavailable until a replica is promoted. A failed replica can't replace its master.
 words:
   afterwards:
-    back: "it came back"
-    gone: "it did not come back in this capture"
+    back: "The failed node later recovered"
+    gone: "The failed node did not recover during the capture"
 explain: |
-  The majority of the masters got no pong from it for the node timeout, and one of them broadcast FAIL. The preceding
-  timeline shows why: SYNs that are refused (the process is gone), SYNs without an answer (the machine or the network),
-  or nothing at all (it was frozen: its kernel still accepted connections).
+  The majority of the masters got no pong from the node for the node timeout, and one of them broadcast FAIL. The
+  preceding timeline shows why: SYNs that are refused (the process is not running), SYNs without a response (the host or
+  network is down), or nothing at all (the process was frozen, but the kernel still accepted connections).
 symptom_of: [bus]
 breaks: [replication, agreement, slot_owners, routing]
 explains: [traffic/pfail, traffic/bus-port-refused, traffic/failover, network/unreachable-from-here, traffic/bus-slow,
   topology/votes-denied]
 evidence:
   - { source: "{reporter:node}, {at}", text: "FAIL {subject}: frame {frame}, tcp.stream eq {stream}" }
-  - { source: "{subject:node}", text: "its last message: frame {last_frame}" }
+  - { source: "{subject:node}", text: "last bus message: frame {last_frame}" }
 falsepositives:
   - "A test of a failover."
 references:

@@ -1,4 +1,4 @@
-title: One client floods a node and the others wait
+title: One client floods a node and delays other clients
 severity: warning
 applies: ">=3.0"
 key: [node, client]
@@ -19,11 +19,13 @@ sql: |
   -- Its own requests queue up, too, so the delay is not a brief stall.
   WHERE s.calls >= 20000 AND s.calls * 10 >= s.total * 9 AND s.p50_us >= 50000
   GROUP BY s.node, s.client
-message: "{client} floods {node:node} with {command} ({percent} % of its requests), and {victim} waits up to {ms} ms"
-impact: "a node works through the pipelines of all its connections in turn, so small requests wait behind large batches"
+message: >-
+  {client} floods {node:node} with {command} ({percent}% of the node's requests), delaying client {victim} by up to {ms}
+  ms
+impact: "Small requests wait behind large pipelines, because the node serves its connections in turn."
 explain: |
-  One host sends nearly all requests of a node, faster than the node can answer. Benchmarks, imports and retry loops do
-  this.
+  One host sends nearly all requests of a node, faster than the node can process them. Benchmarks, imports and retry
+  loops do this.
 breaks: [speed, balance]
 explains: [slots/one-slot-holds-most, traffic/slow-reader, replication/replica-lagging]
 evidence:

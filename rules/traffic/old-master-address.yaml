@@ -34,21 +34,21 @@ sql: |
   ) AS w
   GROUP BY w.node
 message: >-
-  {client} still uses {server:node}, which {state}; Sentinel has made {master:node} the master: {count:plural(failure)},
-  first in frame {first_frame}
-impact: "the writes of this client fail, while others use the new master"
+  {client} still uses the old master {server:node}, which {state} ({count:plural(failure)}). Sentinel has promoted
+  {master:node}
+impact: "Writes from this client fail, while other clients use the new master."
 words:
   state:
     down: is down
-    replica: is a replica now
+    replica: is now a replica
 explain: |
   The address is hard-coded in the client's configuration, or it asked Sentinel once, at startup. Clients have to ask
   Sentinel for the master each time they connect.
 breaks: [routing]
 explains: [traffic/connect-unanswered, traffic/server-gone]
 evidence:
-  - { source: "{client} to {server:node}", text: "fails: first in frame {first_frame}, tcp.stream eq {stream}" }
-  - { source: "{sentinel:node}", text: "names {master} as the master" }
+  - { source: "{client} to {server:node}", text: "first failure in frame {first_frame}, tcp.stream eq {stream}" }
+  - { source: "{sentinel:node}", text: "reports {master} as the master" }
 falsepositives:
   - "Sentinels, which look for the old master on purpose."
 references:

@@ -10,14 +10,14 @@ sql: |
   FROM clear_password AS p
   WHERE p.loopback = 0
   GROUP BY p.client, p.node
-message: "{client} sends {node:node} a password in plain text: {count:plural(time)}, first in frame {first_frame}"
-impact: "anyone who can capture traffic here knows the password; this capture contains it, too"
+message: "{client} sent a password to {node:node} in plain text ({count:plural(time)}, first in frame {first_frame})"
+impact: "Anyone who can capture this traffic can read the password. The capture file also contains the password."
 explain: |
   AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password unencrypted.
-  Without TLS anyone on the network path can read it. rcdoctor never keeps or shows it, but the capture file has it:
-  treat it as a secret.
+  Without TLS anyone on the network path can read it. rcdoctor never keeps or shows it, but the capture file contains
+  it. Treat the file as a secret.
 evidence: [{ source: "{client} to {node:node}", text: "{commands}: frame {first_frame}" }]
-falsepositives: ["Local traffic does not leave the machine."]
+falsepositives: ["Local traffic does not leave the host."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
@@ -30,6 +30,6 @@ tests:
         - { client: 10.0.0.9, node: "10.0.0.1:7001", command: AUTH, count: 3, first_frame: 9, loopback: 0 }
         - { client: 10.0.0.9, node: "10.0.0.1:7001", command: HELLO, count: 1, first_frame: 4, loopback: 0 }
     expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", count: 4, first_frame: 4 }]
-  - name: inside one machine
+  - name: inside one host
     given: { clear_password: [{ client: 127.0.0.1, node: "127.0.0.1:7001", command: AUTH, count: 3, loopback: 1 }] }
     expect: []

@@ -1,4 +1,4 @@
-title: Nodes suspect another one
+title: A node is flagged as PFAIL by several other nodes
 severity: warning
 applies: ">=3.0"
 key: [subject]
@@ -11,19 +11,18 @@ sql: |
     -- A single node that suspects is more likely to be the one with the trouble.
     AND (SELECT COUNT(DISTINCT o.reporter) FROM bus_gossip AS o WHERE o.subject = g.subject AND o.state = 'fail?') >= 2
   GROUP BY g.subject
-message: >-
-  {reporters:plural(node suspects|nodes suspect)} {subject:node} (PFAIL): first {reporter:node} in frame {first_frame}
-impact: "if the majority of the masters suspects it at the same time, it is declared failed and its replica takes over"
+message: "{subject:node} was flagged as PFAIL by {reporters:plural(node)}, including {reporter:node}"
+impact: "If a majority of the masters agree, the node is marked as FAIL. For a master, that starts a failover."
 explain: |
-  A node that gets no pong from another for the node timeout marks it PFAIL and says so in its gossip. That is only a
-  local suspicion; when enough masters share it, one declares FAIL. Short suspicions that are withdrawn come from a node
-  that stalled for a moment, or from a network that loses packets.
+  A node that gets no pong from another for the node timeout marks it PFAIL and reports this in its gossip. PFAIL is a
+  local state. When a majority of the masters report it, one node broadcasts FAIL. A PFAIL flag that clears quickly
+  indicates a node that stalled for a moment, or a network that loses packets.
 symptom_of: [bus]
 explains: [traffic/lonely-suspicion, traffic/bus-slow]
 evidence:
   - { source: "{reporter:node}", text: "gossip about {subject}: fail?, first in frame {first_frame}" }
 falsepositives:
-  - "One reporter only: its own link is in trouble, and lonely-suspicion covers it."
+  - "A single reporting node, whose own link is probably at fault (see lonely-suspicion)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

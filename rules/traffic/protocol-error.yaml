@@ -30,19 +30,17 @@ sql: |
     GROUP BY t.client, t.node
   ) AS e
   JOIN protocol_error AS p ON p.reason = e.reason
-message: >-
-  {node:node} can't understand {client} and disconnects ({reason}), since {meaning}: {count:plural(time)}, first in
-  frame {first_frame}
-impact: "the connection is lost, and with it every request in flight"
+message: "{node:node} disconnected {client} {count:plural(time)} with \"{reason}\" because {meaning}"
+impact: "All requests in flight on the closed connection fail."
 words:
   meaning:
-    too_large: "a value is larger than its proto-max-bulk-len"
-    before_login: "a large request comes before the login"
-    malformed: "what it sends is not a request"
+    too_large: "a value exceeds proto-max-bulk-len"
+    before_login: "the client sent a large request before authenticating"
+    malformed: "the client sent invalid RESP"
 explain: |
-  The server found something that is not a request and disconnected. A client library with two threads on one
-  connection, a broken proxy, a scanner, or a large request before AUTH (since 6.0.16 limited to 10 elements and 16 kB)
-  does that.
+  The server could not parse a request and closed the connection. Typical causes are a client library with two threads
+  on one connection, a broken proxy, a scanner, or a large request before AUTH (since 6.0.16 limited to 10 elements and
+  16 kB).
 breaks: [sessions]
 evidence:
   - { source: "{node:node} to {client}", text: "\"{reason}\": first in frame {first_frame}, tcp.stream eq {stream}" }

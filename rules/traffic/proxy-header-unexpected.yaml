@@ -24,25 +24,24 @@ sql: |
   SELECT a.node, a.balancer, a.connections, a.first_frame, a.stream, 'silent'
   FROM announced AS a WHERE a.waited AND a.answer = 0
 message: >-
-  {node:node} gets a PROXY protocol header from a load balancer and {effect}: {connections:plural(connection)}, first in
-  frame {first_frame}
-impact: "clients behind the load balancer get the wrong replies, or none"
+  {node:node} receives a PROXY protocol header from a load balancer and {effect} ({connections:plural(connection)})
+impact: "Clients behind the load balancer get mismatched replies or no replies."
 words:
   effect:
-    refused: takes it for a command
-    silent: never answers
+    refused: treats the header as a command
+    silent: never replies
 explain: |
-  With the PROXY protocol a load balancer names the client before it forwards the first request. Redis and Valkey do not
-  support it. They answer the text of version 1 with "unknown command", which the client takes for the reply to its
-  first request, so that each later reply belongs to the request before. They do not answer anything after the binary
-  header of version 2.
+  With the PROXY protocol a load balancer sends the client's address before it forwards the first request. Redis and
+  Valkey do not support it. They reply to the text header of version 1 with "unknown command", which the client treats
+  as the reply to its first request, so that each later reply belongs to the previous request. They do not reply at all
+  after the binary header of version 2.
 breaks: [sessions]
 explains: [traffic/client-gives-up, traffic/closed-without-reply, traffic/server-stall]
 evidence:
   - { source: "{node:node}", text: "first in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{balancer}", text: "sends the header" }
 falsepositives:
-  - "A proxy in front of the server that does read the header: it answers as usual."
+  - "A proxy in front of the server that does read the header and responds normally."
 references:
   - "https://www.haproxy.org/download/2.8/doc/proxy-protocol.txt"
 fix:

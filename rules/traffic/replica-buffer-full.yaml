@@ -1,10 +1,10 @@
-title: A replica never finishes its sync, because too much is written meanwhile
+title: A full sync keeps failing because the replica output buffer overflows
 severity: error
 applies: ">=3.0"
 key: [replica, master]
 subjects: { replica: from, master: to }
 parameters:
-  bytes: { default: 262144, unit: "B", meaning: "bytes written during a sync from which they can abort it" }
+  bytes: { default: 262144, unit: "B", meaning: "minimum bytes written during a sync to suspect a buffer overflow" }
 sql: |
   WITH copy AS (
     SELECT r.replica || COALESCE(':' || r.replica_port, '') AS replica, r.master AS master, r.answer AS answer,
@@ -25,14 +25,13 @@ sql: |
   GROUP BY c.replica, c.master
   HAVING COUNT(*) >= 2
 message: >-
-  {master:node} aborts each sync to {replica:node} before it completes ({count:plural(time)}): {written:bytes} are
-  written meanwhile, more than client-output-buffer-limit allows a replica
-impact: >-
-  the sync keeps restarting and never completes: the shard has no replica, and its master does the work for nothing
+  {master:node} aborted the full sync of {replica:node} {count:plural(time)}. The writes during each sync (at least
+  {written:bytes}) exceed the client-output-buffer-limit for replicas
+impact: The sync keeps restarting, so the replica is unusable and the master is under extra load.
 explain: |
-  What is written during a full sync waits in the master's output buffer for the replica. Above
-  client-output-buffer-limit replica (256 MB, or 64 MB for a minute, unless it was changed) the master closes the link,
-  the replica asks again, and the next sync ends in the same way.
+  Writes during a full sync accumulate in the master's output buffer for the replica. Above client-output-buffer-limit
+  replica (256 MB, or 64 MB for a minute, unless it was changed) the master closes the link, the replica reconnects, and
+  the next sync fails in the same way.
 breaks: [full_sync, sessions]
 explains: [traffic/slow-reader]
 evidence:

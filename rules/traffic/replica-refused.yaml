@@ -1,4 +1,4 @@
-title: A master can't serve its replica
+title: A master rejects the sync requests of a replica
 severity: warning
 applies: ">=3.0"
 key: [replica, master]
@@ -19,19 +19,19 @@ sql: |
       )
     )
   GROUP BY r.replica, r.replica_port, r.master, r.refusal
-message: "{master:node} refuses to sync {replica:node} ({refusal}): {count:plural(time)}, first in frame {frame}"
-impact: "the replica waits and retries; its data goes stale meanwhile"
+message: "{master:node} rejected {count:plural(sync request)} from {replica:node} with {refusal}"
+impact: "The replica keeps retrying, and its data becomes stale."
 explain: |
-  NOMASTERLINK: the node that is asked is itself a replica whose link is down, so it has nothing to pass on. LOADING: it
-  is reading its own file. Both clear up when their cause does; a chain of replicas that waits for a dead master does
-  not.
+  NOMASTERLINK means that the upstream node is itself a replica whose master link is down. LOADING means that it is
+  still loading its dataset. Both errors stop when the upstream node recovers, but a chain of replicas behind a failed
+  master does not recover by itself.
 symptom_of: [replication]
 breaks: [redundancy]
 evidence:
   - source: "{master:node} to {replica:node}"
-    text: "PSYNC answered -{refusal}: frame {frame}, tcp.stream eq {stream}"
+    text: "PSYNC returned -{refusal}: frame {frame}, tcp.stream eq {stream}"
 falsepositives:
-  - "The start of a master: it says LOADING, and serves a moment later."
+  - "A master that briefly returns LOADING after startup."
   - "A missing password: masterauth-missing covers it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -22,13 +22,11 @@ sql: |
   HAVING (MAX(r.count) >= 2 OR SUM(r.count) >= 20)
     -- A client that writes there took it for the master.
     AND NOT EXISTS (SELECT 1 FROM traffic_command AS w WHERE w.client = r.client AND w.node = r.node AND w.writes = 1)
-message: >-
-  {client} reads from the replica {node:node} without READONLY: {count:plural(MOVED redirect)}, first in frame
-  {first_frame}
-impact: "the replica only redirects the client to its master, which costs two round trips and offloads nothing"
+message: "{client} reads from replica {node:node} without sending READONLY ({count:plural(MOVED redirect)})"
+impact: "The replica redirects every read to its master, which adds a round trip and takes no load off the master."
 explain: |
-  A replica answers MOVED to everything until the connection has sent READONLY; then it serves reads of its master's
-  slots. A client that was meant to read from replicas has to be told so (ReadOnly, read_from_replicas,
+  A replica returns MOVED for every key until the connection has sent READONLY; then it serves reads of its master's
+  slots. A client that was meant to read from replicas must be configured for it (ReadOnly, read_from_replicas,
   ReadFrom.REPLICA).
 breaks: [routing]
 evidence:

@@ -42,23 +42,23 @@ sql: |
   -- A restart that nobody had to wait for is not a fault.
   HAVING COUNT(*) >= 2 OR MAX(o.ended_at IS NULL) = 1 OR MAX(o.seconds) >= :seconds * 10
     OR o.node IN (SELECT e.subject FROM traffic_event AS e WHERE e.kind = 'fail')
-    -- SHUTDOWN itself has no reply, and the node's own machine polls until it is up again.
+    -- SHUTDOWN itself has no reply, and the node's own host polls until it is up again.
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
-message: "{node:node} was down {times:plural(time)}, starting at {at:time}, for up to {seconds} s: {afterwards}{cause}"
+message: "{node:node} was down {times:plural(time)} for up to {seconds} s, starting at {at:time}{cause}. {afterwards}"
 impact: >-
-  {connections:plural(connection)} dropped with {requests:plural(request)} unanswered, {attempts:plural(attempt)} to
-  connect were refused
+  The outage caused {connections:plural(dropped connection)}, {requests:plural(unanswered request)} and
+  {attempts:plural(refused connection attempt)}.
 words:
   afterwards:
-    back: it came back
-    still_down: it did not come back in this capture
-    no_bus: it came back without its cluster bus, so probably without cluster-enabled yes
-  cause: { command: "; it died right after {command} from {client}", unknown: "" }
+    back: The node has since restarted
+    still_down: The node was still down at the end of the capture
+    no_bus: The node restarted without its cluster bus, so cluster-enabled is probably not set
+  cause: { command: ", right after {command} from {client}", unknown: "" }
 explain: |
-  All connections of a node end at once, and its machine answers new ones with RST: the process is gone, the machine is
-  up. That is a crash, a kill (by the kernel when memory runs out, or by a supervisor), or a requested shutdown. What
-  follows (suspicions, a failover, refused clients, loading) is shown below.
+  All connections to a node close at once, and its host rejects new connections with RST. The host is therefore up, but
+  the process has exited. The cause is a crash, a kill (by the kernel when memory runs out, or by a supervisor), or a
+  requested shutdown. PFAIL flags, a failover, refused clients and loading are shown as consequences.
 symptom_of: [startup, process]
 breaks: [responses, slot_owners, sessions]
 explains: [traffic/connect-refused, traffic/bus-port-refused, persistence/loading-long, replication/sync-breaks-off,
@@ -92,8 +92,8 @@ cases:
       LEFT JOIN bus_node AS b ON b.node = o.node
       WHERE o.was_up = 0 AND o.ended_at IS NULL AND o.attempts >= 20 AND COALESCE(b.last_frame, 0) <= o.frame
         AND o.node IN (SELECT c.node FROM connect_failure AS c WHERE c.bus = 1 AND c.outcome = 'refused')
-    message: "{node:node} was already down at {at:time}: it did not come back in this capture"
-    impact: "{attempts:plural(attempt)} to connect were refused"
+    message: "{node:node} was already down at {at:time} and stayed down until the end of the capture"
+    impact: "The host refused {attempts:plural(connection attempt)}."
 tests:
   - name: the others had declared it failed before it came back
     given:
@@ -113,7 +113,7 @@ tests:
         - { client: h, server: "h:1", server_host: h, outcome: refused, count: 20 }
         - { client: a, server: "h:2", server_host: h, outcome: refused, count: 2 }
     expect: [{ node: "h:2" }]
-  - name: it was gone before the capture began
+  - name: it was down before the capture began
     given:
       traffic_outage:
         - { node: "h:1", began_at: "2026-12-17T10:00:00.500000Z", seconds: 9.0, was_up: 0, attempts: 90, frame: 7 }

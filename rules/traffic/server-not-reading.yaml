@@ -1,10 +1,13 @@
-title: A node does not read what clients send
+title: A node stopped reading client requests
 severity: warning
 applies: ">=3.0"
 key: [server]
 subjects: { server: node }
 parameters:
-  seconds: { default: 0.2, unit: s, meaning: a shorter zero window is the flow control of a large pipeline }
+  seconds:
+    default: 0.2
+    unit: s
+    meaning: minimum duration of a zero window; shorter ones are normal for large pipelines
 sql: |
   SELECT f.server AS server, SUM(f.server_zero_windows) AS count, COUNT(*) AS connections,
     MIN(f.first_frame) AS first_frame, MIN(f.stream) AS stream
@@ -12,13 +15,12 @@ sql: |
   WHERE f.server_zero_windows > 0 AND f.kind = 'resp' AND f.was_reset = 0
     AND COALESCE(f.server_zero_window_s, :seconds) >= :seconds
   GROUP BY f.server
-message: >-
-  {server:node} stopped reading from {connections:plural(connection)}: {count:plural(zero window)}, stream {stream}
-impact: "clients can't even send their requests; all of them wait"
+message: "{server:node} stopped reading requests on {connections:plural(connection)} ({count:plural(TCP zero window)})"
+impact: "Clients are blocked while they try to send requests."
 explain: |
   A zero window from the node means that its receive buffer is full because the server does not read: it is busy with
-  something slow, stopped, or the machine has no CPU time for it. A client that sends faster than one thread can work
-  hits it too.
+  something slow, stopped, or the host has no CPU time for it. A client that sends faster than one thread can process
+  has the same effect.
 breaks: [speed]
 evidence:
   - { source: "{server:node}", text: "window 0 from the server: tcp.stream eq {stream}" }

@@ -1,4 +1,4 @@
-title: A node stalled, and all its clients waited
+title: A node stalled and delayed all of its clients
 severity: error
 client_effect: requests_hang
 applies: ">=3.0"
@@ -33,20 +33,20 @@ sql: |
   GROUP BY s.node, CAST(CASE s.unanswered WHEN 1 THEN s.began_s ELSE s.ended_s END AS INTEGER)
   HAVING COUNT(DISTINCT s.stream) >= 3 OR COUNT(DISTINCT s.stream) = 2 AND MIN(s.ms) >= 1000
     OR COUNT(b.node) + COUNT(d.node) > 0
-message: "{node:node} stalled for {ms} ms at {at:time}: {connections:plural(connection)} waited, {outcome}"
-impact: "requests hang; if it lasts longer than the node timeout, the others consider the node failed"
+message: "{node:node} stalled for {ms} ms at {at:time}, delaying {connections:plural(connection)}. {outcome}"
+impact: "Requests hang during a stall. If a stall exceeds the node timeout, other nodes mark the node as failed."
 words:
-  outcome: { answered: all were answered together, unanswered: not all were answered }
+  outcome: { answered: All replies then arrived at once, unanswered: Some requests never got a reply }
 explain: |
-  Several connections waited for different requests and got their answers within a moment: their commands were not slow,
-  the node was stalled. Reasons: a slow command of one client (then it is shown as the cause, if it is in the capture),
-  CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with appendfsync always, a virtual machine that was
-  stopped.
+  Several connections waited for different requests and got their replies at almost the same time. This means that the
+  node stalled, not that these commands were slow. Possible causes are a slow command of one client (then it is shown as
+  the cause, if it is in the capture), CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with
+  appendfsync always, or a paused VM.
 symptom_of: [speed]
 breaks: [replication, bus, timely_replies]
 evidence:
   - { source: "{node:node}",
-      text: "{commands}: {connections:plural(connection)} waited up to {ms} ms from frame {request_frame} on" }
+      text: "{commands}: {connections:plural(connection)} waited up to {ms} ms, starting in frame {request_frame}" }
 falsepositives:
   - "One slow command alone: only its own connection waits."
   - "A capture that was paused: all nodes and both directions would be silent."
@@ -62,7 +62,7 @@ fix:
         run: INFO stats
 cases:
   one_client:
-    title: A node stalled, and a cheap request waited for a long time
+    title: A node stalled and delayed a normally fast command
     severity: warning
     sql: |
       SELECT s.node AS node, CAST(MAX(s.ms) AS INTEGER) AS ms, s.command AS command, s.began_at AS at,
@@ -77,7 +77,7 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM slow_request AS o
           WHERE o.node = s.node AND o.cheap = 0 AND ABS(o.ended_s - s.ended_s) < 0.2)
       GROUP BY s.node
-    message: "{node:node} stalled for {ms} ms at {at:time}: {command} waited, and can't cost that much itself"
+    message: "{node:node} stalled for {ms} ms at {at:time}, delaying a normally fast command ({command})"
     evidence:
       - { source: "{node:node}",
           text: "{command}: {ms} ms for a reply of {bytes:plural(byte)}, frames {request_frame} and {reply_frame}" }

@@ -17,11 +17,12 @@ sql: |
     -- A replica whose window closes a few times still keeps up.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server
-message: "{client} does not read what {server:node} sends: {count:plural(zero window)}, stream {stream}"
-impact: "the node keeps the replies in its memory, and closes the connection at client-output-buffer-limit"
+message: "{client} is not reading the data that {server:node} sends ({count:plural(TCP zero window)})"
+impact: "The node buffers the replies in memory and closes the connection when they exceed client-output-buffer-limit."
 explain: |
-  A zero window means the receiver is full. The program on this side does not read its socket: it is busy with what it
-  got, stopped, or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep up.
+  A zero window means that the receive buffer is full. The client does not read its socket: it is busy with earlier
+  replies, stopped, or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep
+  up.
 explains: [traffic/server-not-reading, clients/slow-readers-cut-off]
 evidence:
   - source: "{client} from {server:node}"

@@ -11,13 +11,15 @@ sql: |
   FROM resync AS r
   WHERE r.answer IN ('full', 'sync') AND r.wait_seconds >= :seconds
   GROUP BY r.replica, r.replica_port, r.master
-message: "{replica:node} waited {seconds:duration} until {master:node} began to send its data, frame {frame}"
-impact: "the replica has no data meanwhile; after repl-timeout of silence it gives up and retries"
+message: "Replica {replica:node} waited {seconds:duration} for {master:node} to start sending the RDB file"
+impact: >-
+  The replica receives no data while it waits. If the master sends nothing for repl-timeout, the replica restarts the
+  sync.
 explain: |
-  A master answers PSYNC, forks, and sends the file when its child process writes it; until then it sends empty lines. A
-  long wait has one of these reasons: repl-diskless-sync-delay (5 s by default, for others to join), another child
-  process that has to end first, a slow disk where the file is written before it is sent, or a fork that is slow on a
-  large master.
+  A master replies to PSYNC, forks, and sends the file when its child process writes it; until then it sends empty
+  lines. A long wait has one of these reasons: repl-diskless-sync-delay (5 s by default, so that other replicas can
+  join), another child process that must finish first, a slow disk where the file is written before it is sent, or a
+  fork that is slow on a large master.
 symptom_of: [full_sync]
 breaks: [redundancy]
 evidence:

@@ -1,7 +1,7 @@
 admin-command:
   title: 管理命令引起了故障
   message: "{client} 在 {at:time} 向 {node:node} 发送了 {typed}，此后{outcome}：{count:number} 次，首次在第 {first_frame} 帧"
-  impact: 只要 {client} 还能发送该命令，就可能再次发生
+  impact: 只要 {client} 还能发送该命令，就可能再次发生。
   explain: 在这条命令之前没有这个问题，而它正是这条命令的作用。这类命令来自那台主机上的人、脚本或工具：用错了终端，写错了地址，数值忘了单位，或者任务本来是给另一台服务器的。
   words:
     outcome:
@@ -12,7 +12,7 @@ admin-command:
       save_fails: 它无法保存数据
       clients_rejected: 它拒绝新的客户端
       unreachable: 谁也连不上
-      login_fails: 客户端无法登录
+      login_fails: 客户端无法认证
       no_permission: 客户端缺少权限
       cluster_down: 集群拒绝请求
       scripts_missing: 脚本不存在
@@ -36,24 +36,23 @@ admin-command:
         - 这些键仍在该节点上。查看把它们迁回槽所有者的计划。
 ask-ignored:
   title: 客户端跟随 ASK，却不发送 ASKING
-  message: "{client} 按 {node:node} 的 ASK 为槽 {slot} 转到 {target:node}，但没有发送 ASKING：被送回 {count:number} 次，\
-    首次在第 {first_frame} 帧"
-  impact: 在槽迁移结束之前，这个客户端取不到已经迁走的键
+  message: "{client} 按 {node:node} 的 ASK 为槽 {slot} 转到 {target:node}，但没有发送 ASKING：被送回 {count:number} 次"
+  impact: 在槽迁移结束之前，这个客户端取不到已经迁走的键。
   explain: ASK 的意思是：只这一次，去那边请求，并且先发送 ASKING。没有 ASKING，新节点就会应答 MOVED，因为它还不是槽的属主，于是客户端来回打转。这种情况见于自行编写的客户端和脚本。
   fix:
     - 在 {client} 上使用支持 ASK 重定向的客户端库。在此之前，只在该客户端空闲时迁移槽。
 ask-stuck:
   title: 槽的迁移中途停止
-  message: "槽 {slot} 从 {node:node} 到 {target:node} 的迁移中途停止：ASK 已持续 {seconds:duration}，没有键在传输，首次在第 {first_frame} 帧"
-  impact: 客户端为已迁走的键要多两次往返，多键命令可能以 TRYAGAIN 失败
+  message: "槽 {slot} 从 {node:node} 到 {target:node} 的迁移中途停止：ASK 已持续 {seconds:duration}，没有键在传输"
+  impact: 客户端为已迁走的键要多两次往返，多键命令可能以 TRYAGAIN 失败。
   explain: "槽迁移期间，原来的属主对仍在自己这里的键正常应答，对已经不在的键应答 ASK。键本身通过 RESTORE-ASKING 从一个节点发往另一个节点。这里客户端长时间收到 ASK，却没有任何键在传输：\
     迁移槽的工具提前退出了。"
   fix:
     - 查看完成迁移的计划。
 auth-without-password:
-  title: 客户端登录没有设置密码的节点
-  message: "{client} 登录 {node:node}，而它没有密码：{count:number} 次，首次在第 {first_frame} 帧"
-  impact: 客户端以为节点受到保护，面对的却是一个敞开的节点；许多客户端遇到这个错误就会放弃
+  title: 客户端向没有设置密码的节点发送 AUTH
+  message: "{client} 发送 AUTH 到 {node:node}，而它没有密码：{count:number} 次，首次在第 {first_frame} 帧"
+  impact: 客户端以为节点受到保护，面对的却是一个敞开的节点；许多客户端遇到这个错误就会放弃。
   explain: "节点应答 “ERR AUTH <password> called without any password configured”。要么是这个节点丢失了密码，例如执行 \
     CONFIG SET 之后没有执行 CONFIG REWRITE，后来又重启过；要么是客户端设置了并不需要的密码。如果集群的其他节点要求密\
     码，问题就在这个节点。"
@@ -61,8 +60,8 @@ auth-without-password:
     - 检查其他节点是否要求密码。如果要求，请为该节点设置相同的密码；否则从客户端配置中去掉密码。
 big-reply:
   title: 应答非常大
-  message: "{client} 的 {command} 一次从 {node:node} 取得 {bytes:bytes}，第 {frame} 帧"
-  impact: 节点必须把应答放在内存中，读得慢的客户端会让它放很久；生成应答期间其他客户端都在等待
+  message: "{client} 的 {command} 一次从 {node:node} 取得 {bytes:bytes}"
+  impact: 节点必须把应答放在内存中，读得慢的客户端会让它放很久；生成应答期间其他客户端都在等待。
   explain: "这么大的应答来自巨大的值，或者来自一次请求全部内容的命令（LRANGE 0 -1、SMEMBERS、HGETALL、KEYS）。它会计入 client-output-buffer-limit，\
     占满客户端与节点之间的线路，而且命令本身也很慢。"
   fix:
@@ -71,38 +70,37 @@ big-reply:
 big-request:
   title: 请求非常大
   message: "{client} 在一条 {command} 中向 {node:node} 发送 {bytes:bytes}，这类调用从第 {frame} 帧开始"
-  impact: 这个值会整块发给每个从节点并经过复制积压缓冲区，可能使慢的从节点断开连接
+  impact: 这个值会整块发给每个从节点并经过复制积压缓冲区，可能使慢的从节点断开连接。
   explain: 大的值付出的代价不止是自身的字节数：主节点要把它复制到每个从节点的缓冲区；如果它超过 repl-backlog-size 或从节点的输出缓冲区上限，从节点就要从头同步。迁移它所在的槽时，两个节点都会停顿。
   fix:
     - 让应用减小单个请求：拆分或压缩大的值，或把它们存到别处。
 bus-port-refused:
   title: 节点的总线端口上没有程序监听
-  message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN，每秒 {per_second} 个，首次在\
-    第 {first_frame} 帧"
-  impact: 此时该节点不在集群中；它的槽会故障转移，或者下线
-  explain: "在线的节点每 100 毫秒尝试连接一次，即每个节点每秒发送十个 SYN，而机器以 RST 应答：进程已经不在，或者它\
+  message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN，每秒 {per_second} 个"
+  impact: 此时该节点不在集群中；它的槽会故障转移，或者下线。
+  explain: "在线的节点每 100 毫秒尝试连接一次，即每个节点每秒发送十个 SYN，而主机以 RST 应答：进程已经不在，或者它\
     宣告的总线端口并没有监听（cluster-announce-bus-port）。"
   fix:
     - 确认服务器正在运行并监听端口 {server.port}。如果其总线使用其他端口，请更正 cluster-announce-bus-port。
 bus-slow:
   title: 节点应答其他节点的 ping 太晚
-  message: "{node:node} 让其他节点等了 {ms} 毫秒才发出 pong：第 {frame} 帧"
-  impact: 一旦达到 cluster-node-timeout，其他节点就认为它已失效
-  explain: "总线和客户端由同一个线程处理：任何使它停顿的原因（慢命令、fork、使用交换区、机器暂停），在这里都表现为\
+  message: "{node:node} 让其他节点等了 {ms} 毫秒才发出 pong"
+  impact: 一旦达到 cluster-node-timeout，其他节点就认为它已失效。
+  explain: "总线和客户端由同一个线程处理：任何使它停顿的原因（慢命令、fork、使用交换区、主机暂停），在这里都表现为\
     迟到的 pong，即使抓到的流量中没有客户端。pong 所需的时间超过节点超时的一半，对方就会新建连接。"
   fix:
     - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 foreign-bus-node:
   title: 不是节点的程序在与总线端口通信
-  message: "{client} 向总线端口 {port} 发送别的协议：{count:number} 个连接，首次在第 {first_frame} 帧"
-  impact: 节点每次都在日志中记下 "Bad message length or signature" 并断开；可能是有人在扫描开放的端口
+  message: "{client} 向总线端口 {port} 发送别的协议：{count:number} 个连接"
+  impact: 节点每次都在日志中记下 "Bad message length or signature" 并断开；可能是有人在扫描开放的端口。
   explain: 总线端口只理解节点之间的消息。监控代理和端口扫描器会逐个尝试端口，有的客户端被误设为端口 + 10000，结果都是连接被关闭。总线没有密码：应当只允许节点访问它。
   fix:
     - 找到 {client} 上的程序，让它改连客户端端口。只允许集群节点访问总线端口。
 bus-update:
   title: 某个节点不知道槽已有新的属主，被其他节点纠正
-  message: "{node:node} 纠正了一个不知道 {subject:node} 是其槽属主的节点（纪元 {epoch}）：第 {frame} 帧"
-  impact: 如果到此为止，就没有影响；如果一个节点需要一再纠正，说明它收不到其他节点的消息
+  message: "{node:node} 纠正了一个不知道 {subject:node} 是其槽属主的节点（纪元 {epoch}）"
+  impact: 如果到此为止，就没有影响；如果一个节点需要一再纠正，说明它收不到其他节点的消息。
   explain: "如果某个节点在消息中声称拥有的槽，实际属于配置纪元更高的节点，就会收到 UPDATE。多半是故障转移之后回来的\
     旧主节点，它随后会成为新主节点的从节点。"
   fix:
@@ -110,22 +108,22 @@ bus-update:
 bus-versions-apart:
   title: 总线上的节点版本不同，无法互相通信
   message: "{old:number} 个节点使用总线协议版本 0（{node:node}），{new} 个使用版本 1"
-  impact: 两组节点互相丢弃对方的消息：它们永远组不成一个集群
+  impact: 两组节点互相丢弃对方的消息：它们永远组不成一个集群。
   explain: "Redis 3.0 和 3.2 在消息头中写版本 0，4.0 及以后写版本 1，接收方会直接丢弃版本不同的消息，不作任何提示。所以\
     无法从 3.2 滚动升级到 4.0：MEET 得不到应答，原来的成员也互相认为对方已失效。"
   fix:
     - 用新版本另建一个集群，并把数据迁移过去。3.x 无法滚动升级。
 cache-refilled:
   title: 缓存中没有所请求的数据
-  message: "{client} 从 {node:node} 读取的内容有 {percent} % 不存在，随后又被重新写入：{reads:number} 次读取中的 {misses} 次"
-  impact: 缓存本该省去的工作照样要做，负载落到它后面的数据库上
+  message: "{client} 从 {node:node} 读取的内容有 {percent}% 不存在，随后又被重新写入：{reads:number} 次读取中的 {misses} 次"
+  impact: 缓存本该省去的工作照样要做，负载落到它后面的数据库上。
   explain: 键在再次被读取之前就已消失：maxmemory 对正在使用的数据来说太小，键被淘汰；键过期太快；或者键名中有每次都不同的内容。刚清空或刚启动的缓存在一段时间内也是这样。
   fix:
     - 检查键消失的原因。如果 evicted_keys 在增长，请调大 maxmemory；如果 expired_keys 在增长，请延长 TTL。
 busy-polling:
   title: 客户端不停顿地反复询问有没有任务
-  message: "{client} 每秒向 {node:node} 发送 {per_second:number} 次 {command}，其中 {percent} % 什么也没取到：它在不停顿地轮询"
-  impact: 节点忙于没有内容的应答，留给其他客户端的时间更少
+  message: "{client} 每秒向 {node:node} 发送 {per_second:number} 次 {command}，其中 {percent}% 什么也没取到：它在不停顿地轮询"
+  impact: 节点忙于没有内容的应答，留给其他客户端的时间更少。
   explain: 循环查找任务的工作进程，或等待锁的程序，在无事可做时也让节点忙碌。阻塞到有数据为止的命令在此期间没有开销。
   fix:
     - 让 {client} 上的应用在两次尝试加锁之间等待一段时间。
@@ -135,35 +133,35 @@ busy-polling:
 client-gives-up:
   title: 客户端在命令得到应答之前就断开，然后重新请求
   message: "{client} 等待 {command} 的时间不够长：它在 {node:node} 应答之前就断开，然后重新请求，共 {times:number} 次"
-  impact: 客户端始终得不到应答，而节点每次仍要做完这些工作，其他客户端只能等待
+  impact: 客户端始终得不到应答，而节点每次仍要做完这些工作，其他客户端只能等待。
   explain: 命令所需的时间超过了客户端的超时时间。服务器在执行时看不到已经没有人在等待，所以会做完每一个请求。如果客户端立即重试，服务器就忙于没有人读取的应答。
   fix:
     - 查看该命令的耗时，以及能否减少每次调用的工作量。
     - 在 {client} 上的应用中延长 {command} 的超时，并在每次重试前等待一段时间。
 client-at-bus-port:
   title: 客户端把节点的总线端口当作客户端端口
-  message: "{client} 把命令发送到 {port}，即 {node:node} 的集群总线端口：{count:number} 个连接，首次在第 {first_frame} 帧"
-  impact: 它的命令永远得不到应答；节点会关闭连接
+  message: "{client} 把命令发送到 {port}，即 {node:node} 的集群总线端口：{count:number} 个连接"
+  impact: 它的命令永远得不到应答；节点会关闭连接。
   explain: 总线端口（客户端端口 + 10000）供节点之间使用。应用如果得到的是这个端口（常取自 CLUSTER NODES 中 @ 后面的数字），就得不到应答，只会再次连接。
   fix:
     - 在 {client} 上的应用中配置 {node} 的客户端端口，而不是总线端口。
 cluster-state-down:
   title: 有节点认为集群已下线
-  message: "{nodes:number} 个节点认为集群已下线，最先是 {node:node}，在第 {frame} 帧"
-  impact: 它们以 CLUSTERDOWN 拒绝请求；如果要求所有的槽都可用，则所有的槽都如此
+  message: "{nodes:number} 个节点认为集群已下线，最先是 {node:node}"
+  impact: 它们以 CLUSTERDOWN 拒绝请求；如果要求所有的槽都可用，则所有的槽都如此。
   explain: 总线上的每条消息都带有发送方所认为的集群状态。当节点联系不上多数主节点，或者某个槽没有在线的主节点而 cluster-require-full-coverage 为 yes 时，状态就是下线。
   fix:
     - 扫描运行中的集群，查明缺少哪个主节点或槽。
 connect-refused:
   title: 客户端连接的端口上没有程序监听
-  message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次，首次在第 {first_frame} 帧；{what}"
-  impact: 那里无法处理任何请求；它的机器还在，因为每个 SYN 都得到 RST
-  explain: 机器在线，但这个端口上没有程序监听：节点没有运行，监听的是别的地址（bind）或端口，或者防火墙以 RST 拒绝。如果该节点仍在集群总线上通信，就只是客户端端口不对。
+  message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次；{what}"
+  impact: 那里无法处理任何请求；它的主机还在，因为每个 SYN 都得到 RST。
+  explain: 主机在线，但这个端口上没有程序监听：节点没有运行，监听的是别的地址（bind）或端口，或者防火墙以 RST 拒绝。如果该节点仍在集群总线上通信，就只是客户端端口不对。
   words:
     what:
       rejected: 它同时在为其他连接提供服务，可见是防火墙拒绝了这些连接，或者它不再监听该地址
       no_listener: 那里没有程序监听
-      wrong_port: 它的机器在另一个端口上有集群的节点，所以客户端的端口不对
+      wrong_port: 它的主机在另一个端口上有集群的节点，所以客户端的端口不对
       no_member: 它不是集群的节点，所以客户端的节点列表已过时
   fix:
     - 从 {client} 上应用的配置中删除 {server:address}。
@@ -172,9 +170,9 @@ connect-refused:
     - 确认服务器仍在监听该地址。如果是，请查找拒绝 {client} 的防火墙规则。
 connect-unanswered:
   title: 到某个端口的连接完全没有应答
-  message: "{server:node} 不应答 {client}：{count:number} 次尝试，首次在第 {first_frame} 帧；{others}"
-  impact: 客户端每次都要等到超时；原因可能是丢弃数据包的防火墙、已不在的机器，或者通不到任何地方的地址
-  explain: SYN 数据包发出后，既没有应答也没有拒绝。如果机器在线而端口上没有程序，它会拒绝连接，所以是有什么吞掉了数据包：防火墙规则（DROP）、安全组、路由、已关机的机器，或者已满的 accept 队列。
+  message: "{server:node} 不应答 {client}：{count:number} 次尝试；{others}"
+  impact: 客户端每次都要等到超时；原因可能是丢弃数据包的防火墙、已不在的主机，或者通不到任何地方的地址。
+  explain: SYN 数据包发出后，既没有应答也没有拒绝。如果主机在线而端口上没有程序，它会拒绝连接，所以是有什么吞掉了数据包：防火墙规则（DROP）、安全组、路由、已关机的主机，或者已满的 accept 队列。
   words:
     others:
       dropped: 其他主机能到达它，所以是两者之间的某处丢弃了数据包
@@ -187,15 +185,15 @@ connect-unanswered:
 connections-held:
   title: 一个客户端占着已满节点的大多数连接
   message: "{client} 占着 {node:node} 的 {total} 个可见连接中的 {count} 个，而该节点已达到 maxclients，拒绝其他客户端"
-  impact: "{refusals:number} 个连接被拒绝：新的客户端、从节点和运维人员都连不上"
+  impact: "{refusals:number} 个连接被拒绝：新的客户端、从节点和运维人员都连不上。"
   explain: 节点开始拒绝连接时，它打开的连接大多来自这台主机。那里的程序打开连接后从不关闭，或者每个线程、每个工作进程都有一个连接池。提高上限只能撑到新的余量也被用完。
   fix:
     - 重启 {client} 上的应用以释放连接，然后修复其连接池。
     - 在连接池修复之前，让服务器关闭空闲达五分钟的连接。
 dangerous-command:
   title: 客户端使用了可能使节点停顿或丢失数据的命令
-  message: "{client} 向 {node:node} 发送 {command}：{calls:number} 次，首次在第 {first_frame} 帧"
-  impact: 这类命令可能阻塞、拖慢或停止节点，改变它的角色，或删除它的数据
+  message: "{client} 向 {node:node} 发送 {command}：{calls:number} 次"
+  impact: 这类命令可能阻塞、拖慢或停止节点，改变它的角色，或删除它的数据。
   explain: "这些命令供管理员使用：KEYS、FLUSHALL、FLUSHDB、MONITOR、SAVE、SHUTDOWN、DEBUG、CONFIG SET、CLIENT PAUSE、SWAPDB、REPLICAOF、\
     FAILOVER、CLUSTER RESET 等。出现在应用的流量中，要么是错误，要么是有人在操作的痕迹；时间和地址有助于判断是哪一种。"
   fix:
@@ -205,9 +203,10 @@ dangerous-command:
       请禁止该用户执行危险命令（其中也包括 INFO 和 SORT）。"
 dead-peer:
   title: 连接的一端悄然消失
-  message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包有去无回：重发长达 {seconds} 秒，连确认都没有，流 {stream}{why}"
-  impact: 另一端保留着一条通不到任何地方的连接；客户端会在上面一直等到超时，节点则把它计入 maxclients
-  explain: 每个带数据的数据包都会得到确认，keep-alive 探测也一样。确认由内核发出，所以即使程序僵住也会有应答；完全没有回应说明机器已经不在、网络中断，或者防火墙或 NAT 已经忘记了这条连接。
+  message: "{client} 与 {server:node} 之间 {connections:number} 个连接的数据包有去无回：重发长达 {seconds} 秒，\
+    连确认都没有{why}"
+  impact: 另一端保留着一条通不到任何地方的连接；客户端会在上面一直等到超时，节点则把它计入 maxclients。
+  explain: 每个带数据的数据包都会得到确认，keep-alive 探测也一样。确认由内核发出，所以即使程序僵住也会有应答；完全没有回应说明主机已经不在、网络中断，或者防火墙或 NAT 已经忘记了这条连接。
   words:
     why:
       forgotten: ；较新的连接正常，可见是防火墙或 NAT 遗忘了这些连接
@@ -217,16 +216,16 @@ dead-peer:
     - 更频繁地发送保活探测，使防火墙或 NAT 保留空闲连接。此设置对新连接生效。
 failed-transactions:
   title: 客户端的许多事务没有结果
-  message: "{client} 在 {node:node} 上的事务有 {percent}% 没有结果：{calls} 个中的 {count} 个，首次在第 {first_frame} 帧"
-  impact: 这些工作要重做，或者丢失；其中 {conflicts} 个是因为被 WATCH 的键已经改变
+  message: "{client} 在 {node:node} 上的事务有 {percent}% 没有结果：{calls} 个中的 {count} 个"
+  impact: 这些工作要重做，或者丢失；其中 {conflicts} 个是因为被 WATCH 的键已经改变。
   explain: 如果 WATCH 的键在此期间有变化，EXEC 返回空值；如果有命令在排队时就被拒绝，则返回 -EXECABORT。前者很多，说明有多个客户端在争用同一个键；后者是客户端的错误，或者节点正在拒绝写入。
   fix:
     - 对于多个客户端同时修改的键，用脚本或单条命令代替 WATCH。
     - 用 Wireshark 查看第 {first_frame} 帧之前的错误，并修正事务中被拒绝的命令。
 failover:
   title: 一个从节点已接管
-  message: "{node:node} 在第 {frame} 帧成为主节点（{reason}），配置纪元 {epoch}"
-  impact: 访问其槽的客户端会被重定向一次；如果旧主节点已失效，尚未到达新主节点的写入就丢失了
+  message: "{node:node} 成为主节点（{reason}），配置纪元 {epoch}"
+  impact: 访问其槽的客户端会被重定向一次；如果旧主节点已失效，尚未到达新主节点的写入就丢失了。
   explain: 从节点向主节点请求投票，得到多数票后，就用新的配置纪元接管原主节点的槽。时间线会显示谁投了票，新的主节点何时首次宣布，旧的主节点何时让出。
     投票请求中的 FORCEACK 标志通常表示 CLUSTER FAILOVER。在 Valkey 9.1.0 中，失效主节点排名最高的从节点也会设置该标志；只有抓包中包含该命令时，这样的选举才算手动。
   words:
@@ -240,31 +239,31 @@ failover:
     - 确认原主节点已作为从节点重新加入。
 forged-resets:
   title: 路径上有设备在重置连接
-  message: 防火墙或入侵防御系统重置了 {client} 与 {node:node} 之间的连接：{count:number} 次，首次在第 {first_frame} 帧
-  impact: 进行中的请求失败；如果是请求内容触发的，每次重试都会失败
+  message: "防火墙或入侵防御系统重置了 {client} 与 {node:node} 之间的连接：{count:number} 次"
+  impact: 进行中的请求失败；如果是请求内容触发的，每次重试都会失败。
   explain: 内核重置一个连接之后，不会再在上面发送任何东西。这里表面上发出 RST 的一方却继续使用该连接，所以 RST 来自别处。
   fix:
     - "把服务器端口排除在这些主机之间的拒绝规则和内容检测之外。在 Wireshark 中，\
       TCP 流 {stream} 最后的数据往往能说明重置的诱因。"
 http-client:
   title: 有程序用 HTTP 访问节点
-  message: "{client} 用 HTTP 访问 {node:node}：{count:number} 个请求，首次在第 {first_frame} 帧"
-  impact: 本身无害，服务器会立即断开；但可能是有人在扫描开放的服务器，或者浏览器被利用
+  message: "{client} 用 HTTP 访问 {node:node}：{count:number} 个请求"
+  impact: 本身无害，服务器会立即断开；但可能是有人在扫描开放的服务器，或者浏览器被利用。
   explain: "服务器如果把 POST 或 Host: 读作命令，就会认为这是通过网页发起的攻击（跨协议脚本攻击），并直接关闭连接。这种情况见于端口扫描器、用 HTTP 检查所有端口的监控，以及负载均衡器。"
   fix:
     - 如果 {client} 在做健康检查，请改用纯 TCP 检查或发送 PING。如果该主机来历不明，请在防火墙中屏蔽它。
 idle-closed:
   title: 节点关闭空闲的连接
-  message: "{server:node} 在连接空闲 {seconds:duration}后将其关闭：{count:number} 个连接，首次在第 {frame} 帧"
-  impact: 空闲之后再使用连接的客户端会先遇到错误；使用连接池时会一再发生
+  message: "{server:node} 在连接空闲 {seconds:duration}后将其关闭：{count:number} 个连接"
+  impact: 空闲之后再使用连接的客户端会先遇到错误；使用连接池时会一再发生。
   explain: 有几条连接在空闲了同样长的时间之后被服务器关闭：可能是 timeout 设置，也可能是防火墙或负载均衡器以服务器的名义结束了空闲连接。使用连接之前会先检查的客户端不受影响。
   fix:
     - 让客户端连接池在连接空闲达到 {seconds:duration} 之前将其关闭。
     - 也可以查看并关闭服务器的 timeout。如果它已经是 0，则连接是被代理关闭的。
 lonely-suspicion:
   title: 一个节点怀疑别的节点，而没有其他节点怀疑它们
-  message: "只有 {reporter:node} 怀疑 {subject:node}（PFAIL），其他节点都没有：首次在第 {first_frame} 帧"
-  impact: 它自己到那个节点的链路断了；投票时可能缺它一票，客户端从它那里得到的应答也与别处不同
+  message: "只有 {reporter:node} 怀疑 {subject:node}（PFAIL），其他节点都没有"
+  impact: 它自己到那个节点的链路断了；投票时可能缺它一票，客户端从它那里得到的应答也与别处不同。
   explain: "PFAIL 是每个节点自己的判断。如果众多节点中只有一个这样认为，问题就在这两个节点之间：防火墙规则阻断了一\
     个方向，只有这个节点记着错误的地址，或者它自己不时停顿。"
   fix:
@@ -272,18 +271,17 @@ lonely-suspicion:
     - 测试到该总线端口的连接。
 memory-filled:
   title: 一个客户端写满了节点的内存
-  message: "{client} 向 {node:node} 写入了 {bytes:bytes}，直到它的内存已满，占全部写入的 {percent} %：\
-    以 OOM 拒绝 {refusals:number} 次，首次在第 {frame} 帧"
-  impact: 不论是谁写满的，现在谁也不能再向这个节点写入
+  message: "{client} 向 {node:node} 写入了 {bytes:bytes}，直到它的内存已满，占全部写入的 {percent}%：\
+    以 OOM 拒绝 {refusals:number} 次"
+  impact: 不论是谁写满的，现在谁也不能再向这个节点写入。
   explain: "抓包期间该节点达到了 maxmemory，而写入的字节几乎都来自一台主机：批处理任务、导入，或者变大了的值（最大的请求有 {largest:bytes}）。"
   fix:
     - 停止 {client} 上的任务。找出它写入的键，删除其中不需要的。
     - 如果需要这些数据，请把上限提高到主机内存能够容纳的 NEW_MAXMEMORY。
 moved-loop:
   title: 两个节点为同一个槽把客户端互相推给对方
-  message: "{node:node} 和 {other:node} 就槽 {slot} 把 {client} 互相重定向：{why}；共 {count:number} 次，首次在第 \
-    {first_frame} 帧"
-  impact: 没有客户端能使用这个槽中的键；客户端来回跳转，直到放弃
+  message: "{node:node} 和 {other:node} 就槽 {slot} 把 {client} 互相重定向：{why}；共 {count:number} 次"
+  impact: 没有客户端能使用这个槽中的键；客户端来回跳转，直到放弃。
   words:
     why:
       ask: 前者正在迁出该槽，后者却没有导入
@@ -294,9 +292,9 @@ moved-loop:
     - 两个节点都可能持有该槽的键，不要手动变更槽的归属。查看把槽及其键交给同一节点的计划。
 node-failed:
   title: 集群宣布某个节点失效
-  message: "{subject:node} 在第 {frame} 帧被 {reporter:node} 宣布为 FAIL；{afterwards}"
-  impact: 如果它是主节点，在从节点接管之前它的槽下线；如果它是从节点，它的主节点就少了这个副本
-  explain: "多数主节点在节点超时内没有收到它的 pong，其中一个便向所有节点宣布了 FAIL。之前的时间线说明原因：SYN 被拒绝（进程已经不在），SYN 没有应答（机器或网络的问题），或者什么也没有（进程僵住了，\
+  message: "{subject:node} 被 {reporter:node} 宣布为 FAIL；{afterwards}"
+  impact: 如果它是主节点，在从节点接管之前它的槽下线；如果它是从节点，它的主节点就少了这个副本。
+  explain: "多数主节点在节点超时内没有收到它的 pong，其中一个便向所有节点宣布了 FAIL。之前的时间线说明原因：SYN 被拒绝（进程已经不在），SYN 没有应答（主机或网络的问题），或者什么也没有（进程僵住了，\
     内核仍在接受连接）。"
   words:
     afterwards:
@@ -307,9 +305,8 @@ node-failed:
     - 检查该节点是否仍处于宕机状态。
 old-master-address:
   title: 客户端连接的主节点已被 Sentinel 替换
-  message: "{client} 仍在使用 {server:node}，而它{state}；Sentinel 已把 {master:node} 设为主节点：{count:number} 次失败，\
-    首次在第 {first_frame} 帧"
-  impact: 这个客户端的写入失败，而其他客户端在使用新的主节点
+  message: "{client} 仍在使用 {server:node}，而它{state}；Sentinel 已把 {master:node} 设为主节点：{count:number} 次失败"
+  impact: 这个客户端的写入失败，而其他客户端在使用新的主节点。
   words:
     state:
       down: 已下线
@@ -320,7 +317,7 @@ old-master-address:
 password-in-clear:
   title: 密码以明文经过网络
   message: "{client} 以明文向 {node:node} 发送密码：{count:number} 次，首次在第 {first_frame} 帧"
-  impact: 能在这里抓包的人现在都知道了密码；这份抓包中也有它
+  impact: 能在这里抓包的人现在都知道了密码；这份抓包中也有它。
   explain: "AUTH、带 AUTH 的 HELLO、设置密码的 CONFIG SET、ACL SETUSER，以及带 AUTH 的 MIGRATE，都会原样发送密码。没有 \
     TLS 时，途中的任何人都能读到。rcdoctor 从不保存或显示它，但抓包文件中有：请把文件当作机密处理。"
   fix:
@@ -328,21 +325,21 @@ password-in-clear:
     - 为客户端连接和节点间连接启用 TLS，或隔离网络。
 pfail:
   title: 有节点怀疑另一个节点
-  message: "{reporters:number} 个节点怀疑 {subject:node}（PFAIL）：最先是 {reporter:node}，在第 {first_frame} 帧"
-  impact: 如果多数主节点同时怀疑它，它就被宣布为 FAIL，由它的从节点接管
+  message: "{reporters:number} 个节点怀疑 {subject:node}（PFAIL）：最先是 {reporter:node}"
+  impact: 如果多数主节点同时怀疑它，它就被宣布为 FAIL，由它的从节点接管。
   explain: "节点在节点超时内没有收到另一个节点的 pong，就把它标记为 PFAIL，并通过 gossip 告诉其他节点。这只是各个节点自己的怀疑；有足够多的主节点都怀疑时，其中一个会宣布 FAIL。短暂的、随后撤销的怀疑，\
     说明该节点停顿过片刻，或者网络丢包。"
   fix:
     - 在被怀疑的节点上查找慢命令或延迟事件。如果都没有，请检查其主机的负载和网络。
 protocol-error:
   title: 客户端发送的内容不是 RESP
-  message: "{node:node} 无法理解 {client} 并断开（{reason}），因为{meaning}：{count:number} 次，首次在第 {first_frame} 帧"
-  impact: 连接断开，其上所有正在进行的请求也随之丢失
+  message: "{node:node} 无法理解 {client} 并断开（{reason}），因为{meaning}：{count:number} 次"
+  impact: 连接断开，其上所有正在进行的请求也随之丢失。
   explain: 服务器收到的内容不是请求，于是关闭了连接。原因可能是客户端库的两个线程共用一条连接，代理有缺陷，端口扫描器，或者在 AUTH 之前发送了很大的请求（6.0.16 起限制为 10 个元素和 16 kB）。
   words:
     meaning:
       too_large: 有一个值超过了它的 proto-max-bulk-len
-      before_login: 登录之前就有很大的请求
+      before_login: 认证之前就有很大的请求
       malformed: 它发送的不是请求
   fix:
     - 查看该上限（默认 512 MB）。把更大的值分块存储，或提高上限。
@@ -351,8 +348,8 @@ protocol-error:
 
 proxy-header-unexpected:
   title: 负载均衡器发送了服务器不支持的 PROXY 协议头
-  message: "{node:node} 收到负载均衡器的 PROXY 协议头，{effect}：{connections:number} 个连接，首次在第 {first_frame} 帧"
-  impact: 负载均衡器后面的客户端得到错误的应答，或者得不到应答
+  message: "{node:node} 收到负载均衡器的 PROXY 协议头，{effect}：{connections:number} 个连接"
+  impact: 负载均衡器后面的客户端得到错误的应答，或者得不到应答。
   words:
     effect: { refused: 把它当成了命令, silent: 之后不再应答 }
   explain: "使用 PROXY 协议时，负载均衡器在转发第一个请求之前先说明客户端是谁。Redis 和 Valkey 不支持该协议。\
@@ -365,15 +362,15 @@ replica-buffer-full:
   title: 全量同步期间写入太多，从节点始终得不到完整的数据
   message: "{master:node} 每次都在向 {replica:node} 的全量同步完成之前中断它（{count:number} 次）：期间写入了 {written:bytes}，\
     超过 client-output-buffer-limit 对从节点的限制"
-  impact: 全量同步一再重新开始，永远不会结束：该分片没有从节点，主节点白白工作
+  impact: 全量同步一再重新开始，永远不会结束：该分片没有从节点，主节点白白工作。
   explain: "全量同步期间的写入在主节点为从节点准备的输出缓冲区中等待。超过 client-output-buffer-limit replica（默认 256 MB，或持续一分钟 64 MB）时，主节点关闭连接；\
     从节点再次请求，下一次同步以同样的方式结束。"
   fix:
     - 提高主节点为从节点设置的缓冲区上限，使其能容纳同步期间的所有写入。主机需要有相应的空闲内存。
 replica-refused:
   title: 主节点无法为从节点提供数据
-  message: "{master:node} 拒绝向 {replica:node} 提供数据（{refusal}）：{count:number} 次，首次在第 {frame} 帧"
-  impact: 从节点等待并重试；期间它的副本越来越旧
+  message: "{master:node} 拒绝向 {replica:node} 提供数据（{refusal}）：{count:number} 次"
+  impact: 从节点等待并重试；期间它的副本越来越旧。
   explain: "NOMASTERLINK：被请求的节点自己也是从节点，并且与主节点的连接已断开，所以没有数据可以转发。LOADING：它正在读取自己的文件。只要原因消失，两者都会自行恢复；\
     如果级联的从节点都在等待一个已宕机的主节点，则不会恢复。"
   fix:
@@ -381,8 +378,8 @@ replica-refused:
     - 检查拒绝同步的节点。如果它本身也是从节点，请先修复它与其主节点的连接。
 replica-without-readonly:
   title: 客户端没有发送 READONLY 就从从节点读取
-  message: "{client} 没有发送 READONLY 就从从节点 {node:node} 读取：{count:number} 次 MOVED，首次在第 {first_frame} 帧"
-  impact: 从节点不应答，而是把客户端引到主节点：既要两次往返，也没有减轻主节点的负载
+  message: "{client} 没有发送 READONLY 就从从节点 {node:node} 读取：{count:number} 次 MOVED"
+  impact: 从节点不应答，而是把客户端引到主节点：既要两次往返，也没有减轻主节点的负载。
   explain: "在连接发送 READONLY 之前，从节点对一切请求都应答 MOVED；之后，它才处理对主节点的槽的读取。想让客户端从从节点读取，就要明确设置（ReadOnly、read_from_replicas、\
     ReadFrom.REPLICA）。"
   fix:
@@ -390,14 +387,14 @@ replica-without-readonly:
 server-gone:
   title: 节点的进程曾经消失
   message: "{node:node} 消失了 {times:number} 次，从 {at:time} 起，最长 {seconds} 秒：{afterwards}{cause}"
-  impact: "{connections:number} 个连接中断，{requests:number} 个请求没有应答，{attempts:number} 次连接尝试被拒绝"
+  impact: "{connections:number} 个连接中断，{requests:number} 个请求没有应答，{attempts:number} 次连接尝试被拒绝。"
   words:
     afterwards:
       back: 之后它回来了
       still_down: 在这次抓包中它没有回来
       no_bus: 它恢复后没有集群总线，很可能没有设置 cluster-enabled yes
     cause: { command: "；它在收到 {client} 的 {command} 之后立即退出", unknown: "" }
-  explain: "节点的所有连接同时结束，机器对新的连接以 RST 应答：进程已经不在，机器还在线。原因可能是崩溃，\
+  explain: "节点的所有连接同时结束，主机对新的连接以 RST 应答：进程已经不在，主机还在线。原因可能是崩溃，\
     被杀死（内存耗尽时由内核，或者由进程管理程序），或者有意停止。随之而来的怀疑、故障转移、\
     被拒绝的客户端和加载会显示在下面。"
   fix:
@@ -407,18 +404,18 @@ server-gone:
   cases:
     already_down:
       message: "{node:node} 在 {at:time} 时已经宕机：在这次抓包中它没有回来"
-      impact: "{attempts:number} 次连接尝试被拒绝"
+      impact: "{attempts:number} 次连接尝试被拒绝。"
 server-not-reading:
   title: 节点不读取客户端发送的内容
-  message: "{server:node} 不再从 {connections:number} 个连接接收：{count:number} 次零窗口，流 {stream}"
-  impact: 客户端连请求都发不出去，全部都在等待
-  explain: "节点的接收窗口为零，说明它的接收缓冲区已满，因为服务器没有读取：它正忙于耗时的操作，已经暂停，或者机器没有给它处理器时间。如果客户端发送的速度超过了一个线程的处理能力，也会出现这种情况。"
+  message: "{server:node} 不再从 {connections:number} 个连接接收：{count:number} 次零窗口"
+  impact: 客户端连请求都发不出去，全部都在等待。
+  explain: "节点的接收窗口为零，说明它的接收缓冲区已满，因为服务器没有读取：它正忙于耗时的操作，已经暂停，或者主机没有给它处理器时间。如果客户端发送的速度超过了一个线程的处理能力，也会出现这种情况。"
   fix:
     - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 server-stall:
   title: 节点停顿：客户端一起等待，又一起得到应答
   message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{connections:number} 个连接在等待，{outcome}"
-  impact: 请求被挂起{#cluster}；如果超过 cluster-node-timeout，其他节点就认为它已失效{/cluster}
+  impact: "请求被挂起{#cluster}；如果超过 cluster-node-timeout，其他节点就认为它已失效{/cluster}。"
   words:
     outcome: { answered: 又一起得到应答, unanswered: 并非都得到了应答 }
   explain: "多条连接在等待不同的请求，又几乎同时得到应答：不是它们的命令慢，而是节点停顿了。原因：\
@@ -433,16 +430,16 @@ server-stall:
       message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{command} 在等待，而它本身不可能耗时这么久"
 slow-reader:
   title: 客户端不读取它的应答
-  message: "{client} 不读取 {server:node} 发送的内容：{count:number} 次零窗口，流 {stream}"
-  impact: 节点把应答留在内存中，达到 client-output-buffer-limit 时关闭连接
+  message: "{client} 不读取 {server:node} 发送的内容：{count:number} 次零窗口"
+  impact: 节点把应答留在内存中，达到 client-output-buffer-limit 时关闭连接。
   explain: 接收窗口为零表示：无法再接收。这一侧的程序没有读取自己的套接字：它正忙于处理已收到的内容，已经暂停，或者跟不上订阅或 MONITOR 的速度。对从节点来说，这说明它的磁盘或处理器跟不上。
   fix:
     - 通过 omem 字段查看该客户端积压了多少输出。
     - 让客户端在单独的线程中读取，或减少单次获取的数据量。
 sync-waits:
   title: 从节点等了很久，数据副本才开始传输
-  message: "{replica:node} 等了 {seconds:duration}，{master:node} 才开始发送数据，第 {frame} 帧"
-  impact: 在此期间从节点没有数据；如果超过 repl-timeout 没有任何动静，它会放弃并重新请求
+  message: "{replica:node} 等了 {seconds:duration}，{master:node} 才开始发送数据"
+  impact: 在此期间从节点没有数据；如果超过 repl-timeout 没有任何动静，它会放弃并重新请求。
   explain: "收到 PSYNC 后，主节点执行 fork，等子进程写出文件时再发送；在此之前只发送空行。等待时间长，有以下原因之一：repl-diskless-sync-delay（默认 5 秒，等待其他从节点加入），\
     要先等另一个子进程结束，发送之前要把文件写入慢速磁盘，或者主节点很大，fork 耗时较长。"
   fix:
@@ -451,7 +448,7 @@ closed-without-reply:
   title: 连接被关闭而没有得到应答
   message: "{node:node} 没有应答就关闭了 {client} 的 {connections:number} 个连接"
   cause: "{why}"
-  impact: 这些请求会失败，客户端只看到连接被关闭
+  impact: 这些请求会失败，客户端只看到连接被关闭。
   explain: 客户端超过某项缓冲区限制时，服务器不会返回错误，只会记录原因并关闭连接。重试同一请求的客户端会再次被断开。
   words:
     why:
@@ -470,59 +467,59 @@ client-misuse:
   explain: 服务器照常执行请求，所以它的计数器和慢日志都看不出问题。错误只体现在一个连接上请求的顺序和时间中。
   cases:
     behind_blocking:
-      message: "{client} 让阻塞命令和其他命令共用一个连接：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 其他命令要等到阻塞命令返回
+      message: "{client} 让阻塞命令和其他命令共用一个连接：{count:number} 次"
+      impact: 其他命令要等到阻塞命令返回。
       fix:
         - 让应用为阻塞命令使用单独的连接。
     abandons_blocking:
-      message: "{client} 不断在阻塞命令返回前断开：它的套接字超时比命令的超时短：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 它不断重连，其间弹出的元素会丢失
+      message: "{client} 不断在阻塞命令返回前断开：它的套接字超时比命令的超时短：{count:number} 次"
+      impact: 它不断重连，其间弹出的元素会丢失。
       fix:
         - 把应用的套接字超时设得比阻塞命令的超时更长。
     abandons_pipeline:
-      message: "{client} 没有读取流水线的回复就关闭连接：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 服务器会丢弃尚未读取的请求
+      message: "{client} 没有读取流水线的回复就关闭连接：{count:number} 次"
+      impact: 服务器会丢弃尚未读取的请求。
       fix:
         - 让应用读完所有应答后再关闭连接。
     reads_while_muted:
-      message: "{client} 在仍处于 CLIENT REPLY OFF 的连接上读取键：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 这些请求永远得不到回复
+      message: "{client} 在仍处于 CLIENT REPLY OFF 的连接上读取键：{count:number} 次"
+      impact: 这些请求永远得不到回复。
       fix:
         - 让应用在把连接归还连接池之前重新开启应答。
     malformed_request:
-      message: "{client} 发送的请求中长度与数据不符：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 值被截断后存入，或者连接被关闭
+      message: "{client} 发送的请求中长度与数据不符：{count:number} 次"
+      impact: 值被截断后存入，或者连接被关闭。
       fix:
         - 让应用按字节而不是字符计算长度，并让每个线程使用自己的连接。
     reads_from_now:
-      message: "{client} 每次 XREAD 都传入 $，而不是上次读到的 id：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 两次调用之间到达的条目会被跳过
+      message: "{client} 每次 XREAD 都传入 $，而不是上次读到的 id：{count:number} 次"
+      impact: 两次调用之间到达的条目会被跳过。
       fix:
         - 让应用只在第一次 XREAD 时传入 $，之后传入最后收到的 ID。
     open_transaction:
-      message: "{client} 让一个连接停留在 MULTI 中：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 它的命令得到 QUEUED，却不会执行
+      message: "{client} 让一个连接停留在 MULTI 中：{count:number} 次"
+      impact: 它的命令得到 QUEUED，却不会执行。
       fix:
         - 让应用在所有代码路径上都先发送 EXEC 或 DISCARD，再把连接归还连接池。
     split_request:
-      message: "{client} 没有设置 TCP_NODELAY，又分段写入请求：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 每个请求都要为延迟 ACK 等待 40 ms
+      message: "{client} 没有设置 TCP_NODELAY，又分段写入请求：{count:number} 次"
+      impact: 每个请求都要为延迟 ACK 等待 40 ms。
       fix:
         - 让应用设置 TCP_NODELAY，或一次写出整个请求。
     expiry_in_past:
-      message: "{client} 设置的过期时间已经过去：它的时钟、时区或单位有误：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 这些键会立即被删除
+      message: "{client} 设置的过期时间已经过去：它的时钟、时区或单位有误：{count:number} 次"
+      impact: 这些键会立即被删除。
       fix:
         - 检查 {client} 的时钟、时区和时间单位，或让应用改用 EXPIRE 指定时长。
     expiry_in_ms:
-      message: "{client} 设置过期时间所用的单位小了 1000 倍：{count:number} 次，首次在第 {first_frame} 帧"
-      impact: 这些键永远不会过期
+      message: "{client} 设置过期时间所用的单位小了 1000 倍：{count:number} 次"
+      impact: 这些键永远不会过期。
       fix:
         - 更正应用中的时间单位：EXPIREAT 以秒为单位，PEXPIREAT 以毫秒为单位。
 failover-harmful:
-  title: 手动故障转移丢失写入或互相抵消
+  title: 手动故障转移丢失了写入、超时或被撤销
   message: "{client} 向 {node:node} 发送了 {typed}，{how}"
-  impact: 每次故障转移都会暂停并重定向该分片的客户端；FORCE 和 TAKEOVER 会丢弃尚未复制的写入
+  impact: 每次故障转移都会暂停并重定向该分片的客户端；FORCE 和 TAKEOVER 会丢弃尚未复制的写入。
   explain: 普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。反复的故障转移说明有两个控制器想要不同的主节点。
   words:
     how:
@@ -537,7 +534,7 @@ accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
   message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常"
   cause: "它的连接队列溢出"
-  impact: "大量客户端同时连接时会超时"
+  impact: "大量客户端同时连接时会超时。"
   explain: "内核把新连接放在队列中，直到服务器接受它们。队列长度取 tcp-backlog 和 net.core.somaxconn 中较小者。队列满时 SYN 被丢弃，客户端一秒后重发。"
   fix:
     - 确认内核记录了队列溢出。如果没有，请检查防火墙是否限速。
@@ -545,7 +542,7 @@ accept-queue-full:
 keys-missing:
   title: 键在一个节点上，却从没有它们的另一个节点读取
   message: "{client} 在 {node:node} 上找不到另一个节点曾有的键（{count:number} 次）：{why}"
-  impact: "应用看到已确认的写入消失，却收不到错误"
+  impact: "应用看到已确认的写入消失，却收不到错误。"
   words:
     why:
       slot: 它们的槽通过 CLUSTER SETSLOT NODE 交给了它，却没有执行 MIGRATE
@@ -567,8 +564,8 @@ keys-missing:
         - 不要在相互独立的主节点之间做负载均衡，并让所有客户端使用相同的分片方式。
 noisy-client:
   title: 一个客户端压垮节点，其他客户端只能等待
-  message: "{client} 向 {node:node} 大量发送 {command}（占其请求的 {percent} %），{victim} 最多要等 {ms} ms"
-  impact: "节点轮流处理各连接的流水线，小请求要排在大批量之后"
+  message: "{client} 向 {node:node} 大量发送 {command}（占其请求的 {percent}%），{victim} 最多要等 {ms} ms"
+  impact: "节点轮流处理各连接的流水线，小请求要排在大批量之后。"
   explain: "一台主机发出了某节点几乎所有的请求，速度超过节点的处理能力。基准测试、导入和重试循环都会这样。"
   fix:
     - 停止 {client} 上的任务，或减少其连接数、缩短管道并加以限速。
@@ -576,7 +573,7 @@ client-never-starts:
   title: 客户端卡在最初的几个请求上
   message: "{client} 建立连接，却从不发送数据请求"
   cause: "{why}"
-  impact: 这个应用完全无法工作
+  impact: 这个应用完全无法工作。
   words:
     why:
       master_name: Sentinel 不知道它询问的主节点名称

@@ -1,4 +1,4 @@
-title: The new version cannot read the data of the old one
+title: The target version cannot read the data of the current version
 severity: critical
 applies: ">=3.0"
 key: [version]
@@ -11,13 +11,13 @@ sql: |
     -- Versions 12 to 79 are those of Redis, which Valkey refuses.
     OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79
   GROUP BY n.flavour, n.version
-message: "{target} cannot load what {nodes:plural(node)} with {version} write: RDB version {rdb}"
-impact: >-
-  a new server starts without its data or not at all, and a new replica never syncs, so no rolling upgrade is possible
+message: "{target} cannot load RDB version {rdb}, which {version} writes on {nodes:plural(node)}"
+impact: "A rolling upgrade is not possible. An upgraded server starts without its data or fails to start, and an
+  upgraded replica cannot sync."
 explain: |
-  Files, full syncs and MIGRATE use the RDB format. A server reads all older versions of its own line and no newer one.
-  Redis and Valkey share the versions up to 11 (Redis 7.2, Valkey 8.1); since Redis 7.4 and Valkey 9.0 neither reads the
-  other's.
+  Files, full syncs and MIGRATE use the RDB format. A server reads all older versions of its own product and no newer
+  one. Redis and Valkey share the versions up to 11 (Redis 7.2, Valkey 8.1); since Redis 7.4 and Valkey 9.0 neither
+  reads the other's.
 topics: [upgrade]
 evidence:
   - { source: "{node} {version}", text: "writes RDB version {rdb}" }

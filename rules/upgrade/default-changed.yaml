@@ -1,4 +1,4 @@
-title: A changed default in the new version would remove a permission
+title: A changed default in the target version would remove a permission
 severity: error
 applies: ">=3.0"
 key: [setting]
@@ -16,8 +16,10 @@ sql: |
       SELECT 1 FROM config AS f WHERE f.name = 'acl-pubsub-default' AND f.origin <> 'live' AND f.node = c.node
     )
   GROUP BY u.name
-message: "{target} gives users no channels by default: {users:plural(user)}, for example {user}, may lose Pub/Sub"
-impact: "SUBSCRIBE and PUBLISH fail with NOPERM for users whose rules name no channels"
+message: "{target} denies access to Pub/Sub channels by default (acl-pubsub-default), so {users:plural(ACL user)} may
+  lose access, for example {user}"
+impact: "After the upgrade, SUBSCRIBE and PUBLISH fail with NOPERM for users without a channel pattern in their ACL
+  rules."
 explain: |
   Up to 6.2 a user without a rule for channels may use all of them (acl-pubsub-default allchannels). From 7.0 on the
   default is resetchannels: no channel at all.

@@ -1,4 +1,4 @@
-title: The new version has a known bug that affects this upgrade
+title: The target version has a known bug that affects this upgrade
 severity: warning
 applies: ">=3.0"
 key: [bug]
@@ -26,15 +26,15 @@ sql: |
   JOIN node AS n ON n.version_num < k.before
   JOIN config AS c ON c.name = k.setting AND c.node = n.node AND c.value GLOB k.pattern
   GROUP BY k.bug
-message: "{target}: {what} ({bug})"
-impact: "the upgrade stops halfway, or can't be undone"
+message: "{target} has a known bug: {what} ({bug})"
+impact: "The upgrade may fail partway through, or a rollback may be impossible."
 words:
   what:
-    nodes_conf: a node may refuse its nodes.conf at its next restart, as long as older ones are in the cluster
-    host_name: it refuses to start with a host name in cluster-announce-ip
+    nodes_conf: a node may fail to load its nodes.conf on restart while the cluster still contains older versions
+    host_name: the server does not start if cluster-announce-ip is a hostname
     acl_load: replicas crash on ACL LOAD
-    alldbs: ACL SAVE writes alldbs into the aclfile, which older servers refuse, so you can't downgrade with that file
-    hash_expiry: replicas never finish their sync once hash fields expire
+    alldbs: ACL SAVE writes the alldbs rule to the aclfile, so older versions cannot load the file after a downgrade
+    hash_expiry: replicas never finish syncing if hash field expiration is used
 explain: |
   Bugs in releases that only show while servers are upgraded. They are listed here by version, with the settings that
   trigger them.

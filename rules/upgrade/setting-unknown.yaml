@@ -1,4 +1,4 @@
-title: A config file has a setting that the new version does not know
+title: A config file has a setting that the target version does not support
 severity: error
 applies: ">=3.0"
 replaces: [upgrade/setting-perhaps-unknown]
@@ -9,12 +9,12 @@ sql: |
   FROM upgrade_setting AS s CROSS JOIN upgrade AS u
   WHERE s.file IS NOT NULL
   GROUP BY s.file, s.line
-message: "{file}:{line}: {target} does not know the setting {name}"
-impact: "the new server refuses to start with this file"
+message: "{file}:{line}: {target} does not support the setting {name}"
+impact: "The upgraded server will not start with this config file."
 explain: |
   A server stops at the first setting that it does not know. Redis and Valkey diverged after 7.2, so files of newer
   versions do not work with the other one. What a newer version of the same server has dropped is mostly ignored
-  silently. A running server does not say whether a setting comes from its file; with --ssh the files can be read.
+  silently. A running server does not report whether a setting comes from its file; with --ssh the files can be read.
 topics: [upgrade]
 evidence: [{ source: "{file}:{line}", text: "{name}" }]
 falsepositives:
@@ -28,7 +28,7 @@ fix:
         read_only: true
 cases:
   unread_file:
-    title: Unreadable config files may have settings that the new version does not know
+    title: Config files may contain settings that the target version does not support
     severity: warning
     key: [target]
     sql: |
@@ -39,8 +39,9 @@ cases:
       LEFT JOIN node AS n ON n.node = s.node
       WHERE s.file IS NULL
       GROUP BY u.name
-    message: "{target} does not know settings that {nodes:plural(node has|nodes have)} now: {names}"
-    impact: "if they are in a config file, the new server refuses to start with it"
+    message: "{target} does not support these settings, which {nodes:plural(node currently has|nodes currently have)}:
+      {names}"
+    impact: "The upgraded server will not start if its config file contains any of these settings."
     evidence: [{ source: "{node} CONFIG GET", text: "{names}" }]
     fix:
       - advice:

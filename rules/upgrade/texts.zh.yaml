@@ -1,7 +1,7 @@
 data-unreadable:
   title: 新版本读不了旧版本的数据
   message: "{target} 无法加载 {nodes:number} 个运行 {version} 的节点写出的数据：RDB 版本 {rdb}"
-  impact: 新服务器启动后没有数据，或者根本无法启动，新的从节点永远无法同步，因此不能滚动升级
+  impact: 新服务器启动后没有数据，或者根本无法启动，新的从节点永远无法同步，因此不能滚动升级。
   explain: "文件、全量同步和 MIGRATE 都使用 RDB 格式。服务器能读自己系列的所有旧版本，但读不了更新的版本。Redis 和 \
     Valkey 共用 11 及以前的版本（Redis 7.2、Valkey 8.1）；从 Redis 7.4 和 Valkey 9.0 起互不兼容。"
   fix:
@@ -10,7 +10,7 @@ data-unreadable:
 default-changed:
   title: 新版本的默认值不同，用户会失去权限
   message: "{target} 默认不给用户任何频道：{users:number} 个用户（例如 {user}）可能无法使用 Pub/Sub"
-  impact: 规则中没有写明频道的用户执行 SUBSCRIBE 和 PUBLISH 会得到 NOPERM
+  impact: 规则中没有写明频道的用户执行 SUBSCRIBE 和 PUBLISH 会得到 NOPERM。
   explain: "6.2 及以前，没有频道规则的用户可以使用所有频道（acl-pubsub-default allchannels）。7.0 起默认值是 \
     resetchannels：没有任何频道。"
   fix:
@@ -18,7 +18,7 @@ default-changed:
 known-bug:
   title: 新版本有这次升级会遇到的已知缺陷
   message: "{target}：{what}（{bug}）"
-  impact: 升级会停在半路，或者无法回退
+  impact: 升级会停在半路，或者无法回退。
   words:
     what:
       nodes_conf: 只要集群中还有旧版本的节点，节点下次重启时可能拒绝自己的 nodes.conf
@@ -32,7 +32,7 @@ known-bug:
 setting-unknown:
   title: 配置文件中有新版本不认识的设置
   message: "{file}:{line}：{target} 不认识设置 {name}"
-  impact: 新服务器会因这个文件而拒绝启动
+  impact: 新服务器会因这个文件而拒绝启动。
   explain: "服务器遇到第一个不认识的设置就会退出。Redis 和 Valkey 在 7.2 之后各自发展，因此新版本的配置文件互不通用。同\
     一种服务器的新版本所去掉的设置，大多会被直接忽略。运行中的服务器不会说明某项设置是否来自配置文件；使用 --ssh 就可以\
     读取文件。"
@@ -42,6 +42,6 @@ setting-unknown:
     unread_file:
       title: 未能读取的配置文件中可能有新版本不认识的设置
       message: "{target} 不认识 {nodes:number} 个节点现在的设置：{names}"
-      impact: 如果它们写在配置文件里，新服务器会因此拒绝启动
+      impact: 如果它们写在配置文件里，新服务器会因此拒绝启动。
       fix:
         - 在每个节点的配置文件中查找这些设置，并删除相应的行。

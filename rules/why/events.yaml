@@ -6,7 +6,7 @@ restarted:
     FROM node
     WHERE uptime_seconds < 3600 AND uptime_seconds + 2 < (SELECT MAX(o.uptime_seconds) FROM node AS o)
   text:
-    en: "{node} was started, later than the others"
+    en: "{node} started (other nodes have been running longer)"
     zh: "{node} 启动，晚于其他节点"
 
 silent:
@@ -16,7 +16,7 @@ silent:
     JOIN node AS n ON n.node = s.node AND n.state <> 'answered'
     GROUP BY s.node
   text:
-    en: "{node} last answered on the cluster bus"
+    en: "{node} last responded on the cluster bus"
     zh: "{node} 最后一次在集群总线上应答"
 
 link-lost:
@@ -25,7 +25,7 @@ link-lost:
     FROM replica_link
     WHERE status = 'down' AND down_seconds BETWEEN 0 AND 3600
   text:
-    en: "{node} lost its link to {master}"
+    en: "{node} lost its replication link to {master}"
     zh: "{node} 与 {master} 的复制连接断开"
 
 promoted:
@@ -36,7 +36,7 @@ promoted:
     WHERE i.votes_asked > 0 AND i.my_epoch = i.current_epoch AND NOT EXISTS (SELECT 1 FROM log_event AS l WHERE l.node
       = i.node AND l.kind = 'election-won')
   text:
-    en: "{node} won the latest election (epoch {epoch}); its log says when"
+    en: "{node} won the latest failover election (epoch {epoch}); see its log for the time"
     zh: "{node} 赢得了最近一次选举（纪元 {epoch}）；时间见它的日志"
 
 promoted-in-log:
@@ -47,7 +47,7 @@ promoted-in-log:
       log_event AS l WHERE l.node = w.node AND l.kind = 'master-link-lost' AND l.age_seconds - w.age_seconds BETWEEN 0
       AND 600)
   text:
-    en: "{node} took over as master"
+    en: "{node} was promoted to master"
     zh: "{node} 接管成为主节点"
 
 promoted-after-loss:
@@ -58,7 +58,7 @@ promoted-after-loss:
       AND 600
     WHERE w.kind IN ('election-won', 'takeover') AND w.age_seconds < 86400
   text:
-    en: "{node} took over as master, {seconds:duration} after it had lost its own"
+    en: "{node} was promoted to master {seconds:duration} after its replication link went down"
     zh: "{node} 在失去主节点 {seconds:duration}后接管成为主节点"
 
 not-promoted:
@@ -68,7 +68,7 @@ not-promoted:
     JOIN shard AS s ON s.master = t.master AND s.master_alive = 0
     WHERE t.eligible = 0
   text:
-    en: "{node} has not taken over from {master}: {obstacle}"
+    en: "{node} has not been promoted to replace {master}: {obstacle}"
     zh: "{node} 没有接管 {master}：{obstacle}"
 
 logged:

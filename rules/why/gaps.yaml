@@ -3,8 +3,7 @@
 no-answer:
   sql: SELECT GROUP_CONCAT(node, ', ') AS nodes FROM measurement_gap WHERE reason = 'no_answer' GROUP BY reason
   text:
-    en: >-
-      {nodes} did not answer for all or part of the measurement.
+    en: "{nodes} did not respond during all or part of the measurement."
     zh: "{nodes} 在测量的全部或部分时间内没有应答。"
 
 skipped:
@@ -23,15 +22,14 @@ reset:
   sql: SELECT GROUP_CONCAT(node, ', ') AS nodes FROM measurement_gap WHERE reason = 'reset' GROUP BY reason
   text:
     en: >-
-      The load of {nodes} is unknown: its counters were reset (CONFIG RESETSTAT) during each attempt. Pause whatever
-      resets them, or choose a shorter --for.
+      The load of {nodes} is unknown, because CONFIG RESETSTAT reset the counters during each attempt. Pause the job
+      that resets them, or use a shorter --for.
     zh: "{nodes} 的负载未知：每次测量期间它的计数器都被重置（CONFIG RESETSTAT）。请暂停重置它们的程序，或者缩短 --for。"
 
 too-many-clients:
   sql: SELECT GROUP_CONCAT(node, ', ') AS nodes FROM measurement_gap WHERE reason = 'too_many_clients' GROUP BY reason
   text:
-    en: >-
-      The clients of {nodes} were not listed: with over 10,000 connections, CLIENT LIST would stall it.
+    en: The clients of {nodes} were not listed, because CLIENT LIST would stall a server with over 10,000 connections.
     zh: "没有列出 {nodes} 的客户端：连接数超过 10,000，CLIENT LIST 会让它停顿。"
 
 refused:
@@ -42,7 +40,9 @@ refused:
     )
     GROUP BY commands
   text:
-    en: "{nodes} refused {commands}, so a cause or a client may be missing. Use a --user with that permission."
+    en: >-
+      {nodes} rejected {commands}, so a cause or a client may have been missed. Use --user with a user that has this
+      permission.
     zh: "{nodes} 拒绝了 {commands}，因此可能遗漏原因或客户端。请使用有该权限的 --user。"
 
 unaccounted:
@@ -53,8 +53,8 @@ unaccounted:
     ORDER BY s.amount DESC
   text:
     en: >-
-      {amount:number} ms on {node} are unaccounted for: they belong to {command}, but the server does not show how many
-      of these calls came from scripts.
+      {amount:number} ms spent on {command} on {node} could not be attributed, because the server does not report how
+      many of these calls came from scripts.
     zh: "{node} 上有 {amount:number} 毫秒无法归属：它们属于 {command}，但服务器没有显示其中多少调用来自脚本。"
 
 other-times:
@@ -64,6 +64,6 @@ other-times:
     HAVING MAX(stalls) = 0 AND MAX(busy_ms * 100 / window_ms) < 10
   text:
     en: >-
-      It covers only {seconds} s. If the trouble comes and goes, choose a longer --for, or leave a watch running: it
-      records who causes a stall.
+      The measurement covers only {seconds} s. If the problem is intermittent, use a longer --for, or leave rcdoctor
+      watch running to record which client causes a stall.
     zh: "测量只覆盖 {seconds} 秒。如果问题时有时无，请加大 --for，或者保持 watch 运行：它会记录是谁造成了停顿。"

@@ -12,14 +12,15 @@ command:
     ORDER BY s.amount DESC
   text:
     en: >-
-      {node} ran {command}{which_keys} {count:plural(time)} in {seconds} s{who}: {percent} % of its busy time.
+      {node} ran {command}{which_keys} {count:plural(time)} in {seconds} s{who}. These calls took {percent}% of its busy
+      time.
     zh: "{node} 在 {seconds} 秒内执行了 {count:number} 次 {command}{which_keys}{who}：占繁忙时间的 {percent}%。"
 
 fork:
   suggests: fork-stalls
   sql: SELECT * FROM load_share WHERE part = 'fork' AND amount >= count * 10 ORDER BY amount DESC
   text:
-    en: "{node} forked {count:plural(time)} to save, which took {amount} ms."
+    en: "{node} forked {count:plural(time)} for background saves, which took {amount} ms."
     zh: "{node} 为了保存 fork 了 {count} 次，耗时 {amount} 毫秒。"
 
 uneven:
@@ -35,8 +36,8 @@ uneven:
     ORDER BY m.rate DESC
   text:
     en: >-
-      {node} runs {rate:number} commands a second, the other masters {others:number} on average; {percent} % are
-      {command}{who}.
+      {node} runs {rate:number} commands per second, while the other masters average {others:number}. Of its commands,
+      {percent}% are {command}{who}.
     zh: "{node} 每秒执行 {rate:number} 个命令，其他主节点平均 {others:number} 个；其中 {percent}% 是 {command}{who}。"
 
 connections:
@@ -62,7 +63,7 @@ opened:
     WHERE s.resource = 'opened' AND rate >= 20 AND s.amount > COALESCE(kept.amount, 0) * 2
     ORDER BY rate DESC
   text:
-    en: "{node} accepts {rate:number} new connections a second{who}."
+    en: "{node} accepts {rate:number} new connections per second{who}."
     zh: "{node} 每秒接受 {rate:number} 个新连接{who}。"
 
 output:
@@ -74,7 +75,7 @@ output:
     WHERE s.resource = 'output' AND rate >= 5 << 20
     ORDER BY rate DESC
   text:
-    en: "{node} sends {rate:bytes} a second: {what}{which_keys}{who}."
+    en: "{node} sends {rate:bytes} per second in replies to {what}{which_keys}{who}."
     zh: "{node} 每秒发出 {rate:bytes}：{what}{which_keys}{who}。"
 
 buffers:
@@ -89,5 +90,5 @@ memory:
     WHERE resource = 'memory' AND per_minute >= 16 << 20 AND (per_minute * 20 > amount OR seconds_left < 3600)
     ORDER BY per_minute DESC
   text:
-    en: "The memory of {node} grows by {per_minute:bytes} a minute{time_left}."
+    en: The memory usage of {node} grows by {per_minute:bytes} per minute{time_left}.
     zh: "{node} 的内存每分钟增长 {per_minute:bytes}{time_left}。"

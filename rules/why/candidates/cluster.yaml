@@ -3,7 +3,7 @@
 slots-uncovered:
   for: cluster
   title:
-    en: Slots have no owner
+    en: Some slots are not assigned to any master
     zh: 有槽没有归属
   confirmed_by:
     - slots/slot-uncovered
@@ -71,7 +71,7 @@ bus-broken:
         HAVING MIN(n.state = 'answered' AND COALESCE(n.known_nodes > 1 AND i.state = 'ok' AND i.slots_pfail = 0
           AND NOT EXISTS (SELECT 1 FROM blind_spot), 0))
       source: CLUSTER INFO, CLUSTER NODES
-      text: "cluster_state:ok and connected links on {nodes:plural(node)}"
+      text: cluster_state:ok and all bus links connected on {nodes:plural(node)}
   check:
     - text: Look for links that are disconnected. Each node must reach the bus port of all other nodes, by default the
         client port plus 10000.
@@ -81,7 +81,7 @@ bus-broken:
 views-disagree:
   for: cluster
   title:
-    en: The nodes disagree on who owns slots
+    en: The nodes disagree about slot ownership
     zh: 节点对槽的归属看法不一致
   confirmed_by:
     - slots/slot-view-disagreement
@@ -104,7 +104,7 @@ views-disagree:
           (SELECT 1 FROM slot_conflict) AND NOT EXISTS (SELECT 1 FROM unknown_member) AND NOT EXISTS (SELECT 1 FROM
           slot_disowned), 0))
       source: CLUSTER NODES
-      text: "the same members and owners on {nodes:plural(node)}"
+      text: the same members and slot owners on {nodes:plural(node)}
   check:
     - text: Compare the slots that each node lists.
       zh: 比较每个节点列出的槽。
@@ -113,7 +113,7 @@ views-disagree:
 slot-open:
   for: cluster
   title:
-    en: A slot is being moved, or its move has stopped halfway
+    en: A slot migration is in progress or was interrupted
     zh: 槽正在迁移，或迁移中途停止
   confirmed_by:
     - slots/slot-migration-interrupted
@@ -149,7 +149,7 @@ slot-open:
 redirect-not-followed:
   for: cluster
   title:
-    en: "The client does not follow redirects: it is not in cluster mode, or may not retry"
+    en: The client does not follow redirects, because its cluster mode or retries are disabled
     zh: 客户端不跟随重定向：它没有使用集群模式，或不允许重试
   confirmed_by:
     - sql: |
@@ -175,8 +175,9 @@ redirect-not-followed:
   ruled_out_by:
     - *no_cluster
   check:
-    - text: Check that the application uses the cluster client of its library, and may follow several redirects. With
-        redis-cli, use the option -c.
+    - text: >-
+        Check that the application uses the cluster client of its library, and is allowed to follow several redirects.
+        With redis-cli, use the option -c.
       zh: 确认应用使用的是客户端库的集群客户端，并且允许跟随多次重定向。使用 redis-cli 时要加 -c 选项。
   fix:
     - text: Use the cluster client of the library, and let it follow several redirects. With redis-cli, use the option
@@ -187,7 +188,7 @@ redirect-not-followed:
 readonly-per-connection:
   for: cluster
   title:
-    en: READONLY holds for one connection, and the read came on another
+    en: The client reads from a replica on a connection that has not sent READONLY
     zh: READONLY 只对单个连接有效，而读请求来自另一个连接
   confirmed_by:
     - sql: |
@@ -200,7 +201,7 @@ readonly-per-connection:
         WHERE (s.command GLOB '*get*' OR s.command GLOB '*range*' OR s.command IN ('exists', 'smembers', 'ttl'))
         GROUP BY n.node
       source: "{node} INFO commandstats"
-      text: "this replica got READONLY {calls:plural(time)}, and still redirected {rejected:plural(read)}"
+      text: this replica received READONLY {calls:plural(time)}, but still redirected {rejected:plural(read)}
   ruled_out_by:
     - *no_cluster
     - sql: |
@@ -209,7 +210,7 @@ readonly-per-connection:
         LEFT JOIN command_stat AS s ON s.node = n.node AND s.command = 'readonly'
         HAVING MIN(n.state = 'answered' AND COALESCE(s.node IS NULL, 0))
       source: INFO commandstats
-      text: "no READONLY since the start on {nodes:plural(node)}"
+      text: no READONLY since startup on {nodes:plural(node)}
   check:
     - text: On the replica, check that the application's connections have the flag r, which allows reads.
       zh: 在从节点上确认应用的连接带有允许读取的 r 标志。
@@ -227,7 +228,7 @@ readonly-per-connection:
 replica-redirects:
   for: cluster
   title:
-    en: The client asks a replica, which sends it to the master
+    en: The client sends commands to a replica, which redirects them to its master
     zh: 客户端访问的是从节点，被重定向到主节点
   confirmed_by: [traffic/replica-without-readonly]
   suggested_by:
@@ -247,7 +248,7 @@ replica-redirects:
         HAVING MIN(n.state = 'answered' AND COALESCE((n.role = 'master' OR n.version_num >= 60200 AND e.node IS NULL),
           0))
       source: INFO errorstats
-      text: "no MOVED from a replica on {nodes:plural(node)}"
+      text: no replica has returned MOVED ({nodes:plural(node)} checked)
   check:
     - text: Check whether the node is a replica. A replica redirects all writes, and all reads unless the connection has
         sent READONLY.
@@ -261,7 +262,7 @@ replica-redirects:
 retry-at-random-node:
   for: cluster
   title:
-    en: After a timeout the client retries at a random node, which redirects it
+    en: After a timeout, the client retries on a random node and is redirected
     zh: 超时后客户端向随机节点重试，因而被重定向
   suggested_by:
     - sql: |
@@ -277,7 +278,7 @@ retry-at-random-node:
 stale-map:
   for: cluster
   title:
-    en: The client keeps an old slot map or an old master
+    en: The client uses an outdated slot map or master address
     zh: 客户端仍在使用旧的槽映射表或旧的主节点
   suggested_by:
     - traffic/old-master-address
@@ -287,7 +288,7 @@ stale-map:
         FROM member AS m
         WHERE m.node = :node AND m.slot_count = 0 AND (m.role = 'master' OR m.answered = 0)
       source: CLUSTER NODES
-      text: "{node}, which the message names, owns no slots"
+      text: the node in the error message ({node}) owns no slots
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM member
@@ -296,7 +297,7 @@ stale-map:
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING COUNT(*) > 1
       source: CLUSTER NODES
-      text: "{address}, which the message names, is not a member"
+      text: the address in the error message ({address}) is not a cluster member
   check:
     - text: If restarting the application helps, enable topology refresh in its library, and do not hard-code the
         address of a master.
@@ -305,7 +306,7 @@ stale-map:
 
 recent-failover:
   title:
-    en: A failover took place, and clients failed until it was over
+    en: Requests failed while a failover was in progress
     zh: 发生过故障转移，期间客户端请求失败
   confirmed_by: [topology/failover-churn, sentinel/failovers-often]
   suggested_by:
@@ -316,7 +317,7 @@ recent-failover:
         JOIN node AS n ON n.node = i.node AND n.role = 'master'
         WHERE i.votes_asked > 0
       source: "{node} CLUSTER INFO"
-      text: "a master now, it has sent {votes:plural(request)} for votes"
+      text: this master was a replica, and has sent {votes:plural(request)} for failover votes
   ruled_out_by:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -326,7 +327,7 @@ recent-failover:
           1 FROM info AS f WHERE f.node = n.node AND f.field = 'second_repl_offset' AND f.value = '-1')
           AND COALESCE(i.votes_asked, 0) + COALESCE(i.votes_given, 0) = 0, 0))
       source: CLUSTER INFO
-      text: "no election since the start, over an hour ago, on {nodes:plural(node)}"
+      text: no failover election since startup (over an hour ago) on {nodes:plural(node)}
   check:
     - text: Compare the time of the error with the failovers in the logs. Clients must keep retrying for longer than a
         failover takes.
@@ -355,7 +356,7 @@ recent-restart:
         FROM node
         WHERE uptime_seconds < 3600 AND uptime_seconds + 5 < (SELECT MAX(o.uptime_seconds) FROM node AS o)
       source: "{node} INFO server"
-      text: "uptime_in_seconds:{uptime_seconds}, less than that of others"
+      text: uptime_in_seconds:{uptime_seconds}, shorter than on other nodes
     - sql: SELECT node, uptime_seconds FROM node WHERE uptime_seconds < 300 AND (SELECT COUNT(*) FROM node) = 1
       source: "{node} INFO server"
       text: "uptime_in_seconds:{uptime_seconds}"
@@ -378,7 +379,7 @@ recent-restart:
 back-before-timeout:
   for: cluster
   title:
-    en: The master was back before the node timeout, so there was no failover
+    en: The master restarted within cluster-node-timeout, so there was no failover
     zh: 主节点在节点超时之前就恢复了，所以没有故障转移
   confirmed_by:
     - sql: |
@@ -391,8 +392,8 @@ back-before-timeout:
           * 1000)
       source: "{node} INFO, {replica} CLUSTER INFO"
       text: >-
-        the master was started {uptime:duration} ago; its older replica has never asked for votes; cluster-node-timeout
-        {node_timeout_ms}
+        the master restarted {uptime:duration} ago, and its replica never started an election (cluster-node-timeout
+        {node_timeout_ms})
   suggested_by:
     - sql: |
         SELECT n.node AS node, n.uptime_seconds AS uptime, n.node_timeout_ms AS node_timeout_ms, t.replica AS replica
@@ -403,17 +404,19 @@ back-before-timeout:
         WHERE n.uptime_seconds < 86400
       source: "{node} INFO, {replica} CLUSTER INFO"
       text: >-
-        the master was started {uptime:duration} ago; its older replica has never asked for votes; cluster-node-timeout
-        {node_timeout_ms}
+        the master restarted {uptime:duration} ago, and its replica never started an election (cluster-node-timeout
+        {node_timeout_ms})
   ruled_out_by:
     - *no_cluster
   check:
-    - text: Check how long the master was down. Replicas wait for cluster-node-timeout plus about a second before they
-        take over.
+    - text: >-
+        Check how long the master was down. Replicas wait for cluster-node-timeout plus about a second before they start
+        a failover.
       zh: 查看主节点宕机了多久。从节点要等待 cluster-node-timeout 再加约一秒才会接管。
   fix:
-    - text: "This is by design: a master is replaced only after it has been unreachable for {node_timeout_ms} ms. Before
-        a planned restart, hand its role over to a replica."
+    - text: >-
+        This is by design: a master is replaced only after it has been unreachable for {node_timeout_ms} ms. Before a
+        planned restart, fail over to a replica.
       zh: 这是设计如此：主节点失联 {node_timeout_ms} 毫秒之后才会被替换。计划内重启前，请先把主节点角色移交给从节点。
       rcdoctor: fix {seed} --drain {node}
     - text: Do not automatically restart a master that has no persistence. It starts empty, and its replicas then lose
@@ -423,7 +426,7 @@ back-before-timeout:
 node-timeout-short:
   for: cluster
   title:
-    en: The node timeout is shorter than the pauses of the nodes
+    en: Nodes stall for longer than cluster-node-timeout
     zh: 节点超时比节点的停顿时间还短
   confirmed_by:
     - config/node-timeout-too-low
@@ -466,7 +469,7 @@ node-timeout-short:
 no-replica-eligible:
   for: cluster
   title:
-    en: No replica can take over
+    en: No replica is eligible for promotion
     zh: 没有从节点能够接管
   confirmed_by:
     - topology/failover-stuck
@@ -482,16 +485,16 @@ no-replica-eligible:
         FROM shard AS s
         HAVING MIN(EXISTS (SELECT 1 FROM takeover AS t WHERE t.master = s.master AND t.eligible = 1))
       source: CLUSTER NODES, INFO replication
-      text: "each of {shards:plural(shard)} has a replica that could take over"
+      text: every shard has a replica that can be promoted ({shards:plural(shard)} checked)
   check:
-    - text: Check what prevents each replica from taking over.
+    - text: Check what prevents each replica from being promoted.
       zh: 查看各从节点无法接管的原因。
       rcdoctor: query "SELECT replica, obstacle FROM takeover"
 
 no-majority:
   for: cluster
   title:
-    en: Too few masters are left to vote
+    en: Too few masters are available to vote for a failover
     zh: 剩余的主节点不足以投票
   confirmed_by:
     - topology/master-majority-lost
@@ -512,7 +515,7 @@ no-majority:
 
 nothing-promotes:
   title:
-    en: These servers have neither cluster mode nor Sentinels, so nothing promotes a replica
+    en: There is no automatic failover, because neither cluster mode nor Sentinel is used
     zh: 这些服务器既不是集群也没有 Sentinel，不会自动提升从节点
   suggested_by:
     - sql: |
@@ -526,13 +529,13 @@ nothing-promotes:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    - text: Replication alone never fails over. If there are Sentinels, name one of them as the target.
+    - text: Replication alone never fails over. If there are Sentinels, use one of them as the target.
       zh: 仅靠复制不会发生故障转移。如果有 Sentinel，请把其中一个作为目标。
 
 node-timeout-long:
   for: cluster
   title:
-    en: The node timeout has not passed yet
+    en: cluster-node-timeout has not elapsed yet
     zh: 节点超时尚未到期
   confirmed_by: [topology/failover-waits]
   suggested_by: [config/node-timeout-too-high, sentinel/notices-late]
@@ -548,7 +551,7 @@ node-timeout-long:
 
 node-not-empty:
   title:
-    en: A node still has the state or the keys of an earlier cluster
+    en: A node still has keys or cluster state from a previous cluster
     zh: 节点还保留着以前集群的状态或键
   confirmed_by:
     - slots/slot-already-busy
@@ -558,7 +561,7 @@ node-not-empty:
         WHERE (node = :node OR :node IS NULL AND seed = 1) AND cluster_enabled = 1 AND (known_nodes > 1 OR slots_owned
           > 0 OR keys > 0)
       source: "{node} CLUSTER INFO"
-      text: "it knows {known_nodes:plural(node)}, owns {slots_owned:plural(slot)} and has {keys:plural(key)}"
+      text: the node knows {known_nodes:plural(node)}, owns {slots_owned:plural(slot)} and has {keys:plural(key)}
   check:
     - text: Check that the node knows only itself, owns no slots and has no keys. If the nodes already form a cluster,
         do not create it again.
@@ -578,7 +581,7 @@ node-not-empty:
 
 tool-arguments:
   title:
-    en: The cluster tool was given arguments that it can't use
+    en: The cluster tool was called with invalid arguments
     zh: 传给集群工具的参数无法使用
   confirmed_by: [slots/create-with-hostnames]
   check:
@@ -588,7 +591,7 @@ tool-arguments:
 
 trib-outdated:
   title:
-    en: redis-trib.rb or its Ruby gem does not fit the servers
+    en: redis-trib.rb or its Ruby gem is incompatible with the servers
     zh: redis-trib.rb 或其 Ruby gem 与服务器不匹配
   suggested_by: [operations/toolchain]
   check:
@@ -615,18 +618,18 @@ cli-too-old:
 # redis-cli 8.8.0 looks up an ID only among the nodes that it can connect to.
 tool-skips-dead-node:
   title:
-    en: The node is down, and redis-cli finds only running nodes
+    en: The node is down, and redis-cli only recognizes the IDs of running nodes
     zh: 该节点已宕机，而 redis-cli 只能找到正在运行的节点
   confirmed_by:
     - sql: SELECT node, id FROM member WHERE answered = 0 AND fail_votes + pfail_votes + disconnected_votes > 0
       source: CLUSTER NODES
-      text: "{node} has the ID {id}, and does not answer"
+      text: "{node} (node ID {id}) does not respond"
   ruled_out_by:
     - sql: SELECT COUNT(*) AS nodes FROM member HAVING MIN(answered)
       source: connect
-      text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
+      text: every known node responds ({nodes:plural(node)})
   check:
-    - text: Check whether that ID has the flag fail or noaddr.
+    - text: Check whether that node ID has the flag fail or noaddr.
       zh: 检查该 ID 是否带有 fail 或 noaddr 标志。
       on: seed
       run: CLUSTER NODES
@@ -639,7 +642,7 @@ tool-skips-dead-node:
 # overwrote the owner's value with the copy of the importing node.
 key-on-both-nodes:
   title:
-    en: Both nodes have the key, usually after a MIGRATE that timed out
+    en: The key exists on both the source and the target, usually because MIGRATE timed out
     zh: 两个节点都有该键，通常是 MIGRATE 超时造成的
   check: &duplicate_key
     - text: Do not use --cluster-replace, which can overwrite the value that clients read with an outdated one. This
@@ -673,8 +676,9 @@ setslot-waits:
     - text: Check whether the error came from a reshard, a rebalance or another tool that moves slots.
       zh: 检查该错误是否来自 reshard、rebalance 或其他迁移槽的工具。
   fix:
-    - text: Wait until the replicas of {node} have caught up. Then close any slot that was left open, and repeat the
-        move.
+    - text: >-
+        Wait until the replicas of {node} have caught up. Then close any slot that was left open, and repeat the
+        migration.
       zh: 等待 {node} 的从节点追上进度，然后关闭仍处于迁移状态的槽，再重新迁移。
       rcdoctor: fix {seed}
 
@@ -698,7 +702,7 @@ tryagain-retries:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'TRYAGAIN'
         HAVING MIN(n.state = 'answered' AND n.version_num >= 60200 AND e.node IS NULL)
       source: INFO errorstats
-      text: "no TRYAGAIN since the start on {nodes:plural(node)}"
+      text: no TRYAGAIN since startup on {nodes:plural(node)}
   check:
     - text: Check whether a reshard was running at that time.
       zh: 检查当时是否正在迁移槽。
@@ -710,7 +714,7 @@ tryagain-retries:
 deleted-with-slot:
   for: cluster
   title:
-    en: A slot was moved without all its keys
+    en: A slot was reassigned before all its keys were migrated
     zh: 迁移槽时没有迁移其中的全部键
   confirmed_by: [slots/keys-deleted-with-slot]
   ruled_out_by: [*no_cluster]

@@ -2,7 +2,7 @@
 
 keys-in-several-slots:
   title:
-    en: One command, transaction or script uses keys of several slots
+    en: A command, transaction or script uses keys in different slots
     zh: 一条命令、一个事务或脚本用到了多个槽的键
   confirmed_by: [clients/crossslot-errors]
   check:
@@ -19,10 +19,10 @@ keys-in-several-slots:
 
 not-in-cluster-mode:
   title:
-    en: The command does not exist in cluster mode
+    en: The command is not supported in cluster mode
     zh: 集群模式不支持该命令
   check:
-    - text: Check whether the application has a database number other than 0.
+    - text: Check whether the application selects a database other than 0.
       zh: 查看应用是否配置了 0 以外的数据库编号。
   fix:
     - text: Use database 0, and key prefixes to keep data apart. Roles in a cluster are set with CLUSTER REPLICATE, not
@@ -37,7 +37,7 @@ command-renamed:
     - sql: |
         SELECT node, command FROM missing_command WHERE :command = command OR :command LIKE command || '|%'
       source: "{node} COMMAND INFO"
-      text: "no command {command}"
+      text: the command {command} does not exist
   suggested_by: [auth/renamed-commands]
   check:
     - text: Look for rename-command in the config file. Managed services disable CONFIG and a few others.
@@ -49,7 +49,7 @@ command-renamed:
 
 server-too-old:
   title:
-    en: The server is too old for the command, or lacks its module
+    en: The command requires a newer server version or a module that is not loaded
     zh: 服务器版本太旧，或缺少相应模块
   confirmed_by: [clients/modules-drift]
   suggested_by:
@@ -70,18 +70,18 @@ server-too-old:
 
 is-a-sentinel:
   title:
-    en: The address is that of a Sentinel, which stores no data
+    en: The client connects to a Sentinel instead of a data node
     zh: 该地址是 Sentinel，它不存储数据
   confirmed_by:
     - sql: |
         SELECT node FROM node WHERE seed = 1 AND role = 'sentinel'
       source: "{node} INFO server"
-      text: it runs in sentinel mode
+      text: the server runs in Sentinel mode
   ruled_out_by:
     - sql: |
         SELECT MIN(node) AS node FROM node WHERE seed = 1 HAVING MIN(COALESCE(role <> 'sentinel', 0))
       source: "{node} INFO server"
-      text: it is not a Sentinel
+      text: the server is not a Sentinel
   check:
     - text: Check whether the node reports redis_mode:sentinel.
       zh: 查看节点是否返回 redis_mode:sentinel。
@@ -92,7 +92,7 @@ is-a-sentinel:
 
 library-too-old:
   title:
-    en: The library is too old for the replies of this server
+    en: The client library is too old to parse this server's replies
     zh: 客户端库太旧，无法解析该服务器的应答
   suggested_by: [clients/library-fault]
   check:
@@ -106,7 +106,7 @@ library-too-old:
 
 library-bug:
   title:
-    en: The library has a bug
+    en: The client library has a bug
     zh: 客户端库存在缺陷
   suggested_by: [clients/library-fault]
   check:
@@ -116,7 +116,7 @@ library-bug:
 
 script-not-loaded:
   title:
-    en: The node does not have the script or function
+    en: The script or function is not loaded on the node
     zh: 节点上没有该脚本或函数
   confirmed_by: [clients/script-not-loaded, clients/functions-drift]
   check:
@@ -125,13 +125,14 @@ script-not-loaded:
       zh: 查看节点上是否有摘要为 SCRIPT_SHA 的脚本。每个节点都有自己的脚本缓存，重启或故障转移后会丢失。
       run: SCRIPT EXISTS {SCRIPT_SHA}
   fix:
-    - text: Send EVAL when EVALSHA answers NOSCRIPT, and load functions on every master. Scripts are cached on each
-        node, and lost in a restart or failover.
+    - text: >-
+        Send EVAL when EVALSHA returns NOSCRIPT, and load functions on every master. Scripts are cached on each node,
+        and lost in a restart or failover.
       zh: EVALSHA 返回 NOSCRIPT 时改发 EVAL；函数要加载到每个主节点。脚本缓存在各个节点上，重启或故障转移后会丢失。
 
 wrong-type:
   title:
-    en: The key holds another type than the command expects
+    en: The key has a different type than the command expects
     zh: 键的类型与命令不符
   check:
     - text: Check the type of the key (KEY_NAME).
@@ -143,7 +144,7 @@ wrong-type:
 
 command-refused:
   title:
-    en: The server refused the command itself
+    en: The server rejected the command
     zh: 服务器拒绝了命令本身
   confirmed_by: [clients/commands-refused]
   suggested_by:
@@ -175,7 +176,7 @@ group-missing:
 events-are-local:
   for: cluster
   title:
-    en: Keyspace events are local to each node, and the subscriber listens at only some
+    en: Keyspace events are local to each node, but the client subscribes on only some masters
     zh: 键空间事件只在各自节点上发布，而订阅者只监听了部分节点
   confirmed_by:
     - sql: |
@@ -186,7 +187,7 @@ events-are-local:
           AND :symptom = 'missing-key-events'
         HAVING SUM(m.listens) BETWEEN 1 AND COUNT(*) - 1
       source: INFO stats
-      text: "keyspace events are on; {heard} of {masters} masters have subscribers, and {node} has none"
+      text: keyspace events are enabled, but there are subscribers on only {heard} of {masters} masters (none on {node})
   suggested_by:
     - sql: |
         SELECT SUM(m.listens) AS heard, COUNT(*) AS masters, MIN(IIF(m.listens, NULL, m.node)) AS node
@@ -195,7 +196,7 @@ events-are-local:
         WHERE EXISTS (SELECT 1 FROM config AS c WHERE c.name = 'notify-keyspace-events' AND c.value <> '')
         HAVING SUM(m.listens) BETWEEN 1 AND COUNT(*) - 1
       source: INFO stats
-      text: "keyspace events are on; {heard} of {masters} masters have subscribers, and {node} has none"
+      text: keyspace events are enabled, but there are subscribers on only {heard} of {masters} masters (none on {node})
   ruled_out_by:
     - sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
       source: INFO cluster
@@ -206,7 +207,7 @@ events-are-local:
         LEFT JOIN config AS c ON c.node = n.node AND c.name = 'notify-keyspace-events' AND c.origin = 'live'
         HAVING MIN(n.state = 'answered' AND COALESCE(c.value = '', 0))
       source: CONFIG GET
-      text: "notify-keyspace-events  on {nodes:plural(node)}"
+      text: notify-keyspace-events is empty on {nodes:plural(node)}
   check:
     - text: Check that each master has a subscriber.
       zh: 确认每个主节点都有订阅者。
@@ -221,7 +222,7 @@ events-are-local:
 
 events-off:
   title:
-    en: Keyspace events are turned off
+    en: Keyspace events are disabled
     zh: 键空间事件没有开启
   confirmed_by:
     - sql: |
@@ -255,7 +256,7 @@ events-off:
 
 consumer-elsewhere:
   title:
-    en: Consumers wait in another place, or do not finish their work
+    en: Consumers use a different database, key or channel than producers, or do not finish their jobs
     zh: 消费者在别处等待，或没有完成处理
   confirmed_by: [clients/messages-not-delivered, clients/consumer-group-stuck]
   check:
@@ -274,7 +275,7 @@ subscriber-away:
 
 typed-at-prompt:
   title:
-    en: A shell command was typed at the prompt of redis-cli
+    en: A shell command was typed at the redis-cli prompt
     zh: 在 redis-cli 的提示符下输入了 shell 命令
   check:
     - text: Check whether the prompt ends with a port number and ">", as in redis-cli.

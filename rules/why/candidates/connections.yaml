@@ -2,7 +2,7 @@
 
 seed-down:
   title:
-    en: Nothing listens at the address of the seed
+    en: No server is listening at the seed address
     zh: 种子地址上没有进程监听
   confirmed_by:
     - sql: |
@@ -27,7 +27,7 @@ seed-down:
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
         HAVING MIN(COALESCE(result NOT IN ('refused', 'timed_out', 'unreachable', 'unresolvable'), 0))
       source: "connect to {node}"
-      text: it accepts connections
+      text: the port accepts connections
   check:
     - text: Check whether the server is running, and on which address and port it listens.
       zh: 查看服务器是否在运行，以及监听的地址和端口。
@@ -38,13 +38,13 @@ seed-down:
         other hosts, and in a container, localhost is the container itself.
       zh: "启动服务器，或更正应用中的主机和端口。bind 127.0.0.1 的服务器会拒绝其他主机；\
         容器中的 localhost 指的是容器自己。"
-    - text: Give the application several seeds.
+    - text: Configure several seed nodes in the application.
       zh: 为应用配置多个种子节点。
       if: in cluster
 
 seed-unreachable:
   title:
-    en: No packet comes back from the seed
+    en: The seed node is unreachable over the network
     zh: 种子地址没有任何回包
   confirmed_by:
     - sql: |
@@ -63,7 +63,7 @@ seed-unreachable:
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
         HAVING MIN(COALESCE(result NOT IN ('refused', 'timed_out', 'unreachable', 'unresolvable'), 0))
       source: "connect to {node}"
-      text: it accepts connections
+      text: the port accepts connections
   check:
     - text: Test the connection from the application's host.
       zh: 在应用所在的主机上测试连接。
@@ -77,7 +77,7 @@ seed-unreachable:
 
 seed-name:
   title:
-    en: The host name of the seed does not resolve
+    en: The host name of the seed node does not resolve
     zh: 种子节点的主机名无法解析
   confirmed_by:
     - sql: |
@@ -92,7 +92,7 @@ seed-name:
         FROM client_route
         WHERE source = 'seed' AND COALESCE(:host, endpoint) = endpoint AND :symptom <> 'name-not-resolved'
         HAVING MIN(endpoint NOT GLOB '*[^0-9.]*')
-      source: the seed
+      source: seed address
       text: "{node} is an IP address"
   check:
     - text: Resolve the name where the application runs. Names of containers and pods resolve only inside their network.
@@ -125,7 +125,7 @@ master-down:
     - sql: |
         SELECT COUNT(*) AS nodes FROM node HAVING MIN(state = 'answered')
       source: connect
-      text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
+      text: every known node responds ({nodes:plural(node)})
   check:
     - text: Look for masters with the flag fail.
       zh: 查找带 fail 标志的主节点。
@@ -145,7 +145,7 @@ replica-down:
     - sql: |
         SELECT COUNT(*) AS nodes FROM node HAVING MIN(state = 'answered')
       source: connect
-      text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
+      text: every known node responds ({nodes:plural(node)})
   check:
     - text: Look for replicas with the flag fail.
       zh: 查找带 fail 标志的从节点。
@@ -157,7 +157,7 @@ replica-down:
 
 announced-address:
   title:
-    en: A node announces an address at which it can't be reached
+    en: A node announces an unreachable address
     zh: 节点通告的地址无法访问
   confirmed_by:
     - network/service-misses-pod
@@ -185,7 +185,7 @@ announced-address:
           client_route AS s WHERE s.source = 'seed' AND s.endpoint NOT LIKE '127.%' AND s.endpoint NOT LIKE '/%'
           AND s.endpoint NOT IN ('::1', 'localhost'))
       source: "{observer} CLUSTER SLOTS"
-      text: "host \"{endpoint}\", port {port}: on any other machine, that is the client itself"
+      text: host "{endpoint}", port {port} is a loopback address, which remote clients can't use
   ruled_out_by:
     - &no_cluster
       sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
@@ -198,7 +198,7 @@ announced-address:
         WHERE source = 'CLUSTER SLOTS'
         HAVING MIN(COALESCE(result = 'ok', 0))
       source: "{observer} CLUSTER SLOTS"
-      text: "the addresses of {nodes:plural(node)} answer here"
+      text: all announced addresses are reachable from this host ({nodes:plural(node)})
   check:
     - text: Try to connect to each address in the slot map. A cluster client uses the seed only to read this map.
       zh: 逐个尝试连接槽映射表中的地址。集群客户端只用种子节点读取这张表。
@@ -235,7 +235,7 @@ announced-name:
         WHERE source = 'CLUSTER SLOTS'
         HAVING MIN(COALESCE(endpoint <> '' AND endpoint NOT GLOB '*[^0-9.]*', 0))
       source: "{observer} CLUSTER SLOTS"
-      text: it has only IP addresses
+      text: the slot map contains only IP addresses
     - *no_cluster
   check:
     - text: Resolve each host name in the slot map where the application runs.
@@ -246,7 +246,7 @@ announced-name:
 
 no-address:
   title:
-    en: The slot map has no host for a node
+    en: The address of a node is missing from the slot map
     zh: 槽映射表中缺少某个节点的主机地址
   confirmed_by: [network/moved-question-mark, network/own-address-unknown, network/moved-empty-host]
   suggested_by:
@@ -265,7 +265,7 @@ no-address:
         WHERE source = 'CLUSTER SLOTS'
         HAVING MIN(COALESCE(endpoint NOT IN ('', '?'), 0))
       source: "{observer} CLUSTER SLOTS"
-      text: "it has a host for {nodes:plural(node)}"
+      text: the slot map has an address for every node ({nodes:plural(node)})
     - *no_cluster
   check:
     - text: Look for a host that is empty, or a question mark.
@@ -274,7 +274,7 @@ no-address:
 
 ipv6-address:
   title:
-    en: The nodes announce IPv6 addresses, which the library misreads
+    en: The client library can't parse the IPv6 addresses that the nodes announce
     zh: 节点通告的是 IPv6 地址，而客户端库解析有误
   suggested_by:
     - sql: |
@@ -292,7 +292,7 @@ ipv6-address:
         WHERE source = 'CLUSTER SLOTS'
         HAVING MIN(COALESCE(endpoint NOT LIKE '%:%', 0))
       source: "{observer} CLUSTER SLOTS"
-      text: it has no IPv6 address
+      text: the slot map contains no IPv6 address
     - *no_cluster
   check:
     - text: Some libraries split an address at its first colon. Update the library, or announce host names (7.0+).
@@ -300,14 +300,14 @@ ipv6-address:
 
 application-network:
   title:
-    en: The application can't reach the nodes from where it runs
+    en: The nodes are unreachable from the application's host
     zh: 应用从它所在的位置访问不到节点
   suggested_by:
     - network/firewall-drops
     - sql: |
         SELECT n.node AS node FROM node AS n WHERE n.node = :node AND n.state = 'answered' AND n.seed = 0
-      source: the message
-      text: "it names {node}, which is not the seed and answers here"
+      source: error message
+      text: the error is about {node}, which is reachable from this host but is not the seed node
   check:
     - text: Run a scan from the application's host or container. A cluster client needs every address that the nodes
         announce, but NAT, port forwarding and firewalls often expose only the seed.
@@ -318,7 +318,7 @@ application-network:
 
 other-servers:
   title:
-    en: The application uses other servers than the ones examined
+    en: The application connects to different servers than the ones that were scanned
     zh: 应用使用的不是所检查的这些服务器
   suggested_by:
     - sql: |
@@ -328,8 +328,8 @@ other-servers:
         WHERE :address IS NOT NULL AND :node IS NULL
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING MAX(state = 'answered')
-      source: the message
-      text: "it names {address}, which is not among the {nodes:plural(node)} here"
+      source: error message
+      text: "{address} does not match the {nodes:plural(node)} in this scan"
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -337,7 +337,7 @@ other-servers:
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NOT NULL,
           0))
       source: INFO errorstats
-      text: "no {error} since the start on {nodes:plural(node)}"
+      text: no {error} since startup on {nodes:plural(node)}
   check:
     - text: Print the host and port that the running application uses. If its setting is not loaded, most libraries fall
         back to localhost:6379.
@@ -346,7 +346,7 @@ other-servers:
 two-clusters:
   for: cluster
   title:
-    en: The seeds belong to different clusters
+    en: The seed nodes belong to different clusters
     zh: 种子节点分属不同的集群
   confirmed_by:
     - sql: |
@@ -368,12 +368,12 @@ two-clusters:
       zh: 把该种子节点与应用的其他种子节点（OTHER_SEED）一起扫描。
       rcdoctor: scan {seed} {OTHER_SEED}
   fix:
-    - text: Give the application the nodes of one cluster only.
+    - text: Configure the application with seed nodes from one cluster only.
       zh: 只为应用配置同一个集群的节点。
 
 not-a-cluster:
   title:
-    en: A cluster client is talking to plain servers
+    en: A cluster client connects to servers that are not in cluster mode
     zh: 集群客户端连接的是普通服务器
   confirmed_by:
     - topology/member-not-in-cluster-mode
@@ -404,7 +404,7 @@ not-a-cluster:
 
 proxy-protocol:
   title:
-    en: A proxy sends a PROXY protocol header, which servers don't understand
+    en: A proxy sends a PROXY protocol header, which the server does not support
     zh: 代理发送了服务器不支持的 PROXY 协议头
   confirmed_by:
     - sql: |
@@ -427,7 +427,7 @@ proxy-protocol:
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
         HAVING MIN(COALESCE(result = 'ok', 0))
       source: "connect to {node}"
-      text: it answers commands
+      text: the server responds to commands
   check:
     - text: Look for send-proxy or send-proxy-v2 in HAProxy, or for proxy protocol in the load balancer.
       zh: 在 HAProxy 中查找 send-proxy 或 send-proxy-v2，或在负载均衡器中查找 proxy protocol。
@@ -437,7 +437,7 @@ proxy-protocol:
 
 wrong-port:
   title:
-    en: Another program answers at that port
+    en: A different service is listening on the port
     zh: 该端口上应答的是其他程序
   confirmed_by:
     - traffic/client-at-bus-port
@@ -457,7 +457,7 @@ wrong-port:
     - sql: |
         SELECT node, bus_port FROM node WHERE :address = host || ':' || bus_port
       source: "{node} CLUSTER NODES"
-      text: "{bus_port} is its bus port"
+      text: "{bus_port} is the node's cluster bus port"
   unlikely_if:
     - sql: |
         SELECT MIN(node) AS node, CAST(MAX(ms) AS INTEGER) AS ms
@@ -465,13 +465,13 @@ wrong-port:
         WHERE source = 'seed' AND (:address IS NULL OR :node IS NOT NULL)
         HAVING MIN(COALESCE(result = 'ok', 0))
       source: "connect to {node}"
-      text: it answers commands
+      text: the server responds to commands
   check:
     - text: Check that the application uses the client port, rather than the cluster bus port (10000 higher) or the port
         of an HTTP proxy.
       zh: 确认应用使用的是客户端端口，而不是集群总线端口（大 10000）或 HTTP 代理的端口。
   fix:
-    - text: Give the application the client port of the server.
+    - text: Configure the application to use the server's client port.
       zh: 为应用配置服务器的客户端端口。
 
 max-clients:
@@ -580,7 +580,7 @@ output-limit:
         SELECT node, host, output_bytes FROM client WHERE subscriptions > 0 AND output_bytes >= 64 << 10
         ORDER BY output_bytes DESC
       source: "{node} CLIENT LIST"
-      text: "a subscriber on {host} has not read {output_bytes:bytes}"
+      text: a subscriber on {host} has {output_bytes:bytes} of unread messages
     - sql: |
         SELECT node, value
         FROM config
@@ -656,8 +656,8 @@ client-closed:
 
 client-ports:
   title:
-    en: The machine of the application has run out of ports or file descriptors
-    zh: 应用所在的机器耗尽了端口或文件描述符
+    en: The application's host has run out of ports or file descriptors
+    zh: 应用所在的主机耗尽了端口或文件描述符
   confirmed_by: [clients/connection-churn]
   suggested_by: [clients/idle-connection-leak]
   check:
@@ -667,14 +667,14 @@ client-ports:
       where: local
       read_only: true
   fix:
-    - text: Keep connections open and reuse them, instead of making a client for each request.
+    - text: Keep connections open and reuse them, instead of creating a client for each request.
       zh: 保持并复用连接，不要为每个请求新建客户端。
   options: [pool]
 
 sentinel-trouble:
   for: replication
   title:
-    en: The Sentinels can't name a master that the application reaches
+    en: The Sentinels do not return a master address that the application can reach
     zh: Sentinel 给不出应用能访问的主节点
   confirmed_by:
     - sentinel/address-wrong
@@ -707,7 +707,7 @@ sentinel-trouble:
 sentinel-full:
   for: replication
   title:
-    en: A Sentinel has reached maxclients, not a server
+    en: A Sentinel, rather than a data node, has reached maxclients
     zh: 达到 maxclients 的是 Sentinel，而不是服务器
   confirmed_by:
     - sql: |

@@ -2,7 +2,7 @@
 
 stalling-command:
   title:
-    en: One command keeps all other clients waiting
+    en: One command blocks all other clients
     zh: 一个命令让其他客户端都在等待
   confirmed_by:
     - sql: |
@@ -27,8 +27,8 @@ stalling-command:
       text: "{stalls:plural(stall)}, the longest {worst_ms} ms"
   summary:
     en: >-
-      {node} stalls for {stall_ms} ms, {stalls:plural(time)} in {seconds} s: {command}{which_keys}{who}, {percent} % of
-      its busy time.
+      {node} stalled for {stall_ms} ms, {stalls:plural(time)} in {seconds} s. It spent {percent}% of its busy time on
+      {command}{which_keys}{who}.
     zh: "{node} 在 {seconds} 秒内停顿 {stalls} 次，每次 {stall_ms} 毫秒：{command}{which_keys}{who}，占繁忙时间的 {percent}%。"
   check: &again
     - text: Measure for longer while the problem occurs, as a user that may run CLIENT LIST and SLOWLOG and read keys.
@@ -38,10 +38,10 @@ stalling-command:
     - text: Change the client that sends {command}, so that each call does less work. A longer timeout in other clients
         only hides the problem.
       zh: 修改发送 {command} 的客户端，减少每次调用的工作量。加大其他客户端的超时只会掩盖问题。
-    - text: Use SCAN in place of KEYS.
+    - text: Use SCAN instead of KEYS.
       zh: 用 SCAN 代替 KEYS。
       if: command = KEYS
-    - text: Use UNLINK in place of DEL.
+    - text: Use UNLINK instead of DEL.
       zh: 用 UNLINK 代替 DEL。
       if: command = DEL
     - text: Read large collections in batches, with HSCAN, SSCAN or smaller ranges.
@@ -79,7 +79,8 @@ expiry-stalls:
       text: "{part}: {amount} ms; {stalls:plural(stall)}"
   summary:
     en: >-
-      {node} stalls for up to {worst_ms} ms: in {seconds} s {count:number} keys expired, {percent} % of its busy time.
+      {node} stalled for up to {worst_ms} ms. In {seconds} s, {count:number} keys expired, which took {percent}% of its
+      busy time.
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内{count:number} 个键过期，占繁忙时间的 {percent}%。"
   check: *again
   fix:
@@ -92,7 +93,7 @@ expiry-stalls:
 
 eviction-stalls:
   title:
-    en: Evicting keys takes the time
+    en: Key eviction stalls a node
     zh: 淘汰键占用了时间
   confirmed_by:
     - sql: |
@@ -107,8 +108,8 @@ eviction-stalls:
       text: "{part}: {amount} ms; {stalls:plural(stall)}"
   summary:
     en: >-
-      {node} stalls for up to {worst_ms} ms: in {seconds} s {count:number} keys were evicted, {percent} % of its busy
-      time.
+      {node} stalled for up to {worst_ms} ms. In {seconds} s, {count:number} keys were evicted, which took {percent}% of
+      its busy time.
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内{count:number} 个键被淘汰，占繁忙时间的 {percent}%。"
   check: *again
   fix:
@@ -118,7 +119,7 @@ eviction-stalls:
 
 fork-stalls:
   title:
-    en: Forks for saves stall a node
+    en: Forking for background saves stalls a node
     zh: 保存时的 fork 让节点停顿
   confirmed_by:
     - sql: |
@@ -133,8 +134,8 @@ fork-stalls:
       text: "{part}: {amount} ms; {stalls:plural(stall)}"
   summary:
     en: >-
-      {node} stalls for up to {worst_ms} ms: in {seconds} s it forked {count:plural(time)} to save, {percent} % of its
-      busy time.
+      {node} stalled for up to {worst_ms} ms. In {seconds} s, it forked {count:plural(time)} for background saves, which
+      took {percent}% of its busy time.
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内为了保存 fork 了 {count} 次，占繁忙时间的 {percent}%。"
   check: *again
   fix:
@@ -144,7 +145,7 @@ fork-stalls:
 
 fsync-stalls:
   title:
-    en: Writing the AOF takes the time
+    en: AOF writes stall a node
     zh: 写入 AOF 占用了时间
   confirmed_by:
     - sql: |
@@ -159,8 +160,8 @@ fsync-stalls:
       text: "{part}: {amount} ms; {stalls:plural(stall)}"
   summary:
     en: >-
-      {node} stalls for up to {worst_ms} ms: in {seconds} s it waited {amount:number} ms for the AOF, {percent} % of its
-      busy time.
+      {node} stalled for up to {worst_ms} ms. In {seconds} s, it waited {amount:number} ms for the AOF to be written
+      ({percent}% of its busy time).
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待 AOF {amount:number} 毫秒，占繁忙时间的 {percent}%。"
   check: *again
   fix:
@@ -187,7 +188,7 @@ cpu-limit:
       source: "PING to {node}"
       text: "{stalls:plural(stall)}, the longest {worst_ms} ms"
   summary:
-    en: "{node} stalls for up to {worst_ms} ms: its clients need more than its limit, {percent} % of one CPU."
+    en: "{node} stalled for up to {worst_ms} ms, because the load exceeds its CPU limit ({percent}% of one CPU)."
     zh: "{node} 最长停顿 {worst_ms} 毫秒：客户端的需求超过了它的限额，即单个 CPU 的 {percent}%。"
   check: *again
   fix:
@@ -196,7 +197,7 @@ cpu-limit:
 
 waiting-stalls:
   title:
-    en: A node stalls without working
+    en: A node stalls while waiting for CPU time, swap or the network
     zh: 节点停顿，却没有在工作
   confirmed_by:
     - sql: |
@@ -211,8 +212,8 @@ waiting-stalls:
       text: "{part}: {amount} ms; {stalls:plural(stall)}"
   summary:
     en: >-
-      {node} stalls for up to {worst_ms} ms: in {seconds} s it was waiting for a CPU, for swap or for the network,
-      {percent} % of its busy time.
+      {node} stalled for up to {worst_ms} ms. Over {seconds} s, it spent {percent}% of its busy time waiting for a CPU,
+      for swap or for the network.
     zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内它在等待 CPU、换页或网络，占繁忙时间的 {percent}%。"
   check: *again
   fix:
@@ -236,8 +237,7 @@ large-replies:
       source: "{node} INFO stats"
       text: "{amount:bytes} sent"
   summary:
-    en: >-
-      {node} sends {rate:bytes} a second in large replies: {what}{which_keys}{who}, {percent} % of its output.
+    en: "{node} sends {rate:bytes} per second ({percent}% of its output) in large replies to {what}{which_keys}{who}."
     zh: "{node} 每秒发出 {rate:bytes} 的大应答：{what}{which_keys}{who}，占输出的 {percent}%。"
   check: *again
   fix:
@@ -249,7 +249,7 @@ large-replies:
 
 costly-command:
   title:
-    en: One costly command takes much of the time
+    en: One expensive command uses a large share of a node's time
     zh: 一个高开销的命令占用了大量时间
   confirmed_by:
     - sql: |
@@ -263,8 +263,8 @@ costly-command:
       text: "{command}: {count:plural(call)}, {amount} ms"
   summary:
     en: >-
-      {node} spends {percent} % of its busy time on {command}{which_keys}{who}: {rate:plural(call)} a second
-      in all, {microseconds:number} µs on average.
+      {node} spends {percent}% of its busy time on {command}{which_keys}{who}. In total, there are {rate:plural(call)}
+      per second, averaging {microseconds:number} µs each.
     zh: "{node} 把 {percent}% 的繁忙时间花在 {command}{which_keys} 上{who}：每秒共 {rate:number} 次，平均 {microseconds:number} 微秒。"
   check: *again
   fix:
@@ -288,7 +288,8 @@ connection-flood:
       text: "{amount:number} new connections"
   summary:
     en: >-
-      {node} accepts {rate:number} new connections a second{who}; each costs more than a command.
+      {node} accepts {rate:number} new connections per second{who}. Opening a connection costs more than running a
+      command.
     zh: "{node} 每秒接受 {rate:number} 个新连接{who}；建立连接比执行命令更费时。"
   check: *again
   fix:
@@ -299,7 +300,7 @@ connection-flood:
 
 saturated:
   title:
-    en: Ordinary commands take all the time of a node
+    en: A node is saturated by a high rate of ordinary commands
     zh: 普通命令占满了节点的时间
   confirmed_by:
     - sql: |
@@ -312,7 +313,8 @@ saturated:
       text: "{command}: {count:plural(call)}, {amount} ms"
   summary:
     en: >-
-      {node} is {busy} % busy with {rate:number} commands a second; most of their time goes to {command}{who}.
+      {node} is {busy}% busy with {rate:number} commands per second. The command that takes the most time is
+      {command}{who}.
     zh: "{node} 每秒处理 {rate:number} 个命令，繁忙程度 {busy}%；其中最耗时的是 {command}{who}。"
   check: *again
   fix:
@@ -323,7 +325,7 @@ saturated:
 
 buffers-take-memory:
   title:
-    en: A client does not read what is sent to it
+    en: A client does not read its replies, so its buffers fill the memory
     zh: 某个客户端不读取发给它的数据
   confirmed_by:
     - sql: |
@@ -334,10 +336,9 @@ buffers-take-memory:
         WHERE s.part = 'buffers' AND s.percent >= 25 AND s.amount >= 4 << 20
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"
-      text: "{amount:bytes} in its buffers"
+      text: "{amount:bytes} in the buffers of one client"
   summary:
-    en: >-
-      {node} holds {amount:bytes} in the buffers of one client{who}: {percent} % of its memory{time_left}.
+    en: "{node} uses {amount:bytes} ({percent}% of its memory) for the buffers of one client{who}{time_left}."
     zh: "{node} 为一个客户端的缓冲区占用了 {amount:bytes}{who}：占内存的 {percent}%{time_left}。"
   check: *again
   fix:
@@ -347,7 +348,7 @@ buffers-take-memory:
 
 keys-take-memory:
   title:
-    en: One kind of key takes the memory
+    en: Keys with the same name pattern use a large share of the memory
     zh: 一类键占用了内存
   confirmed_by:
     - sql: |
@@ -358,18 +359,20 @@ keys-take-memory:
         WHERE s.part = 'keys' AND s.percent >= 40
           AND (m.limit_bytes > 0 AND m.used_bytes * 5 > m.limit_bytes * 4 OR g.per_minute * 20 > m.used_bytes)
         ORDER BY m.used_bytes * 100 / MAX(m.limit_bytes, m.used_bytes) DESC, s.amount DESC
-      source: "{node} SCAN, a sample"
+      source: "{node} SCAN sample"
       text: "about {count:plural(key)}, {amount:bytes}"
   suggested_by:
     - sql: |
         SELECT s.* FROM load_share AS s
         WHERE s.resource = 'memory' AND s.part = 'rest' AND s.percent >= 60 AND s.amount >= 16 << 20
-      source: "{node} SCAN, a sample"
-      text: "{percent} % of the memory is not in the sample, as with a few huge keys; rcdoctor keys finds them"
+      source: "{node} SCAN sample"
+      text: >-
+        the sample does not account for {percent}% of the memory, which suggests a few huge keys (find them with
+        rcdoctor keys)
   summary:
     en: >-
-      {node} has {percent} % of its memory in about {count:plural(key)} of one pattern{which_keys}{who};
-      {expiring_percent} % of them have a TTL{time_left}.
+      {node} uses {percent}% of its memory for about {count:plural(key)} with the same name pattern{which_keys}{who}. Of
+      these keys, {expiring_percent}% have a TTL{time_left}.
     zh: "{node} 的内存有 {percent}% 被约 {count:number} 个同一模式的键{which_keys}占用{who}；其中 {expiring_percent}% 有 TTL{time_left}。"
   check: *again
   fix:
@@ -381,7 +384,7 @@ keys-take-memory:
 
 connections-leak:
   title:
-    en: One client keeps adding connections
+    en: One client keeps opening more connections
     zh: 某个客户端在不断增加连接
   confirmed_by:
     - sql: |
@@ -393,9 +396,9 @@ connections-leak:
         WHERE s.part = 'growth' AND s.amount >= 10 AND (l.connected * 2 > l.limit_clients OR g.seconds_left < 3600)
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"
-      text: "{count:number} connections, {amount:number} more than {seconds} s before"
+      text: "{count:number} connections, up by {amount:number} in {seconds} s"
   summary:
-    en: "{node} gained {amount:number} connections in {seconds} s{who}, and allows {maximum:number} in all{time_left}."
+    en: "{node} gained {amount:number} connections in {seconds} s{who}. Its maxclients is {maximum:number}{time_left}."
     zh: "{node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}，总共允许 {maximum:number} 个{time_left}。"
   check: *again
   fix:
@@ -417,19 +420,21 @@ connections-held:
           AND (s.amount * 2 > l.limit_clients OR g.seconds_left < 3600)
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"
-      text: "{amount:number} connections, {percent} % of all"
+      text: "{amount:number} connections, {percent}% of the total"
   summary:
     en: >-
-      {node} has {amount:number} connections of one client{who}, and allows {maximum:number} in all{time_left}.
+      {node} has {amount:number} connections that belong to one client{who}. Its maxclients is
+      {maximum:number}{time_left}.
     zh: "{node} 有 {amount:number} 个连接属于同一个客户端{who}，总共允许 {maximum:number} 个{time_left}。"
   check: *again
   fix:
-    - text: "That client leaks connections, or its pool is too large: close them after use, and limit the pool."
+    - text: >-
+        The client leaks connections, or its pool is too large. Close connections after use, and limit the pool size.
       zh: 该客户端泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
 
 queue-unread:
   title:
-    en: Nobody takes jobs from a queue
+    en: No worker consumes the jobs in a queue
     zh: 没有人从队列中取任务
   confirmed_by:
     - sql: |
@@ -441,9 +446,9 @@ queue-unread:
   suggested_by:
     - sql: |
         SELECT q.*, 1 AS has_keys, CASE
-          WHEN q.consumed = 0 THEN 'nothing was taken from it'
-          WHEN q.unaccounted IS NULL THEN 'the pops are unknown: INFO commandstats was reset or could not be read'
-          ELSE 'these calls are unaccounted for, and may have taken from it: ' || q.unaccounted END AS pops
+          WHEN q.consumed = 0 THEN 'no entries were consumed'
+          WHEN q.unaccounted IS NULL THEN 'consumption is unknown, because INFO commandstats was reset or could not be read'
+          ELSE 'these unattributed calls may have consumed entries: ' || q.unaccounted END AS pops
         FROM queue AS q
         WHERE q.consumed IS NOT 1 AND q.kind = 'list'
         ORDER BY q.growth DESC, q.length DESC
@@ -451,8 +456,8 @@ queue-unread:
       text: "a list{which_keys} of {length:number} entries grew by {growth:number} in {seconds} s; {pops}"
   summary:
     en: >-
-      {node} has a {kind}{which_keys} in database {database} that nobody consumes: {length:number} entries,
-      {growth:number} more in {seconds} s, and none taken.
+      A {kind}{which_keys} in database {database} on {node} is not being consumed. It grew by {growth:number} to
+      {length:number} entries in {seconds} s.
     zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 无人消费：{length:number} 项，\
       {seconds} 秒内增加 {growth:number} 项，没有一项被取走。"
   check: *again
@@ -482,8 +487,8 @@ queue-grows:
       text: "a list{which_keys} of {length:number} entries grew by {growth:number} in {seconds} s"
   summary:
     en: >-
-      {node} has a {kind}{which_keys} in database {database} that grows although it is consumed: {length:number}
-      entries, {growth:number} more in {seconds} s.
+      A {kind}{which_keys} in database {database} on {node} is filled faster than it is consumed. It grew by
+      {growth:number} to {length:number} entries in {seconds} s.
     zh: "{node} 的数据库 {database} 中有一个 {kind}{which_keys} 虽然有人消费，却仍在增长：{length:number} 项，\
       {seconds} 秒内增加 {growth:number} 项。"
   check: *again
@@ -511,8 +516,8 @@ group-unread:
       text: *unread
   summary:
     en: >-
-      {node} has a stream{which_keys} in database {database} with a group{which_group} that reads nothing:
-      {growth:plural(new entry|new entries)} in {seconds} s, and none delivered.
+      A consumer group{which_group} is not reading its stream{which_keys} in database {database} on {node}. In {seconds}
+      s, {growth:plural(new entry|new entries)} arrived and none were delivered.
     zh: "{node} 的数据库 {database} 中，流{which_keys} 的一个消费者组{which_group} 没有读取：\
       {seconds} 秒内新增 {growth:number} 项，没有一项被投递。"
   check: *again
@@ -524,7 +529,7 @@ group-unread:
 
 group-unacknowledged:
   title:
-    en: A consumer group reads entries and does not acknowledge them
+    en: A consumer group reads entries but does not acknowledge them
     zh: 消费者组读取了条目却不确认
   confirmed_by:
     - sql: |
@@ -543,8 +548,9 @@ group-unacknowledged:
       text: *unacknowledged
   summary:
     en: >-
-      {node} has a stream{which_keys} in database {database} with a group{which_group} that reads and does not
-      acknowledge: {pending:number} entries are pending, the oldest for at least {unacknowledged_seconds:duration}.
+      A consumer group{which_group} reads its stream{which_keys} in database {database} on {node}, but does not
+      acknowledge the entries. {pending:number} entries are pending, the oldest for at least
+      {unacknowledged_seconds:duration}.
     zh: "{node} 的数据库 {database} 中，流{which_keys} 的一个消费者组{which_group} 只读取不确认：\
       {pending:number} 项待确认，最早的至少已有 {unacknowledged_seconds:duration}。"
   check: *again
@@ -556,7 +562,7 @@ group-unacknowledged:
 
 consumer-dead:
   title:
-    en: A consumer has stopped, and nobody claims its pending entries
+    en: A consumer has stopped, and no other consumer claims its pending entries
     zh: 某个消费者已停止，它的待确认条目无人认领
   confirmed_by:
     - sql: |
@@ -576,8 +582,8 @@ consumer-dead:
       text: *held
   summary:
     en: >-
-      {node} has a stream{which_keys} in database {database} with a group{which_group} in which a consumer has stopped:
-      it has held {held:plural(entry|entries)} for up to {held_seconds:duration}.
+      A consumer in a group{which_group} has stopped reading its stream{which_keys} in database {database} on {node}.
+      The consumer has left {held:plural(entry|entries)} pending for up to {held_seconds:duration}.
     zh: "{node} 的数据库 {database} 中，流{which_keys} 的消费者组{which_group} 有一个消费者已停止：\
       它持有 {held:number} 项，最长已有 {held_seconds:duration}。"
   check: *again
@@ -602,9 +608,9 @@ subscriber-behind:
         HAVING s.amount >= earlier + (64 << 10)
         ORDER BY s.amount DESC
       source: "{node} CLIENT LIST"
-      text: "{earlier:bytes} in its buffers before the measurement, {amount:bytes} after it"
+      text: the client's buffers grew from {earlier:bytes} to {amount:bytes} during the measurement
   summary:
-    en: "{node} holds {amount:bytes} of messages that a subscriber has not read{who}, and its buffer grows."
+    en: "{node} holds {amount:bytes} of unread messages for one subscriber{who}. The buffer is still growing."
     zh: "{node} 积压了 {amount:bytes} 订阅者尚未读取的消息{who}，缓冲区还在增长。"
   check: *again
   fix:

@@ -1,9 +1,9 @@
 # Passwords, users and permissions.
-# ACL LOG lists the refusals of all clients. Unless the user is known, it confirms only if all are of one user.
+# ACL LOG lists the refusals of all clients. Unless the user is known, all entries must be for the same user.
 
 wrong-password:
   title:
-    en: The application sends a wrong password
+    en: The application sends the wrong password
     zh: 应用发送的密码错误
   confirmed_by:
     - sql: |
@@ -19,7 +19,7 @@ wrong-password:
             AND v.password_no IS NOT u.password_no)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: "reason=auth, user {user}, from {client}, {count:plural(time)}, last {ago:duration} ago"
+      text: reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago
   suggested_by:
     - sql: |
         SELECT l.node AS node, l.user AS user, l.client_host AS client, l.count AS count,
@@ -31,7 +31,7 @@ wrong-password:
             AND o.age_seconds < l.age_seconds AND o.user <> l.user)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: "reason=auth, user {user}, from {client}, {count:plural(time)}, last {ago:duration} ago"
+      text: reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago
     - sql: |
         SELECT node, COALESCE(detail, state) AS detail FROM node WHERE state = 'wrong_password'
       source: "connect to {node}"
@@ -52,7 +52,7 @@ wrong-password:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: "no WRONGPASS since the start on {nodes:plural(node)}"
+      text: no WRONGPASS since startup on {nodes:plural(node)}
   check:
     - text: "Try to authenticate with the application's user name (APP_USER) and password. In a URI, characters such as
         @, : and # must be percent-encoded."
@@ -90,8 +90,8 @@ user-missing:
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
       text: >-
-        reason=auth, user {user}, from {client}, {count:plural(time)}, last {ago:duration} ago; ACL LIST has no such
-        user that is on
+        reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago; the user is
+        missing or disabled in ACL LIST
   suggested_by:
     - auth/acl-not-persisted
     - sql: |
@@ -104,8 +104,8 @@ user-missing:
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
       text: >-
-        reason=auth, user {user}, from {client}, {count:plural(time)}, last {ago:duration} ago; ACL LIST has no such
-        user that is on
+        reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago; the user is
+        missing or disabled in ACL LIST
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -113,14 +113,14 @@ user-missing:
         LEFT JOIN acl_user AS u ON u.node = n.node AND u.user = :user AND u.origin = 'live'
         HAVING MIN(n.state = 'answered' AND COALESCE(u.is_on = 1, 0))
       source: ACL LIST
-      text: "user {user} is on on {nodes:plural(node)}"
+      text: user {user} is enabled on {nodes:plural(node)}
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: "no WRONGPASS since the start on {nodes:plural(node)}"
+      text: no WRONGPASS since startup on {nodes:plural(node)}
   check:
     - text: Check that the user exists on every node. Users are not replicated.
       zh: 确认每个节点上都有该用户。用户不会被复制。
@@ -148,7 +148,7 @@ password-as-user:
             AND o.user <> l.user)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: "reason=auth, a password as user name, from {client}, {count:plural(time)}, last {ago:duration} ago"
+      text: reason=auth, a password as user name, from {client}, {count:plural(time)}, most recently {ago:duration} ago
   suggested_by:
     - sql: |
         SELECT l.node AS node, l.client_host AS client, l.count AS count, CAST(l.age_seconds AS INTEGER) AS ago
@@ -156,7 +156,7 @@ password-as-user:
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = '<secret>'
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: "reason=auth, a password as user name, from {client}, {count:plural(time)}, last {ago:duration} ago"
+      text: reason=auth, a password as user name, from {client}, {count:plural(time)}, most recently {ago:duration} ago
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -164,9 +164,9 @@ password-as-user:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: "no WRONGPASS since the start on {nodes:plural(node)}"
+      text: no WRONGPASS since startup on {nodes:plural(node)}
   check:
-    - text: "Look at the application's URI: in redis://PASSWORD@HOST, many libraries take the password for a user name."
+    - text: Check the application's URI. In redis://PASSWORD@HOST, many libraries treat the password as a user name.
       zh: 查看应用的 URI：写成 redis://PASSWORD@HOST 时，很多客户端库会把密码当作用户名。
   fix:
     - text: "Put a colon before the password in the URI: redis://:PASSWORD@HOST. Anyone who can read ACL LOG can see
@@ -176,7 +176,7 @@ password-as-user:
 
 no-password:
   title:
-    en: The server requires a password, and the application sends none
+    en: The server requires a password, but the application does not send one
     zh: 服务器要求密码，而应用没有发送
   suggested_by:
     - sql: |
@@ -204,7 +204,7 @@ no-password:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOAUTH'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: "no NOAUTH since the start on {nodes:plural(node)}"
+      text: no NOAUTH since startup on {nodes:plural(node)}
   check:
     - text: Check whether the password is set for all nodes of the client, not only in the URI of the seed.
       zh: 确认密码对客户端连接的所有节点都生效，而不只是写在种子节点的 URI 中。
@@ -235,7 +235,7 @@ password-differs:
             AND o.age_seconds < 600)
         GROUP BY l.node, l.user
       source: "{node} ACL LOG, ACL LIST"
-      text: "user {user} was refused {ago:duration} ago, and has other passwords there than on {other}"
+      text: user {user} was rejected {ago:duration} ago, and has different passwords on this node and on {other}
   suggested_by: [auth/acl-users-drift, auth/password-not-persisted]
   unlikely_if:
     - sql: |
@@ -257,7 +257,7 @@ password-differs:
 
 password-not-set:
   title:
-    en: The application sends a password, and the server has none
+    en: The application sends a password, but no password is set on the server
     zh: 应用发送了密码，而服务器没有设置密码
   suggested_by:
     - sql: |
@@ -292,7 +292,7 @@ password-not-set:
 
 permission-missing:
   title:
-    en: The user of the application lacks a permission
+    en: The application's ACL user lacks a permission
     zh: 应用的用户缺少权限
   confirmed_by:
     - clients/user-cannot-start
@@ -315,7 +315,7 @@ permission-missing:
           AND (o.object IS :command OR r.object IS NOT :command OR :command IS NULL))
         ORDER BY r.object IS NOT :command, r.age
       source: "{node} ACL LOG"
-      text: "user {user} was refused a {reason}{object}, last {ago:duration} ago"
+      text: user {user} was denied access to a {reason}{object}, most recently {ago:duration} ago
   suggested_by:
     - clients/rights-missing
     - auth/acl-users-drift
@@ -325,7 +325,7 @@ permission-missing:
         WHERE reason <> 'auth' AND age_seconds < 600 AND :error = 'NOPERM' AND user = COALESCE(:user, user)
         ORDER BY age_seconds
       source: "{node} ACL LOG"
-      text: "user {user} was refused a {reason}, last {ago:duration} ago"
+      text: user {user} was denied access to a {reason}, most recently {ago:duration} ago
   ruled_out_by:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -333,7 +333,7 @@ permission-missing:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOPERM'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: "no NOPERM since the start on {nodes:plural(node)}"
+      text: no NOPERM since startup on {nodes:plural(node)}
   check:
     - text: Check what was refused, or repeat this command with the options --as-user and --library.
       zh: 查看被拒绝的操作，或加上 --as-user 和 --library 选项重新运行本命令。
@@ -401,7 +401,7 @@ protected-mode:
       source: INFO
       text: "rejected_connections:0 on {nodes:plural(node)}"
   check:
-    - text: From the application's host, check whether the server answers DENIED.
+    - text: From the application's host, check whether the server replies with DENIED.
       zh: 在应用所在的主机上查看服务器是否返回 DENIED。
       run: PING
   fix:

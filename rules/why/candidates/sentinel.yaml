@@ -1,7 +1,7 @@
 sentinel-majority:
   for: replication
   title:
-    en: Too few of the known Sentinels can vote
+    en: Too few Sentinels are available to vote for a failover
     zh: 已知的 Sentinel 中能投票的太少
   confirmed_by:
     - sentinel/quorum-unreachable
@@ -25,7 +25,7 @@ sentinel-majority:
 sentinel-no-replica:
   for: replication
   title:
-    en: The Sentinels have no replica that they may promote
+    en: The Sentinels have no replica that is eligible for promotion
     zh: Sentinel 没有可以提升的从节点
   confirmed_by:
     - sentinel/no-replica-to-promote
@@ -43,8 +43,8 @@ sentinel-no-replica:
 sentinel-refused:
   for: replication
   title:
-    en: A server refuses the login or the commands of the Sentinels
-    zh: 服务器拒绝 Sentinel 的登录或命令
+    en: A server rejects the Sentinels' credentials or commands
+    zh: 服务器拒绝 Sentinel 的认证或命令
   confirmed_by:
     - sentinel/login-refused
     - sentinel/commands-refused
@@ -58,7 +58,7 @@ sentinel-refused:
 sentinel-stalls:
   for: replication
   title:
-    en: A Sentinel stalls, and takes no action (TILT)
+    en: A Sentinel has stalled and entered TILT mode, so it takes no action
     zh: Sentinel 出现停顿，不采取任何行动（TILT）
   confirmed_by:
     - sentinel/tilt
@@ -72,7 +72,7 @@ sentinel-stalls:
 sentinel-impatient:
   for: replication
   title:
-    en: down-after-milliseconds is shorter than the pauses of the master
+    en: The master stalls for longer than down-after-milliseconds
     zh: down-after-milliseconds 比主节点的停顿还短
   confirmed_by:
     - sentinel/down-after-too-short

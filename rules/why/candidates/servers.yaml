@@ -2,7 +2,7 @@
 
 node-frozen:
   title:
-    en: A node accepts connections and does not answer
+    en: A node accepts connections but does not respond
     zh: 节点接受连接但不应答
   about_address: true
   confirmed_by: [topology/node-unresponsive, host/process-stopped, clients/clients-paused, replication/failover-hangs]
@@ -10,7 +10,7 @@ node-frozen:
     - sql: |
         SELECT COUNT(*) AS nodes FROM node HAVING MIN(state = 'answered')
       source: connect
-      text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
+      text: every known node responds ({nodes:plural(node)})
   check:
     - text: Check whether the server process is stopped, swapping or waiting for the disk.
       zh: 查看服务器进程是否被暂停、正在换页或等待磁盘。
@@ -19,7 +19,7 @@ node-frozen:
 
 node-pauses:
   title:
-    en: A node pauses for longer than the client waits
+    en: A node stalls for longer than the client's timeout
     zh: 节点的停顿时间超过了客户端的等待时间
   measured: true
   confirmed_by:
@@ -54,7 +54,7 @@ node-pauses:
 
 slow-command:
   title:
-    en: A slow command keeps all other clients waiting
+    en: A slow command blocks all other clients
     zh: 慢命令让其他客户端都在等待
   measured: true
   confirmed_by:
@@ -97,17 +97,17 @@ slow-command:
       zh: 把慢日志中的记录与出错时间比较。
       run: SLOWLOG GET 20
   remaining_check: &measure
-    - text: Measure while the error occurs, to see which command and client take the time.
+    - text: Measure while the error occurs, to see which command and client are responsible.
       zh: 在出错期间测量，查看是哪个命令和客户端占用了时间。
       rcdoctor: why slow {seed} --for 60s
   fix:
     - text: Change the client that sends {command}, so that each call does less work. A longer timeout in other clients
         only hides the problem.
       zh: 修改发送 {command} 的客户端，减少每次调用的工作量。加大其他客户端的超时只会掩盖问题。
-    - text: Use SCAN in place of KEYS.
+    - text: Use SCAN instead of KEYS.
       zh: 用 SCAN 代替 KEYS。
       if: command = KEYS
-    - text: Use UNLINK in place of DEL.
+    - text: Use UNLINK instead of DEL.
       zh: 用 UNLINK 代替 DEL。
       if: command = DEL
     - text: Read large collections in batches, with HSCAN, SSCAN or smaller ranges.
@@ -138,16 +138,16 @@ script-busy:
     - sql: |
         SELECT COUNT(*) AS nodes FROM node HAVING MIN(state = 'answered')
       source: connect
-      text: "{nodes:plural(node answers|nodes answer)}, and no other is listed"
+      text: every known node responds ({nodes:plural(node)})
   check:
-    - text: Check whether the node answers BUSY.
+    - text: Check whether the node replies with BUSY.
       zh: 查看节点是否返回 BUSY。
       run: PING
   remaining_check: *measure
 
 overloaded:
   title:
-    en: A node has more work than it can do
+    en: A node is overloaded
     zh: 节点的负载超过了它的处理能力
   measured: true
   confirmed_by: [clients/cpu-saturated, traffic/accept-queue-full]
@@ -199,7 +199,7 @@ blocking-command:
 
 client-busy:
   title:
-    en: The application itself is too busy to read the reply, or waits too briefly
+    en: The application is too busy to read the reply, or its timeout is too short
     zh: 应用自身太忙而来不及读取应答，或等待时间太短
   suggested_by: [traffic/client-gives-up, traffic/slow-reader]
   check:
@@ -212,7 +212,7 @@ client-busy:
 
 loading:
   title:
-    en: A node is loading its data, after a start or a full sync
+    en: A node is loading its dataset after a restart or a full sync
     zh: 节点正在加载数据（启动或全量同步之后）
   confirmed_by:
     - persistence/loading-long
@@ -252,7 +252,7 @@ loading:
 
 memory-full:
   title:
-    en: A node has reached maxmemory, and can't evict
+    en: A node has reached maxmemory and can't evict keys
     zh: 节点已达到 maxmemory 且无法淘汰键
   confirmed_by:
     - memory/oom-noeviction
@@ -298,7 +298,7 @@ memory-full:
 
 memory-wasted:
   title:
-    en: A few keys, buffers or scripts take much of the memory
+    en: A few keys, buffers or scripts use a large share of the memory
     zh: 少数键、缓冲区或脚本占用了大量内存
   confirmed_by:
     - memory/client-buffers-heavy
@@ -327,8 +327,8 @@ memory-wasted:
 
 machine-memory:
   title:
-    en: The machine has too little memory
-    zh: 机器内存不足
+    en: The host has too little memory
+    zh: 主机内存不足
   confirmed_by: [host/killed-for-memory, memory/swapped-out, memory/maxmemory-over-ram, memory/maxmemory-unset]
   suggested_by: [memory/cow-oom-risk, host/overcommit-off]
   check:
@@ -360,7 +360,7 @@ save-fails:
         LEFT JOIN persistence AS p ON p.node = n.node
         HAVING MIN(n.state = 'answered' AND COALESCE(p.save_status = 'ok' AND p.aof_write_status = 'ok', 0))
       source: INFO persistence
-      text: "the last RDB and AOF writes are ok on {nodes:plural(node)}"
+      text: the last RDB and AOF writes succeeded on {nodes:plural(node)}
   check:
     - text: Look in the server's log for the cause, such as a full disk, an unwritable directory or a failed fork.
       zh: 在服务器日志中查找原因，例如磁盘已满、目录不可写或 fork 失败。
@@ -390,11 +390,11 @@ writes-to-replica:
       source: "{node} INFO replication"
       text: "role:slave"
   check:
-    - text: Check that the address that the application uses leads to the master, even after a failover.
+    - text: Check that the address in the application points to the master, even after a failover.
       zh: 确认应用所用的地址指向主节点，故障转移之后也是如此。
       run: ROLE
   remaining_check:
-    - text: Check whether the address that the application uses leads to the master, even after a failover.
+    - text: Check whether the address in the application points to the master, even after a failover.
       zh: 查看应用所用的地址是否指向主节点，故障转移之后也是如此。
   fix:
     - text: Send writes to the master by using a Sentinel or cluster client, or an address that follows the master.
@@ -434,8 +434,8 @@ min-replicas:
 
 replica-login:
   title:
-    en: A replica can't log in to its master
-    zh: 从节点无法登录主节点
+    en: A replica can't authenticate to its master
+    zh: 从节点无法通过主节点的认证
   confirmed_by: [replication/masterauth-missing, replication/masterauth-wrong, replication/replication-user-noperm]
   suggested_by: [replication/masterauth-latent, config/masterauth-missing-in-file]
   ruled_out_by:
@@ -482,7 +482,7 @@ sync-fails:
 
 link-down:
   title:
-    en: A replica has lost its master
+    en: A replica has lost the connection to its master
     zh: 从节点与主节点断开了
   confirmed_by:
     - replication/replication-link-down
@@ -507,7 +507,7 @@ link-down:
 
 replica-lags:
   title:
-    en: A replica applies writes more slowly than they come
+    en: A replica can't keep up with its master's writes
     zh: 从节点应用写入的速度跟不上
   confirmed_by: [replication/replica-lagging, replication/copy-differs]
   check:
@@ -522,7 +522,7 @@ replica-lags:
 
 evicted:
   title:
-    en: Keys were evicted to make room
+    en: Keys were evicted to free memory
     zh: 键为腾出内存而被淘汰
   confirmed_by:
     - memory/evictions-running
@@ -550,14 +550,14 @@ evicted:
 
 flushed:
   title:
-    en: Somebody ran FLUSHALL or FLUSHDB
+    en: A client ran FLUSHALL or FLUSHDB
     zh: 有人执行了 FLUSHALL 或 FLUSHDB
   suggested_by:
     - auth/save-path-hijacked
     - sql: |
         SELECT node, command, calls FROM command_stat WHERE command IN ('flushall', 'flushdb') AND calls > 0
       source: "{node} INFO commandstats"
-      text: "{command}: {calls:plural(call)} since the start"
+      text: "{command}: {calls:plural(call)} since startup"
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -567,7 +567,7 @@ flushed:
           command_stat AS o), 0))
           AND NOT EXISTS (SELECT 1 FROM command_stat AS r WHERE r.command = 'config|resetstat')
       source: INFO commandstats
-      text: "no flush since the start on {nodes:plural(node)}"
+      text: no flush since startup on {nodes:plural(node)}
   check:
     - text: Look for cmdstat_flushall and cmdstat_flushdb.
       zh: 查找 cmdstat_flushall 和 cmdstat_flushdb。
@@ -588,14 +588,16 @@ restarted-empty:
     - persistence/dump-not-loaded
     - replication/only-copy
     - slots/wrong-data-file
-    # A new id alone loses nothing: the node may have its keys, or a replica may.
+    # A new node ID alone loses nothing: the node may have its keys, or a replica may.
     - sql: |
         SELECT n.node AS node, s.slot_count AS slots
         FROM ghost_member AS g
         JOIN shard AS s ON s.master_id = g.id AND s.slot_count > 0 AND s.live_replicas = 0
         JOIN node AS n ON n.known_nodes = 1 AND n.keys = 0 AND (g.new_id = n.id OR g.address IS NULL)
       source: "{node} INFO and CLUSTER NODES"
-      text: "a new id and no keys; the old id has {slots:plural(slot)} and no live replica"
+      text: >-
+        the node has a new node ID and no keys, while the old ID still owns {slots:plural(slot)} and has no running
+        replica
   suggested_by:
     - replication/master-restart-wipes-replicas
     - sql: |
@@ -663,7 +665,9 @@ keys-elsewhere:
 
 replica-names-other-master:
   title:
-    en: The replica follows another master, or names its master by host name and the Sentinel by address
+    en: >-
+      The replica's master_host differs from the address that Sentinel monitors (another master, or a host name instead
+      of an IP address)
     zh: 从节点跟随着另一个主节点，或者它用主机名指代主节点而 Sentinel 用的是地址
   suggested_by: [sentinel/two-groups, sentinel/masters-differ]
   check:

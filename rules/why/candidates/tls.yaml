@@ -2,7 +2,7 @@
 
 client-certificate:
   title:
-    en: The server requires a client certificate, and the application has none that it trusts
+    en: The server requires a trusted client certificate, but the application does not present one
     zh: 服务器要求客户端证书，而应用没有它信任的证书
   suggested_by:
     - sql: |
@@ -28,7 +28,7 @@ client-certificate:
         HAVING MIN(COALESCE(r.result IN ('ok', 'no_password', 'wrong_password', 'max_clients') AND r.addresses IS NULL
           AND (n.tls_port IS NULL OR :address = r.node), 0))
       source: "connect to {node}"
-      text: it answers without TLS
+      text: the server responds without TLS
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -47,14 +47,14 @@ client-certificate:
 
 plain-to-tls:
   title:
-    en: The port speaks TLS, and the application does not
+    en: The application connects to a TLS port without TLS
     zh: 端口使用 TLS，而应用没有
   suggested_by:
     - auth/clients-fail-tls
     - sql: |
         SELECT node FROM client_route WHERE source = 'seed' AND (addresses IS NOT NULL OR result = 'tls_only')
       source: "connect to {node}"
-      text: it speaks TLS only
+      text: the port accepts only TLS connections
   ruled_out_by:
     - *no_tls
   check:
@@ -64,7 +64,7 @@ plain-to-tls:
 
 tls-to-plain:
   title:
-    en: The application speaks TLS, and the port does not
+    en: The application uses TLS on a plaintext port
     zh: 应用使用 TLS，而端口没有
   confirmed_by:
     - sql: |
@@ -74,7 +74,7 @@ tls-to-plain:
           AND addresses IS NULL
           AND (:address = node OR node NOT IN (SELECT n.node FROM node AS n WHERE n.tls_port IS NOT NULL))
       source: "connect to {node}"
-      text: it answers without TLS
+      text: the server responds without TLS
   suggested_by:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
@@ -90,19 +90,20 @@ tls-to-plain:
           AND (:address = node OR node NOT IN (SELECT n.node FROM node AS n WHERE n.plain_port IS NOT NULL))
         HAVING MIN(COALESCE(addresses IS NOT NULL OR result = 'tls_only', 0))
       source: "connect to {node}"
-      text: it speaks TLS
+      text: the port accepts TLS connections
   check:
-    - text: If the application uses TLS or a rediss:// URI, disable TLS or connect to the tls-port. A plaintext port
-        never answers the handshake.
+    - text: >-
+        If the application uses TLS or a rediss:// URI, disable TLS or connect to the tls-port. A plaintext port never
+        responds to the handshake.
       zh: 如果应用启用了 TLS 或使用 rediss:// URI，请关闭它或改用 tls-port：明文端口不会应答握手。
   fix:
-    - text: Turn TLS off in the application (redis:// in place of rediss://), or give it the tls-port of the server.
+    - text: Disable TLS in the application (redis:// instead of rediss://), or connect to the server's tls-port.
       zh: 在应用中关闭 TLS（用 redis:// 代替 rediss://），或改用服务器的 tls-port。
   options: [tls]
 
 certificate-name:
   title:
-    en: A certificate lacks the host that the client dials
+    en: A certificate is not valid for the host that the client connects to
     zh: 证书中没有客户端所连接的主机
   confirmed_by:
     - auth/certificate-lacks-name
@@ -111,12 +112,12 @@ certificate-name:
         FROM client_route
         WHERE certificate_fits = 0 AND :symptom = 'certificate-name'
       source: "certificate of {node}"
-      text: "it is for {addresses}, not for {endpoint}"
+      text: valid for {addresses}, but not for {endpoint}
   suggested_by:
     - sql: |
         SELECT node, endpoint, addresses FROM client_route WHERE certificate_fits = 0
       source: "certificate of {node}"
-      text: "it is for {addresses}, not for {endpoint}"
+      text: valid for {addresses}, but not for {endpoint}
   ruled_out_by:
     - *no_tls
     - sql: |
@@ -125,7 +126,7 @@ certificate-name:
         WHERE :host IS NULL OR :host IN (SELECT r.endpoint FROM client_route AS r)
         HAVING MIN(COALESCE(certificate_fits, 0))
       source: certificates
-      text: "those of {nodes:plural(node)} have the hosts that clients dial"
+      text: valid for the addresses that clients use, on {nodes:plural(node)}
   check:
     - text: Check that each certificate includes the host that its node announces in the slot map, and the host of the
         seed.
@@ -184,7 +185,7 @@ certificate-expired:
 
 certificate-untrusted:
   title:
-    en: The application does not trust the CA of the server
+    en: The application does not trust the server's CA
     zh: 应用不信任服务器的 CA
   suggested_by:
     - auth/tls-refused

@@ -14,8 +14,8 @@ starts_with: [CLUSTER SLOTS]
 options:
   password: RedisCluster(username=…, password=…)
   tls: ssl_context
-  cluster: coredis.RedisCluster in place of coredis.Redis
-  plain: coredis.Redis in place of coredis.RedisCluster
+  cluster: coredis.RedisCluster instead of coredis.Redis
+  plain: coredis.Redis instead of coredis.RedisCluster
   timeout: stream_timeout, connect_timeout
   pool: max_connections
   replica_reads: read_from_replicas=True

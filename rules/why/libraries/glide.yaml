@@ -13,8 +13,8 @@ starts_with: [CLUSTER SLOTS, PING]
 options:
   password: credentials=ServerCredentials(password, username)
   tls: use_tls=True
-  cluster: GlideClusterClient in place of GlideClient
-  plain: GlideClient in place of GlideClusterClient
+  cluster: GlideClusterClient instead of GlideClient
+  plain: GlideClient instead of GlideClusterClient
   timeout: request_timeout (ms), connection_timeout
   replica_reads: read_from=ReadFrom.PREFER_REPLICA
   refresh: periodic_checks

@@ -12,8 +12,8 @@ starts_with: [CLUSTER SLOTS]
 options:
   password: Username, Password
   tls: TLSConfig
-  cluster: NewClusterClient in place of NewClient
-  plain: NewClient in place of NewClusterClient
+  cluster: NewClusterClient instead of NewClient
+  plain: NewClient instead of NewClusterClient
   timeout: ReadTimeout, DialTimeout
   redirects: MaxRedirects
   pool: PoolSize, PoolTimeout

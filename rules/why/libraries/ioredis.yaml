@@ -10,8 +10,8 @@ starts_with: [CLUSTER SLOTS]
 options:
   password: "redisOptions: { username, password }"
   tls: "redisOptions: { tls: {…} }, and a dnsLookup that returns the name unchanged"
-  cluster: "new Redis.Cluster([…]) in place of new Redis(…)"
-  plain: "new Redis(…) in place of new Redis.Cluster([…])"
+  cluster: new Redis.Cluster([…]) instead of new Redis(…)
+  plain: new Redis(…) instead of new Redis.Cluster([…])
   timeout: commandTimeout, slotsRefreshTimeout
   redirects: maxRedirections, retryDelayOnFailover
   replica_reads: scaleReads

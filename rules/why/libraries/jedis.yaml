@@ -18,11 +18,11 @@ starts_with: [CLUSTER SLOTS]
 options:
   password: DefaultJedisClientConfig.builder().user(…).password(…)
   tls: DefaultJedisClientConfig.builder().ssl(true)
-  cluster: JedisCluster in place of Jedis or JedisPool
-  plain: JedisPooled in place of JedisCluster
+  cluster: JedisCluster instead of Jedis or JedisPool
+  plain: JedisPooled instead of JedisCluster
   timeout: socketTimeoutMillis, connectionTimeoutMillis
   redirects: maxAttempts, maxTotalRetriesDuration
-  pool: maxTotal, maxWait; close each Jedis that is taken from a pool
+  pool: maxTotal, maxWait; close each Jedis that you borrow from a pool
   address_map: hostAndPortMapper
   refresh: topologyRefreshPeriod
   keepalive: testWhileIdle, timeBetweenEvictionRuns

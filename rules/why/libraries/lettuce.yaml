@@ -21,8 +21,8 @@ starts_with: [CLUSTER NODES]
 options:
   password: RedisURI.Builder.withAuthentication(user, password)
   tls: RedisURI.Builder.withSsl(true), SslOptions
-  cluster: RedisClusterClient in place of RedisClient; in Spring Boot spring.data.redis.cluster.nodes
-  plain: RedisClient in place of RedisClusterClient; in Spring Boot spring.data.redis.host
+  cluster: RedisClusterClient instead of RedisClient; in Spring Boot spring.data.redis.cluster.nodes
+  plain: RedisClient instead of RedisClusterClient; in Spring Boot spring.data.redis.host
   timeout: RedisURI.setTimeout; in Spring Boot spring.data.redis.timeout
   redirects: ClusterClientOptions.maxRedirects
   replica_reads: setReadFrom(ReadFrom.REPLICA_PREFERRED)

@@ -9,10 +9,10 @@ messages:
   timeout: ["Expecting data, but didn't receive any in {timeout}"]
 starts_with: [CLUSTER SLOTS]
 options:
-  password: "defaults: { username, password }; those in rootNodes hold only there"
+  password: "defaults: { username, password }; credentials in rootNodes apply only to those nodes"
   tls: "defaults: { socket: { tls: true } }"
-  cluster: createCluster in place of createClient
-  plain: createClient in place of createCluster
+  cluster: createCluster instead of createClient
+  plain: createClient instead of createCluster
   timeout: socket.connectTimeout
   redirects: maxCommandRedirections
   replica_reads: useReplicas

@@ -7,5 +7,5 @@ messages:
 options:
   password: password => …
   tls: ssl => 1
-  cluster: "this module has no cluster mode; use Redis::ClusterRider or another that has"
+  cluster: this module does not support clusters; use a cluster client such as Redis::ClusterRider
   timeout: cnx_timeout, read_timeout

@@ -21,8 +21,8 @@ starts_with: [CLUSTER SLOTS]
 options:
   password: "the 6th argument of new RedisCluster: a password, or [user, password]"
   tls: "the 7th argument of new RedisCluster: [cafile, local_cert, local_pk]"
-  cluster: new RedisCluster in place of new Redis
-  plain: new Redis in place of new RedisCluster
+  cluster: new RedisCluster instead of new Redis
+  plain: new Redis instead of new RedisCluster
   timeout: the 3rd and 4th arguments of new RedisCluster, in seconds
   replica_reads: "RedisCluster::OPT_SLAVE_FAILOVER"
   refresh: redis.clusters.cache_slots = 0

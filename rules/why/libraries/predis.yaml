@@ -7,8 +7,8 @@ messages:
   connection-lost: [Error while reading line from the server, Error while writing bytes to the server]
 starts_with: [CLUSTER SLOTS]
 options:
-  password: "the option 'parameters' => ['password' => …], which holds for all nodes"
+  password: the option 'parameters' => ['password' => …], which applies to all nodes
   tls: "the option 'parameters' => ['scheme' => 'tls', 'ssl' => […]]"
   cluster: the option 'cluster' => 'redis'
-  plain: one server, and no option 'cluster'
+  plain: a single server, without the option 'cluster'
   timeout: timeout, read_write_timeout

@@ -25,8 +25,8 @@ starts_with: [CLUSTER SLOTS, COMMAND]
 options:
   password: RedisCluster(username=…, password=…)
   tls: ssl=True, ssl_ca_certs=…, ssl_certfile=…, ssl_keyfile=…
-  cluster: redis.RedisCluster in place of redis.Redis
-  plain: redis.Redis in place of redis.RedisCluster
+  cluster: redis.RedisCluster instead of redis.Redis
+  plain: redis.Redis instead of redis.RedisCluster
   timeout: socket_timeout, socket_connect_timeout
   redirects: retry=Retry(backoff, retries)
   pool: max_connections

@@ -17,8 +17,8 @@ starts_with: [CLUSTER NODES]
 options:
   password: username, password
   tls: "rediss:// addresses, sslTruststore, sslKeystore"
-  cluster: useClusterServers() in place of useSingleServer()
-  plain: useSingleServer() or useSentinelServers() in place of useClusterServers()
+  cluster: useClusterServers() instead of useSingleServer()
+  plain: useSingleServer() or useSentinelServers() instead of useClusterServers()
   timeout: timeout, connectTimeout, nettyThreads
   redirects: retryAttempts
   pool: masterConnectionPoolSize, slaveConnectionPoolSize

@@ -11,8 +11,8 @@ starts_with: [CLUSTER NODES]
 options:
   password: spring.data.redis.username, spring.data.redis.password
   tls: spring.data.redis.ssl.enabled
-  cluster: spring.data.redis.cluster.nodes in place of host and port
-  plain: spring.data.redis.host and port in place of cluster.nodes
+  cluster: spring.data.redis.cluster.nodes instead of host and port
+  plain: spring.data.redis.host and port instead of cluster.nodes
   timeout: spring.data.redis.timeout
   redirects: spring.data.redis.cluster.max-redirects
   pool: spring.data.redis.lettuce.pool.max-active

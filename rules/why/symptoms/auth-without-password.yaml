@@ -1,5 +1,5 @@
 title:
-  en: The server has no password, and got one
+  en: The client sent a password, but no password is set on the server
   zh: 服务器没有设置密码，却收到了密码
 kind: server
 texts: [called without any password configured, but no password is set]

@@ -1,5 +1,5 @@
 title:
-  en: The client can't read a reply
+  en: The client can't parse a reply
   zh: 客户端无法解析应答
 kind: library
 texts: [as reply type byte]

@@ -1,5 +1,5 @@
 title:
-  en: The server can't read a request
+  en: The server can't parse a request
   zh: 服务器无法解析请求
 kind: server
 texts:

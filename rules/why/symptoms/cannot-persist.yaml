@@ -1,5 +1,5 @@
 title:
-  en: The server refuses writes because it can't save (MISCONF)
+  en: The server rejects writes because it can't save to disk (MISCONF)
   zh: 服务器因无法保存而拒绝写入（MISCONF）
 kind: server
 error: MISCONF

@@ -1,5 +1,5 @@
 title:
-  en: The cluster client can't read the slot map from any seed
+  en: The cluster client can't read the slot map from any seed node
   zh: 集群客户端无法从任何种子节点读取槽映射表
 kind: library
 words: [can't start, cannot start, 无法启动]

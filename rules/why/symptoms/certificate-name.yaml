@@ -1,5 +1,5 @@
 title:
-  en: The certificate is for another host
+  en: The certificate does not match the host name
   zh: 证书与主机不匹配
 kind: system
 texts:

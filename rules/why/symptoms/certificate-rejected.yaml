@@ -1,5 +1,5 @@
 title:
-  en: The client does not accept the certificate
+  en: The client rejects the server's certificate
   zh: 客户端不接受该证书
 kind: system
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The server refuses the client's certificate
+  en: The server rejects the client's certificate
   zh: 服务器拒绝了客户端的证书
 kind: system
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: A connection can't be made in time
+  en: A connection attempt times out
   zh: 建立连接超时
 kind: system
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: Keys are gone
+  en: Keys are missing
   zh: 键丢失了
 kind: complaint
 texts: [NoSuchJobError, "message in message cache for queue"]

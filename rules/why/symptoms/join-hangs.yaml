@@ -1,5 +1,5 @@
 title:
-  en: The nodes don't meet
+  en: The nodes do not join the cluster
   zh: 节点之间无法握手
 kind: server
 texts: [waiting for the cluster to join]

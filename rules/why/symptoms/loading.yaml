@@ -1,5 +1,5 @@
 title:
-  en: The server is loading its data (LOADING)
+  en: The server is loading its dataset (LOADING)
   zh: 服务器正在加载数据（LOADING）
 kind: server
 error: LOADING

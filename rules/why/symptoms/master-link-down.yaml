@@ -1,5 +1,5 @@
 title:
-  en: A replica has no link to its master
+  en: A replica is disconnected from its master
   zh: 从节点与主节点没有连接
 kind: server
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The server accepts no more connections
+  en: The server has reached its connection limit
   zh: 服务器不再接受新连接
 kind: server
 texts: [max number of clients]

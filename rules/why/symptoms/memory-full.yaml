@@ -1,5 +1,5 @@
 title:
-  en: The memory is full
+  en: The server's memory is full
   zh: 内存已满
 kind: complaint
 words: [memory, OOMKilled, 内存]

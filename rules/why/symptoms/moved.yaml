@@ -1,5 +1,5 @@
 title:
-  en: A node redirects the client to another one (MOVED, ASK)
+  en: The client is redirected to another node (MOVED, ASK)
   zh: 节点把客户端重定向到别的节点（MOVED、ASK）
 kind: server
 texts:

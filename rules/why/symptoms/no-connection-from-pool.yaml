@@ -1,5 +1,5 @@
 title:
-  en: The client gets no connection from its pool
+  en: The client can't get a connection from its pool
   zh: 客户端无法从连接池获得连接
 kind: library
 words: [pool, 连接池]

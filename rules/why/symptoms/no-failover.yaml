@@ -1,5 +1,5 @@
 title:
-  en: A replica did not take over
+  en: A replica was not promoted
   zh: 从节点没有接管
 kind: complaint
 words: [failover, fail over, not promoted, take over, 故障转移, 没有切换, 不切换, 未切换]

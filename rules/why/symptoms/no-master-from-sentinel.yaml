@@ -1,5 +1,5 @@
 title:
-  en: The Sentinels name no master
+  en: The Sentinels do not return a master address
   zh: Sentinel 没有给出主节点
 kind: library
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The client gets no usable slot map
+  en: The client can't get a usable slot map
   zh: 客户端得不到可用的槽映射表
 kind: library
 candidates:

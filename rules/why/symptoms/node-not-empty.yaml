@@ -1,5 +1,5 @@
 title:
-  en: A node can't join, because it is not empty
+  en: A node can't join the cluster because it is not empty
   zh: 节点不是空的，无法加入集群
 kind: server
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The client is sent to a node that its slot map lacks
+  en: The client is redirected to a node that is not in its slot map
   zh: 客户端被指向了其槽映射表中没有的节点
 kind: library
 candidates: [stale-map, announced-address, views-disagree, no-address]

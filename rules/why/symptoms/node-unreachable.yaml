@@ -1,5 +1,5 @@
 title:
-  en: The client has a slot map, and can't use the nodes in it
+  en: The client can't connect to the nodes in its slot map
   zh: 客户端拿到了槽映射表，却无法使用其中的节点
 kind: library
 candidates:

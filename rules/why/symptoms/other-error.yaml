@@ -1,5 +1,5 @@
 title:
-  en: The server answers with an error that rcdoctor has no list of causes for
+  en: The server returns an error for which rcdoctor has no known causes
   zh: 服务器返回了 rcdoctor 没有原因清单的错误
 kind: complaint
 texts: [ERR, EXECABORT, "server:ResponseError"]

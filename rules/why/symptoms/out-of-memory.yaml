@@ -1,5 +1,5 @@
 title:
-  en: The server refuses writes for lack of memory (OOM)
+  en: The server rejects writes because it is out of memory (OOM)
   zh: 服务器因内存不足拒绝写入（OOM）
 kind: server
 error: OOM

@@ -1,5 +1,5 @@
 title:
-  en: The server takes a PROXY header for a command
+  en: The server interprets a PROXY protocol header as a command
   zh: 服务器把 PROXY 协议头当成了命令
 kind: server
 texts: ["unknown command 'PROXY', with args", ERR unknown command 'PROXY', unknown command 'PROXY' with]

@@ -1,5 +1,5 @@
 title:
-  en: A replica refuses writes (READONLY)
+  en: A replica rejects writes (READONLY)
   zh: 从节点拒绝写入（READONLY）
 kind: server
 error: READONLY

@@ -1,5 +1,5 @@
 title:
-  en: A replica does not do what a Sentinel tells it
+  en: A Sentinel fails to promote or reconfigure a replica
   zh: 从节点没有执行 Sentinel 的指令
 kind: server
 texts: [failover-abort-slave-timeout, failover-end-for-timeout, slave-reconf-sent-timeout]

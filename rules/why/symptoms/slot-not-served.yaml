@@ -1,5 +1,5 @@
 title:
-  en: A slot has no master that serves it
+  en: A slot is not served by any master
   zh: 有槽没有主节点提供服务
 kind: server
 texts: [CLUSTERDOWN Hash slot not served, hash slot not served, not all 16384 slots are covered]

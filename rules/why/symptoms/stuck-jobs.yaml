@@ -1,5 +1,5 @@
 title:
-  en: Jobs are not done
+  en: Jobs are not being processed
   zh: 任务没有被处理
 kind: library
 texts: [celery.exceptions.TimeoutError]

@@ -1,5 +1,5 @@
 title:
-  en: A command gets no reply in time
+  en: A command times out
   zh: 命令超时
 kind: system
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: A server logs that a client does not speak TLS
+  en: A server logs that a client connected without TLS
   zh: 服务器日志显示有客户端没有使用 TLS
 kind: server
 texts:

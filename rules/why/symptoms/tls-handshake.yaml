@@ -1,5 +1,5 @@
 title:
-  en: The TLS handshake gets no answer, or one that is not TLS
+  en: The TLS handshake gets no response, or a non-TLS response
   zh: TLS 握手没有应答，或应答不是 TLS
 kind: system
 texts:

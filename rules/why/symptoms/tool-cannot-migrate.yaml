@@ -1,5 +1,5 @@
 title:
-  en: redis-cli gets CROSSSLOT while it moves keys
+  en: redis-cli fails with CROSSSLOT while migrating keys
   zh: redis-cli 迁移键时收到 CROSSSLOT
 kind: server
 texts:

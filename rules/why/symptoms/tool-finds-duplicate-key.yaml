@@ -1,5 +1,5 @@
 title:
-  en: The cluster tool can't move a key, because the target already has it
+  en: The cluster tool can't migrate a key that already exists on the target
   zh: 目标节点已有同名的键，集群工具无法迁移
 kind: server
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: redis-cli does not know --cluster
+  en: redis-cli does not recognize --cluster
   zh: redis-cli 不认识 --cluster
 kind: server
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The cluster tool refuses its arguments
+  en: The cluster tool rejects its arguments
   zh: 集群工具拒绝了参数
 kind: server
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The cluster tool does not find a node ID
+  en: The cluster tool can't find a node ID
   zh: 集群工具找不到某个节点 ID
 kind: server
 texts: [no such master ID, no such node ID]

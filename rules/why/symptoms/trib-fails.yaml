@@ -1,5 +1,5 @@
 title:
-  en: redis-trib.rb does not run
+  en: redis-trib.rb fails to run
   zh: redis-trib.rb 无法运行
 kind: server
 texts:

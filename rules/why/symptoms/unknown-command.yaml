@@ -1,5 +1,5 @@
 title:
-  en: The server does not know a command
+  en: The server does not recognize a command
   zh: 服务器不认识该命令
 kind: server
 texts:

@@ -1,5 +1,5 @@
 title:
-  en: The server refuses the user or password (WRONGPASS)
+  en: The server rejects the user name or password (WRONGPASS)
   zh: 服务器拒绝了用户名或密码（WRONGPASS）
 kind: server
 error: WRONGPASS

@@ -1,5 +1,5 @@
 title:
-  en: The key has another type (WRONGTYPE)
+  en: The key holds the wrong type of value (WRONGTYPE)
   zh: 键的类型不符（WRONGTYPE）
 kind: server
 error: WRONGTYPE
