@@ -5,14 +5,16 @@ import RuleFormat
 import Rules
 
 extension Report {
-    /// One sentence of plain text that says how clients are affected, and why.
+    /// A few sentences of plain text that say how clients are affected, and why.
     ///
-    /// For example `Writes to 10.0.0.4:7000 fail: a node is full and refuses writes.` Names are raw, as the servers gave
-    /// them. The titles of rules are in the language that the rules were loaded in.
+    /// For example `The cluster is down. Root cause: Some slots have no owner.` Names are not escaped. The titles of
+    /// rules are in the language that the rules were loaded in.
     package func headline(_ language: Language) -> String { Headline(report: self, language: language).text }
 }
 
-/// The sentence that a report opens with, made of the same findings and counts as the rest; see docs/causes.md.
+/// The verdict that a report begins and ends with; see docs/causes.md.
+///
+/// The title of a rule is always a sentence of its own, because a title may already contain a conjunction.
 private struct Headline {
     let report: Report
     let language: Language
@@ -27,13 +29,15 @@ private struct Headline {
     private var isLive: Bool { cluster.nodes > 0 && !diagnosis.isOfPastedText }
 
     var text: String {
-        let sentence = language.addingFullStop(to: impactSentence ?? noImpactSentence)
-        return sentence.prefix(1).uppercased() + sentence.dropFirst()
+        let sentences = withClientImpact ?? (isLive ? withoutClientImpact : offline)
+        return language.sentences(
+            sentences.compactMap(\.self).map { language.addingFullStop(to: $0.prefix(1).uppercased() + $0.dropFirst()) }
+        )
     }
 
     // MARK: - Clients are affected
 
-    private var impactSentence: String? {
+    private var withClientImpact: [String?]? {
         // Files say what would happen, not what does.
         guard isLive || diagnosis.isOfPastedText || report.capture != nil else { return nil }
         let outage = self.outage
@@ -46,16 +50,19 @@ private struct Headline {
         guard let (problem, finding) = affecting else {
             guard let outage else { return nil }
             let breaking = diagnosis.problems.first { $0.findings.contains { $0.rule.breaks.contains("service") } }
-            let why = breaking.map { language.localized(": ") + cause($0) } ?? diagnosis.problems.first.map(also)
-            return sourcePrefix(for: nil) + outage + (why ?? "")
+            let reason = breaking.map { rootCause(title(of: $0)) } ?? firstProblem
+            return [sourcePrefix(for: nil) + outage, reason]
         }
         let alike = (problem.findings + problem.consequences).filter { $0.clientEffect == finding.clientEffect }
         let places = distinct(alike.compactMap(\.affectedServer))
         let effect = outage ?? describe(finding.clientEffect, at: places)
         let named = outage == nil && finding.clientEffect.namesNodes ? places : []
-        let first = diagnosis.problems.first.flatMap { $0.rule.id == problem.rule.id ? nil : also($0) }
-        return sourcePrefix(for: outage == nil ? finding : nil) + effect + language.localized(": ")
-            + cause(root(of: finding), in: problem, named: named) + (first ?? "")
+        let other = diagnosis.problems.prefix(1).first { $0.rule.id != problem.rule.id }
+        return [
+            sourcePrefix(for: outage == nil ? finding : nil) + effect,
+            rootCause(title(of: root(of: finding), in: problem, named: named)),
+            other.map { language.localized("Another problem: \(title(of: $0))") },
+        ]
     }
 
     /// The outage that the nodes' own state shows, regardless of muted or ignored rules.
@@ -70,7 +77,7 @@ private struct Headline {
             return language.localized("\(slots) of 16,384 slots \(verb) not served")
         }
         guard cluster.nodesDown > 0 else { return nil }
-        return language.localized("\(cluster.nodesDown, "node answers|nodes answer") clients with CLUSTERDOWN")
+        return language.localized("\(cluster.nodesDown, "node returns|nodes return") CLUSTERDOWN to clients")
     }
 
     private func describe(_ effect: ClientEffect, at places: [String]) -> String {
@@ -80,7 +87,7 @@ private struct Headline {
         case .slotsDown: language.localized("some slots are not served")
         case .writesFail: language.localized("writes to \(node) fail")
         case .connectionsFail: language.localized("some connections to \(node) fail")
-        case .loginsFail: language.localized("some logins to \(node) fail")
+        case .loginsFail: language.localized("some clients cannot authenticate to \(node)")
         case .wrongAddress: language.localized("clients are given a wrong address")
         case .requestsHang: language.localized("requests to \(node) hang")
         case .requestsFail: language.localized("some requests to \(node) fail")
@@ -102,33 +109,17 @@ private struct Headline {
         diagnosis.findings.first { $0.id == finding.causedBy }.map(root) ?? finding
     }
 
-    /// A clause for the report's first problem, used when it is not the one that affects clients.
-    private func also(_ problem: Problem) -> String { language.localized("; also, ") + cause(problem) }
-
     // MARK: - No evidence of client impact
 
-    private var noImpactSentence: String {
-        let problem = diagnosis.problems.first
-        guard isLive else { return offlineSentence(for: problem) }
-        guard let served else {
-            let unknown = language.localized("the effect on clients is not known")
-            return sourcePrefix(for: nil) + unknown + language.localized("; ") + (problem.map(cause) ?? incomplete)
-        }
-        let (and, but) = (language.localized(", and "), language.localized(", but "))
-        let rest =
-            if let problem, problem.worst >= .warning {
-                but + cause(problem)
-            } else if !diagnosis.isComplete {
-                but + incomplete
-            } else if problem != nil {
-                and + language.localized("there are only notices")
-            } else {
-                and + nothingFound
-            }
-        return sourcePrefix(for: nil) + served + rest
+    private var withoutClientImpact: [String?] {
+        let state = sourcePrefix(for: nil) + (served ?? language.localized("the effect on clients is not known"))
+        guard served != nil else { return [state, firstProblem ?? incomplete] }
+        if let problem = diagnosis.problems.first, problem.worst >= .warning { return [state, firstProblem] }
+        guard diagnosis.isComplete else { return [state, incomplete] }
+        return [state, diagnosis.problems.isEmpty ? nothingFound : language.localized("No errors or warnings found")]
     }
 
-    /// What is proved to work; nil unless every master has answered.
+    /// What is known to work; nil unless every master has responded.
     private var served: String? {
         guard cluster.masters > 0, cluster.unseenMasters == 0 else { return nil }
         if cluster.topology == .cluster {
@@ -140,59 +131,51 @@ private struct Headline {
     }
 
     /// The headline for files, pasted text and captures, which give only a partial view.
-    private func offlineSentence(for problem: Problem?) -> String {
-        let subject =
+    private var offline: [String?] {
+        let source =
             if diagnosis.isOfPastedText {
-                language.localized("this text shows")
+                language.localized("Only the given text was examined")
             } else if report.isCapture {
-                language.localized("this capture shows")
+                language.localized("Only this capture was examined")
             } else {
-                language.localized("no server was asked; the files show")
+                language.localized("Only files were examined")
             }
-        guard let problem else {
-            if report.isUnevaluatedCapture { return language.localized("no rule has judged this capture") }
-            if diagnosis.inputs.contains(where: { $0.kind == "unknown" || $0.skipped != nil }) {
-                return language.localized("the result is incomplete, because some of the input was skipped")
-            }
-            let caveat = diagnosis.isComplete ? "" : language.localized(", but ") + incomplete
-            let problems =
-                diagnosis.mutedCount > 0 ? language.localized(" no new problem") : language.localized(" no problem")
-            return subject + problems + caveat
+        if let firstProblem { return [source, firstProblem] }
+        if report.isUnevaluatedCapture { return [language.localized("None of the selected rules applies to captures")] }
+        if diagnosis.inputs.contains(where: { $0.kind == "unknown" || $0.skipped != nil }) {
+            return [language.localized("the result is incomplete, because some of the input was skipped")]
         }
-        if problem.findings.first?.isAssumed == true {
-            return language.localized("no server was asked; the files suggest that ") + cause(problem)
-        }
-        return subject + language.localized(" that ") + cause(problem)
+        return [source, diagnosis.isComplete ? nothingFound : incomplete]
     }
 
-    private var incomplete: String { language.localized("not everything could be examined") }
+    private var incomplete: String { language.localized("The result is incomplete, because some checks could not run") }
 
     private var nothingFound: String {
-        diagnosis.mutedCount > 0
-            ? language.localized("no new problem was found") : language.localized("no problem was found")
+        diagnosis.mutedCount > 0 ? language.localized("No new problems found") : language.localized("No problems found")
     }
 
     // MARK: - Causes
 
-    private func cause(_ problem: Problem) -> String {
-        problem.findings.first.map { cause($0, in: problem, named: []) } ?? ""
+    private func rootCause(_ title: String) -> String { language.localized("Root cause: \(title)") }
+
+    /// The worst problem, without the claim that it affects clients.
+    private var firstProblem: String? {
+        guard let problem = diagnosis.problems.first else { return nil }
+        return problem.findings.first?.isAssumed == true
+            ? language.localized("Possible problem: \(title(of: problem))")
+            : language.localized("Problem: \(title(of: problem))")
     }
 
-    /// The title of the finding as a clause, with the nodes that have it unless the sentence has named them.
-    private func cause(_ finding: Finding, in problem: Problem, named: [String]) -> String {
+    private func title(of problem: Problem) -> String {
+        problem.findings.first.map { title(of: $0, in: problem, named: []) } ?? ""
+    }
+
+    /// The title of the finding, with the affected nodes unless the previous sentence has named them.
+    private func title(of finding: Finding, in problem: Problem, named: [String]) -> String {
         let title = finding.rule.title
         let nodes = distinct(problem.findings.filter { $0.rule.title == title }.compactMap(\.nodes.first))
-        guard !nodes.isEmpty, Set(nodes) != Set(named) else { return Self.clause(title) }
-        return Self.clause(title) + language.localized(" (\(names(nodes)))")
-    }
-
-    /// Lowercases the first letter of a title, unless it starts with a name or an acronym.
-    private static func clause(_ title: String) -> String {
-        let word = title.prefix { $0.isLetter }
-        let isName =
-            word.dropFirst().contains(where: \.isUppercase)
-            || ["Sentinel", "Redis", "Valkey", "Lua", "Ruby"].contains { word.hasPrefix($0) }
-        return isName ? title : title.prefix(1).lowercased() + title.dropFirst()
+        guard !nodes.isEmpty, Set(nodes) != Set(named) else { return title }
+        return title + language.localized(" (\(names(nodes)))")
     }
 
     private func names(_ nodes: [String]) -> String {

@@ -2,23 +2,30 @@ import Diagnosis
 import RuleFormat
 import Rules
 
-/// A compact report for grep and status bars: the verdict, then one unwrapped line per root-cause finding.
+/// A compact, unwrapped report for grep and status bars: the counts, one line per root cause, and the verdict.
 package struct BriefReport {
     private let report: Report
     private let style: TerminalStyle
 
     package init(_ report: Report, style: TerminalStyle) {
         self.report = report
-        self.style = style
+        var unwrapped = style
+        unwrapped.width = .max
+        self.style = unwrapped
     }
 
     package var text: String {
         let head = TerminalHead(report: report, style: style, verbose: false)
-        let totals = TerminalTotals(report: report, style: style)
         let problems = report.diagnosis.problems
         let muted = report.diagnosis.mutedCount > 0 ? "   " + style.language.muted(report.diagnosis.mutedCount) : ""
-        guard !problems.isEmpty else { return head.line + muted + "\n" + totals.text }
-        return "\(head.subject)   \(totals.verdict)   \(totals.rules)\(muted)\n" + problems.map(lines).joined()
+        let counts = problems.isEmpty ? head.line : "\(head.subject)   \(report.counts(style))"
+        return counts + muted + "\n" + problems.map(lines).joined() + head.headline + nextStep
+    }
+
+    private var nextStep: String {
+        let advice = NextStep(style.localized("Run the command again without --brief to see the advice."))
+        let step = report.nextStep ?? report.dryRunStep(style) ?? (report.diagnosis.problems.isEmpty ? nil : advice)
+        return String(step?.text(style, labels: report.labels).dropFirst() ?? "")
     }
 
     private func lines(_ problem: Problem) -> String {

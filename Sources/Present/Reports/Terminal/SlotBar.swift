@@ -59,7 +59,7 @@ struct SlotBar {
         case .served: style.localized("covered")
         case .partly: style.localized("partly covered")
         case .unserved: style.localized("no running master")
-        case .disputed: style.localized("claimed by two")
+        case .disputed: style.localized("claimed by two masters")
         }
     }
 

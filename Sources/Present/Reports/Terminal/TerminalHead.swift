@@ -5,7 +5,7 @@ import Platform
 import RuleFormat
 import Rules
 
-/// The top of the terminal report: the headline, what was examined and how completely, and the verdict.
+/// The top of the terminal report: the headline, what was examined, and the state of the cluster.
 package struct TerminalHead {
     let report: Report
     let style: TerminalStyle
@@ -17,7 +17,7 @@ package struct TerminalHead {
         self.verbose = verbose
     }
 
-    var text: String { headline + "\n" + title + inputs + summary + nodes + overview }
+    var text: String { headline + "\n" + title + inputs + summary + nodes }
 
     var headline: String {
         TerminalText.wrapped(TerminalText.clean(report.headline(style.language)), width: style.width)
@@ -41,7 +41,7 @@ package struct TerminalHead {
     private var completeness: String {
         if let capture, report.isCapture { return capture.header.first ?? "" }
         if report.diagnosis.isOfPastedText || isAboutFiles && files == 0 {
-            return style.localized("no server was asked")
+            return style.localized("no server was contacted")
         }
         // One file may serve many servers, and a compose file needs none.
         if isAboutFiles, report.diagnosis.inputs.contains(where: { Self.starters.contains($0.kind) }) {
@@ -49,7 +49,7 @@ package struct TerminalHead {
         }
         if isAboutFiles { return style.language.localized("\(files, "config file")") }
         let (some, all) = (cluster.reachable + cluster.refusing, cluster.nodes)
-        return style.localized("\(some) of \(all, "node") answered") + refusals
+        return style.localized("\(some) of \(all, "node") responded") + refusals
     }
 
     /// A note on the nodes that replied with an error, and so could not be examined.
@@ -128,13 +128,13 @@ package struct TerminalHead {
         style.language.servers(masters: cluster.masters, replicas: cluster.replicas, sentinels: cluster.sentinels)
     }
 
-    /// The slot bar, if there is a slot map, with a legend unless all slots are served.
+    /// The slot bar with its legend, unless all slots are served.
     private var slots: String {
         guard let facts = report.facts,
             let map = withWarningOnFailure("the slot map can't be shown", do: { try SlotMap(facts) })
         else { return "" }
         let bar = SlotBar(map, width: min(64, style.width - 4), style: style)
-        return "  \(bar.text)\n" + (bar.isFullyServed ? "" : folded("  \(bar.legend)"))
+        return bar.isFullyServed ? "" : "  \(bar.text)\n" + folded("  \(bar.legend)")
     }
 
     /// The node table of a small cluster, unless errors need the space.
@@ -146,14 +146,6 @@ package struct TerminalHead {
         var style = style
         style.width -= 2
         return "\n" + table.lines(style: style).map { "  \($0)\n" }.joined()
-    }
-
-    /// The verdict in a line, and a mark for each area; a healthy cluster needs neither.
-    private var overview: String {
-        let diagnosis = report.diagnosis
-        guard !diagnosis.problems.isEmpty else { return "" }
-        return "\n" + folded("  " + TerminalTotals(report: report, style: style).verdict)
-            + (report.isCapture || diagnosis.isOfPastedText ? "" : "\n\(AreaOverview(diagnosis, style: style).text)")
     }
 
     private var seconds: String {

@@ -5,7 +5,7 @@ import Platform
 import RuleFormat
 package import Rules
 
-/// The report for a person at a terminal: verdict and completeness first, causes with their consequences below.
+/// The report for a terminal: the root causes with their consequences, between two copies of the headline.
 package struct TerminalReport {
     private let report: Report
     private let style: TerminalStyle
@@ -18,28 +18,32 @@ package struct TerminalReport {
     }
 
     package var text: String {
-        if report.nextStep?.waitSeconds != nil, !verbose { return duringElection }
-        var text = TerminalHead(report: report, style: style, verbose: verbose).text
+        if report.nextStep?.waitSeconds != nil, !verbose { return duringElection + verdict + nextStep }
+        var text = head.text
         for problem in report.diagnosis.problems {
             text += "\n" + ProblemBlock(problem, in: report, style: style, verbose: verbose).text
         }
         // If nodes were scanned too, capture tables appear only in verbose mode.
         if let capture, report.isCapture || verbose { text += capture.tables }
         text += logEvents + silentNodes
-        text += "\n" + TerminalTotals(report: report, style: style).text + mutedAndNotes + recentProblems
+        text += "\n" + paragraph(TerminalTotals(report: report, style: style).rules) + mutedAndNotes + recentProblems
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unevaluatedRules }
-        return text + permissions + unexaminedMachines + saved + why + leftOut + missing + nextStep
+        return text + permissions + unexaminedMachines + saved + leftOut + missing + verdict + why + nextStep
+    }
+
+    private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
+
+    /// The headline again, because the top of a long report scrolls off the screen.
+    private var verdict: String {
+        let counts = report.counts(style)
+        return "\n" + head.headline
+            + (counts.isEmpty ? "" : TerminalText.folded("  " + counts, indent: 2, width: style.width))
     }
 
     /// Only the errors, without advice: most of the report will be out of date in a few seconds.
     private var duringElection: String {
-        let head = TerminalHead(report: report, style: style, verbose: false)
-        let totals = TerminalText.folded(
-            "  \(report.counts(style))   \(style.localized("(-v lists them)"))",
-            indent: 2,
-            width: style.width
-        )
-        return head.headline + "\n" + head.title + report.diagnosis.errorSummary(style) + "\n" + totals + nextStep
+        head.headline + "\n" + head.title + report.diagnosis.errorSummary(style) + "\n"
+            + paragraph(style.localized("Use -v to see all findings."))
     }
 
     /// How many nodes without an answer are named.
@@ -125,7 +129,10 @@ package struct TerminalReport {
     }
 
     private var recentProblems: String {
-        report.recentProblems.map { entry(style.localized("lately"), text: $0.text) }.joined()
+        let (label, events) = (style.localized("earlier"), report.recentProblems)
+        if verbose || events.isEmpty { return events.map { entry(label, text: $0.text) }.joined() }
+        let summary = style.localized("\(events.count, "event") in the last 24 hours")
+        return entry(label, text: "\(summary) \(style.localized("(-v lists them)"))")
     }
 
     /// Why rules were not evaluated on a capture, one line per reason.
@@ -162,13 +169,13 @@ package struct TerminalReport {
                 items: missing.compactMap { fact in fact.detail.map { "\(report.labels[fact.node]): \($0)" } }
             )
         }
-        let (count, rules) = (least.all - least.seen, style.language.rules(unexamined.count))
+        let count = least.all - least.seen
         let which =
             count == least.all
-            ? style.localized("the nodes' machines") : style.localized("\(count) of \(least.all) machines")
+            ? style.localized("the hosts") : style.localized("\(count) of \(least.all) hosts")
         return entry(
             notExamined,
-            text: style.localized("\(which), with logs, files and kernel (\(rules)). To include them: --ssh")
+            text: style.localized("logs, files and kernel settings of \(which) (add --ssh)")
         )
     }
 
@@ -181,7 +188,7 @@ package struct TerminalReport {
     /// The suggested ACL command, never wrapped so that it can be copied.
     private var permissions: String {
         guard let line = PermissionsAdvice.line(report.diagnosis) else { return "" }
-        let lead = style.localized("To examine everything, run on each node (NAME: the user of this scan):")
+        let lead = style.localized("For a complete scan, run this on each node, with your ACL user as NAME:")
         return paragraph(lead) + "    \(line)\n"
     }
 
@@ -189,14 +196,11 @@ package struct TerminalReport {
         report.snapshot.map { "  \(style.localized("saved")) \(TerminalText.clean($0))\n" } ?? ""
     }
 
-    private var nextStep: String { (report.nextStep ?? defaultStep)?.text(style, labels: report.labels) ?? "" }
+    private var nextStep: String { (report.nextStep ?? report.dryRunStep(style) ?? adviceStep)?.text(style, labels: report.labels) ?? "" }
 
-    /// The next step for files, captures and snapshots, and for running nodes that need no repair.
-    private var defaultStep: NextStep? {
+    /// The next step if no problem has an automatic repair.
+    private var adviceStep: NextStep? {
         guard let first = report.diagnosis.problems.first else { return nil }
-        if report.fixes.values.contains(where: \.available) {
-            return NextStep(style.localized("Show the repair plan (a dry run):"), command: report.repairCommand)
-        }
         let text =
             first.worst >= .error
             ? style.localized("Follow the advice for the first problem above. For background:")
@@ -207,7 +211,7 @@ package struct TerminalReport {
     private var why: String {
         guard report.mentionsWhy else { return "" }
         let message = style.localized("If the application still fails:")
-        let command = report.command("why \"ITS MESSAGE\"" + (report.isOfContainers ? "" : " HOST:PORT"))
+        let command = report.command("why \"ERROR MESSAGE\"" + (report.isOfContainers ? "" : " HOST:PORT"))
         return "  \(message) \(TerminalText.clean(command))\n"
     }
 
@@ -217,7 +221,15 @@ package struct TerminalReport {
         guard !facts.isEmpty else { return "" }
         let list = facts.map { $0.count.plural($0.what) }.joined(separator: ", ")
         let note = style.localized("(--include-user-data keeps them)")
-        return paragraph("\(style.localized("left out:")) \(list) \(note)")
+        return paragraph("\(style.localized("not saved:")) \(list) \(note)")
+    }
+}
+
+extension Report {
+    /// The next step for files and snapshots, and for optional repairs; nil if nothing can be repaired.
+    func dryRunStep(_ style: TerminalStyle) -> NextStep? {
+        guard !diagnosis.problems.isEmpty, fixes.values.contains(where: \.available) else { return nil }
+        return NextStep(style.localized("Show the repair plan (a dry run):"), command: repairCommand)
     }
 }
 

@@ -70,7 +70,6 @@ package struct TerminalStyle: Sendable {
     var branch: String { unicode ? "├" : "|" }
     var corner: String { unicode ? "└" : "`" }
     var trunk: String { unicode ? "│" : "|" }
-    var tick: String { unicode ? "✓" : "+" }
     var cross: String { unicode ? "✗" : "x" }
     package var arrow: String { unicode ? "→" : "->" }
     var ellipsis: String { unicode ? "…" : "..." }

@@ -58,21 +58,5 @@ struct TerminalTotals {
         return style.painted(text, as: severity)
     }
 
-    /// The closing lines, which repeat the verdict for a reader at the end of a long report.
-    var text: String {
-        if diagnosis.problems.isEmpty, report.isUnevaluatedCapture {
-            return wrapped("\(style.language.capturesAreNotEvaluated) \(style.language.addingFullStop(to: rules))")
-        }
-        if diagnosis.problems.isEmpty {
-            let summary =
-                diagnosis.verdict == .incomplete
-                ? style.language.nothingFoundButIncomplete : style.green(style.language.noProblems)
-            return wrapped("\(summary) \(style.language.addingFullStop(to: rules))")
-        }
-        return TerminalText.folded("  " + verdict, indent: 2, width: style.width) + wrapped(rules)
-    }
-
-    private func wrapped(_ sentence: String) -> String {
-        TextWrap.lines(sentence, width: style.width - 2).map { "  \($0)\n" }.joined()
-    }
+    
 }
