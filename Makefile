@@ -9,9 +9,9 @@ SLOW = variants clients applications containers deployments captures scale fault
 	reference dist install release image
 .NOTPARALLEL:
 
-## Every day
+## Development
 
-build: ## the program, as .build/debug/rcdoctor
+build: ## the binary, as .build/debug/rcdoctor
 	.ci/install
 	scripts/swift build --product rcdoctor
 
@@ -35,7 +35,7 @@ test: lint build-tests ## lint, the unit tests, and the main tests on real serve
 integration: tools build-tests ## the other tests, with more tools and servers; ONLY=PATTERN selects from both levels
 	scripts/test $(if $(ONLY),all '$(ONLY)',integration)
 
-# The program reads the file itself, so an edit of a rule needs no build.
+# rcdoctor reads the file itself, so an edit of a rule needs no build.
 test-rule: $(if $(wildcard $(PROGRAM)),,build) ## check one rule and run its tests: RULE=slots/slot-uncovered
 	$(if $(RULE),,$(error name a rule: make test-rule RULE=slots/slot-uncovered))
 	@"$(PROGRAM)" rules check --nodes 0 rules/$(patsubst rules/%,%,$(RULE:.yaml=)).yaml
@@ -50,7 +50,7 @@ lint: ## check the format, the wording and the links
 	.ci/texts
 	swift format lint --strict --parallel --recursive $(SWIFT_FOLDERS)
 
-clean: ## remove what was built
+clean: ## remove build products
 	swift package clean
 
 ## Slow tests; with SHORT=1 each runs a sample
@@ -58,7 +58,7 @@ clean: ## remove what was built
 # The cases of Tests/Support/TestSupport/SlowRun.swift.
 variants captures scale watched chaos machines: export RCDOCTOR_TEST_SLOW = $@
 
-test-full: test integration $(SLOW) ## make test, make integration and all of these, for hours
+test-full: test integration $(SLOW) ## make test, make integration and all slow tests; takes hours
 
 variants: tools build-tests ## the integration tests in all their cases, and the help's examples
 	scripts/test all $(if $(SHORT),ExampleTests,'IntegrationTests\.[A-Z]')
@@ -68,7 +68,7 @@ clients: build ## `why` with real client libraries, `mcp` with the official clie
 	Tests/Clients/run $(if $(SHORT),messages --only "wrong password")
 	Tests/Clients/run-mcp
 
-applications: build ## `why` and `watch` beside Celery, RQ, Dramatiq and Django; needs idle CPUs
+applications: build ## `why` and `watch` with Celery, RQ, Dramatiq and Django; needs idle CPUs
 	.ci/servers
 	Tests/Clients/run-applications $(if $(SHORT),incidents --only celery)
 
@@ -78,7 +78,7 @@ containers: build ## faults on a real Docker engine and a real kubelet; needs ro
 	SERVER="$$(echo "$(CURDIR)"/.build/servers/redis-7.2*/bin/redis-server)" \
 		Tests/Containers/run $(if $(SHORT),--only no-masterauth)
 
-deployments: build ## config files, compose files and manifests beside the real tools
+deployments: build ## config files, compose files and manifests, compared with the real tools
 	.ci/servers
 	scripts/compare-server-starts $(if $(SHORT),redis-server port)
 	scripts/compare-deployments
@@ -95,17 +95,17 @@ scale: build-tests ## huge replies, and up to 1000 simulated nodes
 	.build/debug/Simulator measure --rcdoctor "$(PROGRAM)" $(if $(SHORT),10)
 
 # FAULTS takes the options of Benchmarks/inject-faults, such as "--only NAME" or "--readme docs/benchmarks.md".
-faults: ## every fault of the lab is found, beside redis-cli
+faults: ## detect every lab fault, compared with redis-cli
 	Benchmarks/inject-faults $(if $(SHORT),--only masterauth --jobs 3) $(FAULTS)
 
-repairs: ## they are repaired, alone and in pairs, beside redis-cli
+repairs: ## repair lab faults, alone and in pairs, compared with redis-cli
 	Benchmarks/inject-faults --repair $(if $(SHORT),--only masterauth-missing) $(FAULTS)
 	$(if $(FAULTS),,Benchmarks/inject-faults $(if $(SHORT),--pairs 3 --seed 11 --jobs 3,--pairs 12))
 
-# The faults of the lab, without those that need machines, extra addresses or a newer server than Debian's.
+# The faults of the lab, without those that need separate hosts, extra addresses or a newer server than Debian's.
 PLAIN_FAULTS = $$("$(PROGRAM)" lab list | grep -v '^host-\|^hot-slot \|extra address' | grep -o '^[a-z][a-z0-9-]*  ')
 
-watched: build-tests ## a watch names the same causes as a scan, and the advice runs
+watched: build-tests ## compare the diagnoses of watch and scan, and run the advice
 	RCDOCTOR_TEST_CASES="$${RCDOCTOR_TEST_CASES:-$$(printf %s, $(if $(SHORT),identity-lost slot-migrating,$(PLAIN_FAULTS)))}" \
 		scripts/test all WatchAgreementTests
 
@@ -119,13 +119,13 @@ histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do
 
 # The second server has several databases in cluster mode.
 chaos: export RCDOCTOR_TEST_CASES ?= $(if $(SHORT),config drift)
-chaos: build-tests ## rcdoctor is killed before and after every step of a repair
+chaos: build-tests ## kill rcdoctor before and after every step of a repair
 	.ci/servers
 	scripts/test all $(if $(SHORT),FixChaosEverywhereTests/frozen,FixChaos)
 	RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
 		scripts/test all FixChaosEverywhereTests$(if $(SHORT),/killed)
 
-machines: build-tests ## machines made of namespaces, over ssh; needs root
+machines: build-tests ## simulated hosts, over SSH; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
 	scripts/test all 'MachineScanTests$(if $(SHORT),/takenPort)'
 	.ci/install sudo ansible-core python3-redis
@@ -145,7 +145,7 @@ try-deb: dist ## the package on a bare Debian 12 and Ubuntu 24.04; needs root
 
 ## Speed
 
-bench: ## a release build beside redis-cli, tcpdump and tshark
+bench: ## benchmark a release build against redis-cli, tcpdump and tshark
 	Benchmarks/scan-six-nodes
 	Benchmarks/scan-hundred-nodes
 	Benchmarks/scan-thousand-nodes
@@ -162,10 +162,10 @@ reference: build ## all rules, as .build/share/rules.md
 	mkdir -p .build/share
 	scripts/generate-rule-reference "$(PROGRAM)" > .build/share/rules.md
 
-dist: ## a release program and a Debian package, in .build/dist
+dist: ## a release binary and a Debian package, in .build/dist
 	scripts/build-package
 
-install: ## copy them below DESTDIR and PREFIX; run make dist first
+install: ## install under DESTDIR and PREFIX; run make dist first
 	test -x .build/dist/rcdoctor || scripts/build-package
 	scripts/install-program .build/dist "$(DESTDIR)" "$(PREFIX)"
 

@@ -1,5 +1,5 @@
 # Named clusters: copy this file to ~/.config/rcdoctor or /etc/rcdoctor, or pass it with --clusters.
-# Two nodes are enough to find the others, also when one of them is down.
+# Two nodes are enough to discover the others, even if one of the two is down.
 clusters:
   - name: orders
     nodes: ["10.0.0.11:7000", "10.0.0.12:7000"]

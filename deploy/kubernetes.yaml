@@ -1,4 +1,5 @@
-# One watch beside the clusters of a namespace. Put the program into an image of your own (a static binary needs no base).
+# Watches the clusters of a namespace. Build the image with `make image`, or add the binary to a base image that has
+# glibc, libstdc++, libgcc, SQLite and libcrypto (OpenSSL 3).
 # kubectl create secret generic rcdoctor --from-file=clusters.yaml --from-file=orders.password --from-file=token
 apiVersion: apps/v1
 kind: StatefulSet

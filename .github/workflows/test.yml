@@ -23,7 +23,7 @@ jobs:
   integration:
     runs-on: ubuntu-24.04
     container:
-      # Debian has Chromium as an ordinary package. Some tests make namespaces and mounts.
+      # Debian has Chromium as an ordinary package. Some tests create namespaces and mounts.
       image: swift:6.2-bookworm
       options: --privileged
     timeout-minutes: 90
