@@ -141,7 +141,7 @@ struct RepairTrial: Codable, Sendable {
             // The other problems are repaired; the plan ends with what needs confirmation.
             if !words.contains("--allow"),
                 let word = last.output.matches(of: /in a script, add:  --confirm (\S+)/).last?.1,
-                last.output.contains("yours to decide")
+                last.output.contains("require separate confirmation")
             {
                 words = ["--apply", "--yes", "--allow", "destructive", "--confirm", String(word)]
                 continue

@@ -24,7 +24,7 @@ LOGINS = {"break-login", "promote", "shard-password", "only-password", "password
 # What a finding may claim, and the events of which one must have happened. No history has those without an event.
 CLAIMS = {
     r"password|masterauth|log in": LOGINS,
-    r"firewall|port \d* ?is blocked|partition|can't reach the bus": {"cut"},
+    r"firewall|port \d* ?is blocked|partition|can't reach the (cluster )?bus": {"cut"},
     r"is not running|has ended|was killed|crashed|restarted|came back|started without": ENDS,
     r"is frozen|is stopped|is suspended": {"freeze"},
     r"maxmemory|out of memory|is full": {"limit-memory"},
@@ -33,7 +33,8 @@ CLAIMS = {
     r"lost its data|has lost .*keys|empty": ENDS | {"flush", "open-slot"},
     r"CLIENT PAUSE|are paused": {"pause", "stop"},
     r"\bTLS\b|protected mode|nodes\.conf|\bdisk\b|resolve|announces|old address|wrong address|another address"
-    r"|loopback|same node id|damaged|packets (are|get) lost|large packets|too new|script|blocked by a command": set(),
+    r"|loopback|same node ID|damaged|is corrupt|packets are (then )?lost|losing packets|[Ll]arge packets"
+    r"|too new|script|blocked by a command": set(),
 }
 LOST_DATA = r"lost|differs|only copy|holds keys|hold keys|empty"
 

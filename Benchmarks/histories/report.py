@@ -12,8 +12,8 @@ REMARKS = ("saved only", "stranded", "deletion had no copy", "excused", "excused
 
 
 def says_what_to_decide(output):
-    patterns = [r"^ *not automatic\n +\S", r"^rcdoctor: .+ Nothing was changed",
-                r" not done\n +(?!\S+ answered )\S"]  # A server's error reply is a failure, not a refusal.
+    patterns = [r"^ *manual steps\n +\S", r"^rcdoctor: .+ Nothing was changed",
+                r" not done\n +(?!\S+ rejected (CLUSTER|CLIENT PAUSE:) )\S"]  # An error reply is not a refusal.
     return any(re.search(pattern, output, re.MULTILINE) for pattern in patterns)
 
 

@@ -244,7 +244,7 @@ extension Lab {
         // A lone server has no id; nobody will ask for it.
         let none = String(repeating: "0", count: 40)
         guard let node = NodeID(id ?? none) ?? NodeID(none) else {
-            throw LabError.noAnswer(node: endpoint(port), detail: "CLUSTER MYID gives no id")
+            throw LabError.noAnswer(node: endpoint(port), detail: "CLUSTER MYID returned no node ID")
         }
         return LabMember(endpoint: endpoint(port), id: node, isMaster: true, masterID: nil, slots: SlotSet())
     }

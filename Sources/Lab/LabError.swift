@@ -28,19 +28,22 @@ extension LabError: CustomStringConvertible {
         case .noLab(let folder):
             "no lab in \(folder); start one with: rcdoctor lab up"
         case .notALab(let path):
-            "\(path) exists and was not made by rcdoctor lab; choose another folder with --dir"
+            "\(path) exists and was not created by rcdoctor lab; choose another directory with --dir"
         case .unreadableRecord(let path, let detail):
-            "\(path) can't be read (\(detail)); stop its servers by hand, then remove the folder"
+            "\(path) can't be read (\(detail)); stop its servers manually, then remove the directory"
         case .otherPorts(let running, let asked):
-            "this lab has the ports \(running), not \(asked); stop it first: rcdoctor lab down"
+            "this lab uses ports \(running), not \(asked); stop it first: rcdoctor lab down"
         case .otherKind(let running, let asked):
-            "this lab is of the kind \(running.rawValue), not \(asked.rawValue); stop it first: rcdoctor lab down"
+            "the type of this lab is \(running.rawValue), not \(asked.rawValue); stop it first: rcdoctor lab down"
         case .badPorts(let text):
             "'\(text)' is not a set of six ports between 1 and 55535; write --ports 9001-9006 (or six numbers with commas)"
         case .noServer:
-            "neither redis-server nor valkey-server was found; install one (apt-get install redis-server) or give --server PATH"
+            """
+            neither redis-server nor valkey-server was found; install one (apt-get install redis-server) or \
+            specify --server PATH
+            """
         case .notExecutable(let path):
-            "\(path) is not an executable; give the path of redis-server or valkey-server with --server"
+            "\(path) is not an executable; specify the path of redis-server or valkey-server with --server"
         case .portInUse(let port, let holder):
             "port \(port) is in use by \(holder ?? "another process"); stop it or choose other ports with --ports"
         case .file(let path, let detail):
@@ -48,15 +51,18 @@ extension LabError: CustomStringConvertible {
         case .didNotStart(let port, let log, let said):
             "the server on port \(port) did not start: \(said.isEmpty ? "no output" : said); its log is \(log)"
         case .didNotEnd(let pid):
-            "server \(pid) is still there after SIGKILL; look at it with: ps -p \(pid) -o stat,wchan,cmd"
+            "server \(pid) is still running after SIGKILL; inspect it with: ps -p \(pid) -o stat,wchan,cmd"
         case .noAnswer(let node, let detail):
-            "\(node) does not answer (\(detail)); see: rcdoctor lab status"
+            "\(node) does not respond (\(detail)); see: rcdoctor lab status"
         case .refused(let node, let command, let reply):
-            "\(node) refused \(command): \(reply)"
+            "\(node) rejected \(command): \(reply)"
         case .unknownFault(let name, _):
             "there is no fault '\(name)'"
         case .noCandidate(let fault, let missing):
-            "\(fault) needs \(missing), and the lab has none now; start afresh: rcdoctor lab down, rcdoctor lab up"
+            """
+            \(fault) needs \(missing), which the lab currently lacks; recreate the lab: \
+            rcdoctor lab down, rcdoctor lab up
+            """
         case .noEffect(let fault, let expected):
             "\(fault) was injected, but this state was not reached in 10 s: \(expected); see: rcdoctor lab status"
         case .hosts(let detail): detail

@@ -49,7 +49,9 @@ extension Lab {
         var lines: [String] = []
         let count = helpers.count
         await endHelpers()
-        if count > 0 { lines.append("ended \(count == 1 ? "1 program" : "\(count) programs") beside the servers") }
+        if count > 0 {
+            lines.append("stopped \(count == 1 ? "1 background process" : "\(count) background processes")")
+        }
         let extras = extraPorts
         try await stop(extras)
         try removeExtras()
@@ -82,7 +84,7 @@ extension Lab {
         for undo in all.reversed() where !undo.argv.isEmpty {
             let command = RESPCommand(undo.argv[0], arguments: undo.argv.dropFirst().map { .text($0) })
             let reply = try? await send([command], to: undo.port).first
-            let outcome = reply.map { $0.error.map { ": \($0)" } ?? "" } ?? ": no answer"
+            let outcome = reply.map { $0.error.map { ": \($0)" } ?? "" } ?? ": no response"
             lines.append("\(endpoint(undo.port))  \(command)\(outcome)")
         }
         try forgetUndo()

@@ -32,9 +32,9 @@ import Testing
         ("master-found-in-a-loop", [], []),
         ("bitnami-sentinel-host-name", [], []),
         ("replica-announces-name-with-host-port", ["sentinel/replica-address-wrong"], ["announces copy:7402"]),
-        ("sentinel-file-mounted-alone", [], ["a file that is mounted alone"]),
-        ("sentinel-ports-published-no-announce", [], ["a Sentinel is published"]),
-        ("sentinel-alone", [], ["shop is watched by 1 Sentinel"]),
+        ("sentinel-file-mounted-alone", [], ["the file is mounted on its own"]),
+        ("sentinel-ports-published-no-announce", [], ["a Sentinel has a published port"]),
+        ("sentinel-alone", [], ["shop is monitored by only 1 Sentinel"]),
         ("compose-with-many-aliases", [], ["cache:6379"]),
         ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
         ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
@@ -42,7 +42,7 @@ import Testing
         ("role-by-branch-with-min-replicas", [], []),
         ("one-container-cluster-without-saving", [], ["have no save points"]),
         ("one-sentinel-quorum-two", [], ["starts only 1 Sentinel"]),
-        ("claim-mounted-beside-data-folder", [], ["one is mounted at /srv/store"]),
+        ("claim-mounted-beside-data-folder", [], ["volume is mounted at /srv/store"]),
         ("config-mounted-but-not-passed", [], ["redis.conf is mounted into cache"]),
         ("configmap-mounted-but-not-passed", [], ["/etc/redis/redis.conf is mounted into store"]),
         ("unpacked-server-beside-nodes", [], []),
@@ -51,35 +51,39 @@ import Testing
         ("template", [], []),
         ("unrelated-servers", [], []),
         ("nodes-conf-without-vars", [], []),
-        ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line ends"]),
+        ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line endings"]),
         ("sentinel-name-not-resolved", [], ["s1/sentinel.conf:2: from 6.2 on"]),
         ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: the client port is published for 3"]),
         ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
         (
             "compose-containers-fail", ["config/port-used-twice", "config/daemonize-under-supervisor"],
-            ["b and a both claim host port 7001", "d and c both claim the address 10.5.0.3", "container of e:6379"]
+            ["b and a both use host port 7001", "d and c both use the address 10.5.0.3", "e:6379 sets daemonize"]
         ),
         ("compose-containers-start", [], []),
-        ("kubernetes-configmap", [], ["cache-5:6379 has protected-mode no", "nothing keeps 6 pods"]),
+        (
+            "kubernetes-configmap", [],
+            ["cache-5:6379 has no password, has protected mode disabled", "nothing keeps 6 pods"]
+        ),
         ("unit", ["config/refused-by-server"], ["redis-7100.service:3: maxmemory takes"]),
         (
             "script-with-loop", ["config/refused-by-server"],
-            ["node.conf:3: no server knows", "but not its bus port 17102"]
+            ["node.conf:3: unknown directive", "but not its bus port 17102"]
         ),
         ("script-fills-in-template", [], []),
         ("two-replicas-of-an-absent-master", [], []),
         ("sentinel-master-beside-a-cluster", [], []),
-        ("script-starts-only-the-plain-file", [], ["if both servers run in the same working directory"]),
+        ("script-starts-only-the-plain-file", [], ["Assumption: both servers run in the same working directory"]),
         ("configmap-line-with-variable-and-comment", ["config/refused-by-server"], ["are not expanded"]),
         ("copied-node-folders-with-absolute-dir", [], ["16001-16383"]),
         ("sentinels-announce-the-masters-name", ["sentinel/sentinel-address-wrong"], ["announces main:26381"]),
-        ("sentinel-open-beside-protected-servers", [], ["the Sentinel 127.0.0.1:26379 has no password"]),
+        ("sentinel-open-beside-protected-servers", [], ["Sentinel 127.0.0.1:26379 has no password"]),
         (
             "compose-features",
             ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
             [
-                "base.yaml:4: Redis 6.2 does not know the directive cluster-port", "compose.yaml:12: first is limited",
-                "cache sets REDIS_PASSWORD", "such as third:7104",
+                "base.yaml:4: Redis 6.2 does not support the directive cluster-port",
+                "compose.yaml:12: first has a memory limit",
+                "cache sets REDIS_PASSWORD", "volume for third:7104",
             ]
         ),
         (
@@ -92,18 +96,18 @@ import Testing
         ),
         (
             "kubernetes-init-container", ["config/refused-by-server"],
-            ["store.yaml:13: maxmemory-policy takes", "/data is on no"]
+            ["store.yaml:13: maxmemory-policy takes", "/data is not on a persistent volume"]
         ),
         ("replicas-within-reach", [], ["127.0.0.1:7101 accepts clients without a password"]),
         (
             "replicas-out-of-reach", ["replication/replication-link-down"],
-            ["by-published-port:6379 can't replicate", "on-other-network:6379 can't replicate"]
+            ["by-published-port:6379 cannot replicate", "on-other-network:6379 cannot replicate"]
         ),
         ("sentinel-file-read-only", ["config/refused-by-server"], ["compose.yaml:2: a Sentinel must write to"]),
         (
             "kubernetes-cluster-mistakes", ["config/refused-by-server"],
             [
-                "store.yaml:7: a cluster node must write to", "store-0:6379 listens on 127.0.0.1 only",
+                "store.yaml:7: a cluster node must write to", "store-0:6379 listens only on 127.0.0.1",
                 "$(POD_IP) is not defined",
             ]
         ),
@@ -134,7 +138,7 @@ import Testing
         let report = try await scan([try fixture(name)])
         let finding = try #require(report.findings.first { $0.rule.hasPrefix("replication/") })
         #expect(report.serious.isEmpty && finding.severity == "warning")
-        #expect(finding.message.hasPrefix("if roles and addresses at run time"))
+        #expect(finding.message.hasPrefix("Assumption: the roles and addresses at runtime"))
         #expect(!finding.evidence.isEmpty && finding.evidence.allSatisfy { $0.source.contains(name) })
     }
 
@@ -144,7 +148,7 @@ import Testing
         defer { folder.remove() }
         let snapshot = folder.file("scan.rcd")
         let run = try await folder.run(["scan", try fixture("sentinels-built-here"), "--save", snapshot])
-        #expect(run.output.contains("masterauth <not set>") && !run.output.contains("login to"), "\(run.text)")
+        #expect(run.output.contains("masterauth <not set>") && !run.output.contains("AUTH to"), "\(run.text)")
         let sql = "SELECT count(*) || ':' || count(coalesce(link_status, good_replicas)) FROM replication"
         #expect(try await folder.run(["query", snapshot, sql]).output.contains("2:0"))
     }

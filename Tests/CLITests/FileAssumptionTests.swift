@@ -121,7 +121,7 @@ import Testing
         var files = ["a.conf": "port 7001\n", "b.conf": "port 7002\n"]
         let assumed = try await scan(files).findings
         #expect(
-            assumed.map(\.severity) == ["warning"] && assumed.allSatisfy { $0.message.hasPrefix("if both servers") }
+            assumed.map(\.severity) == ["warning"] && assumed.allSatisfy { $0.message.hasPrefix("Assumption: both servers") }
         )
         files["start.sh"] = "redis-server a.conf &\nredis-server b.conf &\n"
         #expect(try await scan(files).serious == ["persistence/persistence-files-shared"])

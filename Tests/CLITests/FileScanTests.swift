@@ -28,8 +28,8 @@ import Testing
         try await FileClusterFolder.with { cluster in
             let run = try await cluster.doctor("scan", cluster.path, "-v")
             #expect(run.output.contains("6 config files"))
-            #expect(run.output.contains("topology/cluster-not-formed: it needs running nodes"))
-            #expect(run.output.contains("auth/password-not-on-every-node: it needs running nodes"))
+            #expect(run.output.contains("topology/cluster-not-formed: running nodes are required"))
+            #expect(run.output.contains("auth/password-not-on-every-node: running nodes are required"))
             #expect(!run.output.contains("config/refused-by-server"))
         }
     }

@@ -79,7 +79,7 @@ import Testing
             #expect(try await cluster.doctor("fix", cluster.path, "--apply", "--yes").exit == 0)
             try cluster.append(9001, line: "maxclients 100")
             let undo = try await cluster.doctor("fix", "--undo", "--yes")
-            #expect(undo.exit == 3 && undo.output.contains("has since changed"), "\(undo.text)")
+            #expect(undo.exit == 3 && undo.output.contains("has changed since the repair"), "\(undo.text)")
             #expect(try String(contentsOfFile: cluster.file(9001), encoding: .utf8).contains("maxclients 100"))
         }
     }

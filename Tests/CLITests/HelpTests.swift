@@ -35,7 +35,7 @@ import Testing
     @Test("explain shows an example, and the query only with -v")
     func explain() async throws {
         let short = try await run(["explain", "operations/toolchain"])
-        #expect(short.exit == 0 && short.output.contains("redis-trib.rb needs Ruby"), "\(short.text)")
+        #expect(short.exit == 0 && short.output.contains("Ruby is not installed"), "\(short.text)")
         #expect(!short.output.contains("SELECT") && !short.output.contains("MACHINE"))
         #expect(try await run(["explain", "toolchain", "-v"]).output.contains("SELECT"))
         let chinese = try await run(["explain", "replication/masterauth-missing", "--lang", "zh"])

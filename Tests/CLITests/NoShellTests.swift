@@ -42,10 +42,13 @@ import Testing
         defer { folder.remove() }
         for argv in [["-a", "hunter2"], ["--pass", "hunter2"], ["-u", "redis://:hunter2@127.0.0.1:1"]] {
             let run = try await folder.run(["scan"] + (argv[0] == "-u" ? [] : ["127.0.0.1:1"]) + argv)
-            #expect(run.errors.contains("can be seen by others") && run.errors.contains("REDISCLI_AUTH"), "\(run.text)")
+            #expect(
+                run.errors.contains("is visible to other users") && run.errors.contains("REDISCLI_AUTH"),
+                "\(run.text)"
+            )
             #expect(!run.text.contains("hunter2"))
         }
         let quiet = try await folder.run(["scan", "127.0.0.1:1", "-a", "hunter2", "--no-auth-warning"])
-        #expect(!quiet.errors.contains("can be seen by others"))
+        #expect(!quiet.errors.contains("is visible to other users"))
     }
 }

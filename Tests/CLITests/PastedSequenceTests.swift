@@ -20,8 +20,8 @@ import Testing
         arguments: [
             ("slowlog-keys-without-prompt", "clients/slow-commands", "keys"),
             ("client-list-monitor-backlog", "clients/monitor-attached", "10.77.0.9"),
-            ("memory-stats-client-buffers", "memory/client-buffers-heavy", "client buffers"),
-            ("describe-pod-oomkilled", "host/killed-for-memory", "reached its limit of"),
+            ("memory-stats-client-buffers", "memory/client-buffers-heavy", "Client buffers"),
+            ("describe-pod-oomkilled", "host/killed-for-memory", "reached its memory limit of"),
             ("role-former-master-alone", "replication/two-masters", "cache-0"),
             ("log-saves-to-etc-crontab", "auth/save-path-hijacked", "execute"),
             ("log-threads-not-permitted", "host/server-ends-at-start", "thread"),
@@ -30,7 +30,7 @@ import Testing
             ("log-master-drops-timedout-replica", "replication/full-sync-loop", "repl-timeout"),
             ("log-replica-three-full-syncs", "replication/full-sync-loop", "3 times"),
             ("log-replica-copies-empty-master", "persistence/data-lost", "no keys"),
-            ("log-sentinel-peers-down-after-hello", "sentinel/peer-refused", "none has ever answered"),
+            ("log-sentinel-peers-down-after-hello", "sentinel/peer-refused", "never received a reply"),
             ("log-redis-8-replica-copies-empty-master", "persistence/data-lost", "no keys"),
             ("log-sentinel-all-votes-not-elected", "sentinel/quorum-unreachable", "at least 6"),
             ("log-sentinel-name-gone-no-good-replica", "network/hostname-unresolvable", "kv-0.kv"),
@@ -139,6 +139,6 @@ import Testing
             """
         }
         let first = try #require(try await scan([rounds.joined()]).findings.first)
-        #expect(first.severity == "warning" && first.message.hasSuffix("the last one succeeded"), "\(first)")
+        #expect(first.severity == "warning" && first.message.hasSuffix("The last sync succeeded"), "\(first)")
     }
 }

@@ -50,7 +50,7 @@ import Testing
         cluster[9004].masterauth = "wrong"
         let step = try #require(Examining(cluster).plan(AlignPasswords()).steps.first { $0.node == "127.0.0.1:9004" })
         #expect(step.undo?.argv.shown == "CONFIG SET masterauth <old masterauth>")
-        #expect(step.guards.first?.description == "127.0.0.1:9004 has masterauth <old masterauth>")
+        #expect(step.guards.first?.description == "127.0.0.1:9004 has masterauth set to <old masterauth>")
     }
 
     @Test("where all have the same password there is nothing to do")
@@ -87,7 +87,7 @@ import Testing
         let made = try Examining(cluster)
         let unasked = made.plan(AlignPasswords())
         #expect(!unasked.steps.lines.contains { $0.contains("requirepass") || $0.contains("ACL") })
-        #expect(unasked.advice.first?.hasPrefix("the nodes have 2 different passwords") == true)
+        #expect(unasked.advice.first?.hasPrefix("The nodes have 2 different passwords") == true)
         var sample = made.examination.sample
         sample.givenPassword = Secret("second")
         let steps = try #require(AlignPasswords().plan(made.finding, in: made.with(sample)).options.first).steps

@@ -38,7 +38,9 @@ import Testing
     func uncounted() throws {
         let result = try Examining(cluster(">"), row: row).plan(CloseOpenSlot())
         #expect(
-            result.steps.isEmpty && result.advice.first?.hasPrefix("slot 10: 127.0.0.1:9002 could not be asked") == true
+            result.steps.isEmpty
+                && result.advice.first?.hasPrefix("127.0.0.1:9002 can't be queried and may hold keys in slot 10.")
+                    == true
         )
     }
 

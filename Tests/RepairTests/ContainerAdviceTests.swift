@@ -82,9 +82,9 @@ import Testing
             ("shell: cp a b", false, "  # cp a b"),
             ("grep_log: tilt", false, "logs redis-0 -c redis | grep -E -e tilt"),
             ("shell: sysctl -w vm.swappiness=1, where: host", true, "debug node/machine-1"),
-            ("set: masterauth x", true, "The password belongs in the Secret redis."),
-            ("set: hz 10", true, "A restart undoes this change, so also make it in Helm release shop."),
-            ("config: hz 10", true, "Write this into Helm release shop"),
+            ("set: masterauth x", true, "Store the password in the Secret redis."),
+            ("set: hz 10", true, "Also make this change in Helm release shop, or a restart will undo it."),
+            ("config: hz 10", true, "Add this to Helm release shop"),
             ("server: restart", true, "delete pod redis-0"),
             ("rcdoctor: scan --ssh", true, "rcdoctor scan \(options)"),
         ]
@@ -105,7 +105,7 @@ import Testing
     @Test("advice names the claim of the data folder, or asks for a volume")
     func volumes() throws {
         #expect(try origin(of: pod()).volumeAdvice.contains("PersistentVolumeClaim data-redis-0"))
-        #expect(try origin(of: pod("no-shell")).volumeAdvice.contains("mount a volume there, in Deployment cache"))
+        #expect(try origin(of: pod("no-shell")).volumeAdvice.contains("Mount one at that path in Deployment cache"))
     }
 
     @Test(

@@ -90,7 +90,7 @@ import Testing
     )
     func unknownMaster(argv: String) {
         let step = plan([("h:2", argv)], through: gate(masterAnswers: false)).steps[0]
-        #expect(step.risk == .destructive && step.copies?.contains("It can't be saved") == true)
+        #expect(step.risk == .destructive && step.copies?.contains("rcdoctor can't back up") == true)
     }
 
     @Test("advice that leaves the new master open is judged too, and a copy that can't be read is not overwritten")
@@ -179,7 +179,7 @@ import Testing
             through: gate
         )
         #expect(plan.steps.map(\.setting) == ["maxmemory"])
-        #expect(plan.advice.first?.text.contains("would evict keys") == true)
+        #expect(plan.advice.first?.text.contains(/would\s+evict\s+keys/) == true)
     }
 
     @Test("advice makes one master for a shard, and none beside a running one", arguments: [false, true])

@@ -33,7 +33,7 @@ import Testing
         cluster[9001].slots = "0-41 44-5460"
         cluster[9002].slots = "42 5461-10922"
         let result = try Examining(cluster, row: row).plan(ReclaimSlots())
-        #expect(result.steps.isEmpty && result.advice.first?.contains("127.0.0.1:9002 claims them too") == true)
+        #expect(result.steps.isEmpty && result.advice.first?.contains("also claimed by 127.0.0.1:9002") == true)
     }
 
     @Test("a slot that was given away, with all its keys, goes to who has them")

@@ -28,7 +28,7 @@ import Testing
         let refusal = #expect(throws: PlanningError.self) {
             try LostNodes.plan(gone: silent.map { "127.0.0.1:\($0)" }, in: early)
         }
-        #expect(refusal?.description.hasPrefix("127.0.0.1:9005 is not known to be gone") == true)
+        #expect(refusal?.description.hasPrefix("127.0.0.1:9005 could not be examined but may still be running") == true)
 
         let command = try #require(RepairPlanner.plan(examination(silent: silent + [9005])).next?.command)
         #expect(command.contains("127.0.0.1:9002,127.0.0.1:9005 --apply"))

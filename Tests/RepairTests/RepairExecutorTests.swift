@@ -185,7 +185,7 @@ import Testing
             SampleCluster(),
             plan: RepairPlan(steps: [step(.set("masterauth", .text("x")), on: 9004)])
         ) { repair throws in
-            #expect(try await repair.apply().failures[1]?.contains("worse off") == true)
+            #expect(try await repair.apply().failures[1]?.contains("made the state of the cluster worse") == true)
             #expect(try !JournalState(repair.journal).isResumable)
         }
     }

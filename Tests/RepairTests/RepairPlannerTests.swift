@@ -99,7 +99,7 @@ import Testing
         )
         let plan = RepairPlanner.plan(made.examination)
         #expect(plan.steps.lines == (isRefused ? [] : ["9004: CLUSTER FAILOVER"]))
-        #expect(plan.advice.contains { $0.text.contains("could not log in to 127.0.0.1:9004") } == isRefused)
+        #expect(plan.advice.contains { $0.text.contains("fail to authenticate to 127.0.0.1:9004") } == isRefused)
     }
 
     @Test("a procedure is called by its name; one that is not there is said to be missing")

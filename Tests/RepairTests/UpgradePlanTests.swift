@@ -197,7 +197,7 @@ import Testing
             try $0.add([OpenHalfFact(node: "h:1", slot: 7, direction: "migrating", peerID: "b")])
         }
         #expect(plan.isBlocked && plan.rollback == .backupOnly)
-        #expect(plan.notes.map { $0.prefix(22) } == ["rcdoctor does not know", "Slots are moving at h:"])
+        #expect(plan.notes.map { $0.prefix(22) } == ["rcdoctor has no compat", "A slot migration is in"])
     }
 
     @Test func `the rollback back depends on what the old version reads`() throws {
@@ -235,6 +235,6 @@ import Testing
             )
         )
         let alone = try plan("valkey-9.1", servers: servers)
-        #expect(alone.steps.last?.reason == .alone && alone.notes.first?.contains("does not take over") == true)
+        #expect(alone.steps.last?.reason == .alone && alone.notes.first?.contains("will not be promoted") == true)
     }
 }

@@ -47,7 +47,7 @@ import Testing
         var after = before
         after.nodes["h:1"]?.keys = 600
         after.nodes["h:3"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
-        #expect(after.regressions(since: before, except: []) == ["400 of 2000 keys are gone"])
+        #expect(after.regressions(since: before, except: []) == ["400 of 2000 keys are missing"])
     }
 
     @Test("each sign that got worse is named, unless the step had to worsen it")
@@ -60,7 +60,7 @@ import Testing
         #expect(
             after.regressions(since: before, except: []) == [
                 "clients of h:2 can no longer reach 383 slots (16001-16383)",
-                "h:3 has lost its link to its master", "h:4 no longer knows all members",
+                "h:3 is disconnected from its master", "h:4 no longer lists all cluster members",
             ]
         )
         #expect(after.regressions(since: before, except: [.slots, .links, .members]).isEmpty)
@@ -77,7 +77,7 @@ import Testing
         after.slotKeys = [1: 0, 2: 200, 3: 9]
         #expect(after.regressions(since: before, except: []).isEmpty)
         after.slotKeys[2] = 0
-        #expect(after.regressions(since: before, except: []) == ["500 keys of the moved slots are gone"])
+        #expect(after.regressions(since: before, except: []) == ["500 keys are missing from the migrated slots"])
     }
 
     @Test("keys that clients deleted, that expired or that were there twice are not lost; all others are")

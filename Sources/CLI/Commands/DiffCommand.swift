@@ -10,7 +10,7 @@ import RuleLoading
 struct DiffCommand: ResultCommand {
     static let configuration = CommandConfiguration(
         commandName: "diff",
-        abstract: "Compare two scans: what changed in the cluster and its findings.",
+        abstract: "Compare the cluster and its findings between two scans.",
         discussion: """
               rcdoctor diff                          the last two scans
               rcdoctor diff before.rcd               a snapshot and the last scan
@@ -25,7 +25,7 @@ struct DiffCommand: ResultCommand {
 
     @OptionGroup var output: OutputFlags<BasicFormat>
 
-    @Flag(name: .shortAndLong, help: "Also show findings that are in both, and each one by itself.")
+    @Flag(name: .shortAndLong, help: "List every finding separately, including unchanged ones.")
     var verbose = false
 
     @OptionGroup var languageFlags: LanguageFlags
@@ -37,14 +37,14 @@ struct DiffCommand: ResultCommand {
     var files: [String] = []
 
     func validate() throws {
-        guard files.count <= 2 else { throw ValidationError("give at most two snapshots") }
+        guard files.count <= 2 else { throw ValidationError("specify at most two snapshots") }
     }
 
     func run() async throws {
         let (before, after) = try pair()
         if !before.title.nodes.isEmpty, Set(before.title.nodes).isDisjoint(with: after.title.nodes) {
             Output.progress(
-                "the two scans have no address in common: are they of different clusters, or is only one anonymized?"
+                "the two scans have no address in common. The clusters differ, or only one scan is anonymized."
             )
         }
         let difference = try Difference(before: await examine(before.file), after: await examine(after.file))
@@ -91,7 +91,7 @@ struct DiffCommand: ResultCommand {
         }
         throw CommandError(
             .usage,
-            "there are not enough earlier scans. Name two snapshots: rcdoctor diff BEFORE.rcd AFTER.rcd"
+            "there are not enough earlier scans. Specify two snapshots: rcdoctor diff BEFORE.rcd AFTER.rcd"
         )
     }
 

@@ -85,7 +85,7 @@ struct ExaminationRun {
             guard !others.isEmpty, !Task.isCancelled else { return first }
             Output.error(
                 "rcdoctor: \(reasons(first.sample.nodes))\n          "
-                    + Language.current.localized("Asking other nodes of its last scan: ")
+                    + Language.current.localized("Trying other nodes from the last scan: ")
                     + others.map(\.description).joined(separator: " ")
             )
             var sources = sources
@@ -111,8 +111,8 @@ struct ExaminationRun {
                 .usage,
                 localized:
                     """
-                    \(first.name) and \(other.name) belong to two clusters that do not know each other. \
-                    Name the nodes of one cluster at a time.
+                    \(first.name) and \(other.name) belong to different clusters. Specify the nodes of one cluster at \
+                    a time.
                     """
             )
         }
@@ -135,7 +135,7 @@ struct ExaminationRun {
         case .refused: language.localized("\(node.name) refuses connections.")
         case .timedOut: language.localized("Connecting to \(node.name) timed out.")
         case .unreachable: language.localized("There is no route to \(node.name).")
-        case .unresolvable: language.localized("The name of \(node.name) does not resolve.")
+        case .unresolvable: language.localized("The hostname of \(node.name) does not resolve.")
         default: node.failure
         }
     }
@@ -163,7 +163,7 @@ struct ExaminationRun {
                 Language.current.localized("Correct the password in \($0), or use --askpass.")
             } ?? Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user)."))
         if nodes.contains(where: { $0.state == .wrongPassword }) {
-            throw CommandError(.authentication, localized: "the password was refused: \(message)\(hint)")
+            throw CommandError(.authentication, localized: "the password was rejected: \(message)\(hint)")
         }
         let needingPassword = nodes.filter { $0.state == .noPassword }.map(\.name)
         if !needingPassword.isEmpty {
@@ -177,8 +177,8 @@ struct ExaminationRun {
                 .authentication,
                 localized:
                     """
-                    the user of this scan lacks permissions: \(message)\n          Grant them on each node \
-                    (NAME: that user): \(PermissionsAdvice.line(version: nil))
+                    the ACL user lacks permissions: \(message)\n          Grant them on each node \
+                    (replace NAME with the user): \(PermissionsAdvice.line(version: nil))
                     """
             )
         }

@@ -9,25 +9,25 @@ import Symptoms
 struct ExplainCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "explain",
-        abstract: "Explain a finding: why it happens, what to do.",
+        abstract: "Explain why a finding occurs and how to fix it.",
         discussion: """
               rcdoctor explain replication/masterauth-missing
-              rcdoctor explain masterauth-missing        the name alone is enough
+              rcdoctor explain masterauth-missing        the area can be omitted
               rcdoctor explain slots/slot-uncovered --lang zh
               rcdoctor explain CLUSTERDOWN               the possible causes of an error
 
-            Works offline, with an example.
+            Works offline. The explanation of a rule includes an example.
             """
     )
 
-    @Flag(name: .shortAndLong, help: "Show the rule's SQL query and its parameters, too.")
+    @Flag(name: .shortAndLong, help: "Also show the rule's SQL query and parameters.")
     var verbose = false
 
     @OptionGroup(title: "Rules") var flags: RuleFlags
     @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(
-        help: ArgumentHelp("A rule, or the word of an error.", valueName: "rule"),
+        help: ArgumentHelp("A rule, or an error code such as CLUSTERDOWN.", valueName: "rule"),
         completion: Completions.rules
     )
     var id: String

@@ -6,11 +6,11 @@ import RuleFormat
 struct FactsCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "facts",
-        abstract: "List the tables for queries and rules.",
+        abstract: "List the tables that queries and rules can read.",
         discussion: """
               rcdoctor facts                  all tables, one line each
-              rcdoctor facts replica_link     the columns of one
-              rcdoctor facts --all            the columns of all
+              rcdoctor facts replica_link     the columns of one table
+              rcdoctor facts --all            the columns of all tables
             """
     )
 
@@ -25,8 +25,8 @@ struct FactsCommand: ParsableCommand {
         if all { return Output.result(FactCatalogue.tables.map(Self.columns).joined(separator: "\n")) }
         let collected = FactCatalogue.collected.filter { !$0.isOfTraffic }
         Output.result(
-            Self.index("Collected from nodes, machines and files", tables: collected) + "\n"
-                + Self.index("Derived from these", tables: FactCatalogue.derived) + "\n"
+            Self.index("Collected from nodes, hosts and files", tables: collected) + "\n"
+                + Self.index("Derived from the collected tables", tables: FactCatalogue.derived) + "\n"
                 + Self.index("Captured traffic", tables: FactCatalogue.collected.filter(\.isOfTraffic))
                 + "\n  rcdoctor facts TABLE shows its columns; rcdoctor query \"SELECT …\" queries the last scan.\n"
         )
@@ -35,7 +35,10 @@ struct FactsCommand: ParsableCommand {
     static func columns(ofTable name: String) throws -> String {
         guard let table = FactCatalogue.table(named: name) else {
             let hint = didYouMean(name, among: FactCatalogue.tables.map(\.name)).map { "Did you mean '\($0)'?" }
-            throw CommandError(.usage, "there is no fact table '\(name)'. \(hint ?? "rcdoctor facts lists them.")")
+            throw CommandError(
+                .usage,
+                "there is no fact table '\(name)'. \(hint ?? "rcdoctor facts lists all tables.")"
+            )
         }
         return columns(table)
     }

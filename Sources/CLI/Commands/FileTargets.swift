@@ -5,14 +5,14 @@ import Foundation
 import Hosts
 import Localization
 
-/// The targets of `fix`, split into config files, folders and running nodes.
+/// The targets of `fix`, split into config files, directories and running nodes.
 struct FileTargets {
     let files: [String]
     let folders: [String]
     /// The other targets: running nodes.
     let nodes: [String]
 
-    /// Nil if no target is a file or folder.
+    /// Nil if no target is a file or directory.
     init?(_ targets: [String]) {
         let folders = targets.filter(Self.isFolder)
         let named = targets.filter { $0.hasSuffix(".conf") && !Self.isFolder($0) }
@@ -30,13 +30,13 @@ struct FileTargets {
         guard let inputs, inputs.copies.isEmpty else {
             throw CommandError(
                 .usage,
-                localized: "the last scan was of an archive or of pasted text. Name a folder: rcdoctor fix FOLDER"
+                localized: "the last scan read an archive or pasted text. Specify a directory: rcdoctor fix DIR"
             )
         }
         (folders, files, nodes) = (inputs.folders, inputs.files, [])
     }
 
-    /// Returns sources that examine the files and the installed programs, but no running nodes.
+    /// Returns sources that examine the files and the installed binaries, but no running nodes.
     func sources() throws -> Sources {
         var sources = Sources()
         do throws(FileExaminationError) {

@@ -6,7 +6,7 @@ import RuleLoading
 struct PcapCommand: ReportCommand {
     static let configuration = CommandConfiguration(
         commandName: "pcap",
-        abstract: "Find faults in captured traffic.",
+        abstract: "Find problems in captured traffic.",
         discussion: """
               rcdoctor pcap incident.pcapng
               rcdoctor pcap ring.pcap0 ring.pcap1 ring.pcap2.gz
@@ -14,14 +14,14 @@ struct PcapCommand: ReportCommand {
               sudo rcdoctor pcap --interface eth0 --duration 30s --filter 'port 7000'
               ssh node tcpdump -i any -U -w - 'port 7000' | rcdoctor pcap -
 
-            Reads pcap and pcapng, also compressed with gzip or zstd, and looks inside
-            VXLAN, Geneve, GRE and IP in IP. Protocols are recognized by content, not by
-            port. Frame numbers are those of Wireshark; several captures are merged by
-            time first. Passwords are never shown.
+            Reads pcap and pcapng files, optionally compressed with gzip or zstd, and
+            decodes VXLAN, Geneve, GRE and IP-in-IP tunnels. Protocols are recognized by
+            content, not by port. Frame numbers match Wireshark's. Multiple captures are
+            first merged by time. Passwords are never shown.
 
-            Exit status: 0 fine, 1 findings, 2 no readable Redis traffic or packets cut by
-            the snap length, 64 invalid filter, 66 unreadable, truncated or empty file
-            (what could be read is reported).
+            Exit status: 0 no findings, 1 findings, 2 no readable Redis traffic or packets
+            truncated by the snap length, 64 invalid filter, 66 unreadable, truncated or
+            empty file (the readable part is still reported).
             """
     )
 
@@ -30,7 +30,7 @@ struct PcapCommand: ReportCommand {
 
     @Option(
         name: .shortAndLong,
-        help: ArgumentHelp("Capture on this interface of this machine (root, or CAP_NET_RAW).", valueName: "name")
+        help: ArgumentHelp("Capture on this local interface (requires root or CAP_NET_RAW).", valueName: "name")
     )
     var interface: String?
 
@@ -43,10 +43,10 @@ struct PcapCommand: ReportCommand {
     )
     var write: String?
 
-    @Option(help: ArgumentHelp("Only packets that match, in tcpdump syntax.", valueName: "bpf"))
+    @Option(help: ArgumentHelp("Packet filter, in tcpdump syntax.", valueName: "bpf"))
     var filter: String?
 
-    @Flag(help: "Keep names of keys.")
+    @Flag(help: "Include key names.")
     var includeUserData = false
 
     @OptionGroup(title: "Report") var flags: ReportFlags
@@ -54,15 +54,17 @@ struct PcapCommand: ReportCommand {
 
     func validate() throws {
         if files.isEmpty, interface == nil {
-            throw ValidationError("name a capture: rcdoctor pcap FILE, or an interface: rcdoctor pcap --interface lo")
+            throw ValidationError(
+                "specify a capture: rcdoctor pcap FILE, or an interface: rcdoctor pcap --interface lo"
+            )
         }
-        if interface != nil, !files.isEmpty { throw ValidationError("give captures or --interface, not both") }
+        if interface != nil, !files.isEmpty { throw ValidationError("use capture files or --interface, not both") }
         if interface == nil, duration != nil || write != nil {
             throw ValidationError(
                 "--duration and --write require --interface: rcdoctor pcap --interface lo --duration 30s"
             )
         }
-        if files.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read once only") }
+        if files.count(where: { $0 == "-" }) > 1 { throw ValidationError("standard input can be read only once") }
     }
 
     func run() async throws {

@@ -10,7 +10,7 @@ package enum Program {
     /// False for a command that a test runs: it must leave signals and global options of libraries alone.
     @TaskLocal static var ownsProcess = true
 
-    /// Whether the program was started as `kubectl rcdoctor`.
+    /// Whether rcdoctor was started as `kubectl rcdoctor`.
     static var isKubectlPlugin: Bool { CommandLine.arguments.first?.hasSuffix("kubectl-rcdoctor") == true }
 
     /// Sets up the process, runs its command line, and exits.
@@ -29,7 +29,7 @@ package enum Program {
     /// Runs one command without taking over the process, as tests do, and returns its exit status.
     ///
     /// - Parameters:
-    ///   - arguments: the command line without the program name.
+    ///   - arguments: the command line without the executable name.
     ///   - output: the file descriptor that replaces standard output.
     ///   - errors: the file descriptor that replaces standard error.
     package static func run(_ arguments: [String], output: Int32, errors: Int32) async -> Int32 {
@@ -40,7 +40,7 @@ package enum Program {
 
     /// Runs one command; what it prints, errors included, goes through ``Output``.
     ///
-    /// - Parameter arguments: without the name of the program.
+    /// - Parameter arguments: without the executable name.
     /// - Returns: the exit status.
     private static func run(_ arguments: [String]) async -> Int32 {
         var status = ExitStatus.success.rawValue

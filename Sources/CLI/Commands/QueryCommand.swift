@@ -14,21 +14,21 @@ struct QueryCommand: ParsableCommand {
         discussion: """
               rcdoctor query "SELECT node, version, role FROM node"
               rcdoctor query incident.rcd "SELECT * FROM replica_link"
-              rcdoctor facts            the tables
-              rcdoctor facts node       the columns of one
+              rcdoctor facts            list the tables
+              rcdoctor facts node       list the columns of a table
 
-            Without a snapshot it queries the last scan with the tables it needs.
+            By default, the query runs on the latest scan that has the required tables.
             """
     )
 
-    @Argument(help: ArgumentHelp("The query, after the snapshot if it is not the last scan.", valueName: "[file] sql"))
+    @Argument(help: ArgumentHelp("An optional snapshot, followed by the query.", valueName: "[file] sql"))
     var operands: [String]
 
     func run() throws {
         guard let sql = operands.last, operands.count <= 2 else {
             throw CommandError(
                 .usage,
-                "give at most one snapshot and one query: rcdoctor query [FILE.rcd] \"SELECT …\""
+                "specify at most one snapshot and one query: rcdoctor query [FILE.rcd] \"SELECT …\""
             )
         }
         let store = try store(for: sql)
@@ -60,8 +60,8 @@ struct QueryCommand: ParsableCommand {
         guard let scan = try ScanStore.newest(where: asksTraffic ? \.title.hasTraffic : \.hasCluster) else {
             throw CommandError(
                 .unreadableInput,
-                "there is no last scan\(asksTraffic ? " with captured traffic" : ""). Scan first, or name a snapshot: "
-                    + "rcdoctor query FILE.rcd \"SELECT …\""
+                "there is no previous scan\(asksTraffic ? " with captured traffic" : ""). Scan first, or "
+                    + "specify a snapshot: rcdoctor query FILE.rcd \"SELECT …\""
             )
         }
         Output.error("querying the scan of \(scan.summary)")
@@ -84,7 +84,7 @@ struct QueryCommand: ParsableCommand {
             let wrong = String(reason[range.upperBound...].prefix { $0.isLetter || $0.isNumber || "_.".contains($0) })
             let name = wrong.split(separator: ".").last.map(String.init) ?? wrong
             let hint = didYouMean(name, among: names).map { "Did you mean '\($0)'?" }
-            return "\(start)\(wrong). \(hint ?? "rcdoctor facts lists the tables, rcdoctor facts TABLE its columns.")"
+            return "\(start)\(wrong). \(hint ?? "rcdoctor facts lists the tables. Add a table name for its columns.")"
         }
         return reason
     }

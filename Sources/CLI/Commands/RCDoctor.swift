@@ -4,15 +4,15 @@ import ArgumentParser
 struct RCDoctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "rcdoctor",
-        abstract: "Find out what is wrong with a Redis or Valkey cluster, and repair it.",
+        abstract: "Diagnose and repair Redis and Valkey clusters.",
         discussion: """
               rcdoctor status 10.0.0.11:7000   list the nodes of a cluster
-              rcdoctor scan 10.0.0.11:7000     examine a cluster, from any of its nodes
-              rcdoctor why "ERROR" HOST:PORT   find the cause of an application's error
+              rcdoctor scan 10.0.0.11:7000     examine a cluster through any of its nodes
+              rcdoctor why "ERROR" HOST:PORT   find the root cause of an application error
               rcdoctor watch 10.0.0.11:7000    scan continuously, with alerts
-              rcdoctor fix                     show how to repair it; changes nothing
-              rcdoctor fix --apply             repair it, step by step
-              rcdoctor lab up                  no cluster at hand? start one here
+              rcdoctor fix                     show the repair plan (dry run)
+              rcdoctor fix --apply             apply the repair plan
+              rcdoctor lab up                  start a local practice cluster
             """,
         version: Version.text,
         groupedSubcommands: [

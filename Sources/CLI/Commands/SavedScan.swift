@@ -8,11 +8,11 @@ enum SavedScan {
     static func load(from targets: [String], forRepair: Bool = false) throws -> Snapshot? {
         let files = targets.filter(isFile)
         guard !files.isEmpty else { return nil }
-        guard files.count == targets.count else { throw CommandError(.usage, "give snapshots, or nodes, not both") }
+        guard files.count == targets.count else { throw CommandError(.usage, "use snapshots or nodes, not both") }
         guard files.count == 1 || !forRepair else {
             throw CommandError(
                 .usage,
-                "fix shows the plan of one snapshot. Look at several together with rcdoctor scan"
+                "fix accepts only one snapshot. To examine several together, use rcdoctor scan"
             )
         }
         do {

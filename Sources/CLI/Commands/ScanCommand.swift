@@ -10,29 +10,29 @@ import RuleLoading
 struct ScanCommand: ReportCommand, SourceFlags {
     static let configuration = CommandConfiguration(
         commandName: "scan",
-        abstract: "Examine servers, their files, or pasted output. Changes nothing.",
+        abstract: "Examine servers, their files, or pasted output (read-only).",
         discussion: """
-              rcdoctor scan localhost                       a server, a node, a Sentinel
-              rcdoctor scan 10.0.0.11:7000                  finds the other nodes itself
+              rcdoctor scan localhost                       a server, node or Sentinel
+              rcdoctor scan 10.0.0.11:7000                  discovers the other nodes
               rcdoctor scan 127.0.0.1:9001-9006             nodes that have not joined yet
-              rcdoctor scan -h 10.0.0.11 -p 7000 --askpass  connection options of redis-cli
-              rcdoctor scan ./redis-cluster                 config files, and their nodes
-              rcdoctor scan ./redis-cluster 127.0.0.1:9001  both, and where they differ
+              rcdoctor scan -h 10.0.0.11 -p 7000 --askpass  redis-cli connection options
+              rcdoctor scan ./redis-cluster                 config files and their nodes
+              rcdoctor scan ./redis-cluster 127.0.0.1:9001  compares files with live nodes
               rcdoctor scan nodes.txt redis.log             pasted replies, logs, archives
-              kubectl logs redis-0 | rcdoctor scan -        the same from standard input
+              kubectl logs redis-0 | rcdoctor scan -        reads standard input
               rcdoctor scan 10.0.0.11:7000 --pcap FILE      nodes and captured traffic
-              rcdoctor scan 10.0.0.11:7000 --ssh            and each node's machine
-              rcdoctor scan --kubernetes -n cache           pods, with nothing but kubectl
+              rcdoctor scan 10.0.0.11:7000 --ssh            nodes and their hosts
+              rcdoctor scan --kubernetes -n cache           pods, through kubectl
               rcdoctor scan --docker shop                   a Compose project
               rcdoctor scan 10.0.0.11:7000 --save night.rcd
-              rcdoctor scan night.rcd                       the same again, offline
+              rcdoctor scan night.rcd                       a saved snapshot, offline
               rcdoctor scan 10.0.0.11:7000 --format json
 
-            The word scan may be left out before an address. Of a folder's nodes, those
-            that run from it on this machine are examined too, unless with --no-host.
+            The word scan is optional before an address. Scanning a directory also
+            examines the local servers that run from it, unless you add --no-host.
 
-            Exit status: 0 fine, 1 findings, 2 incomplete and nothing found,
-            66 input not understood, 69 no target reachable, 77 wrong password.
+            Exit status: 0 no findings, 1 findings, 2 no findings but incomplete scan,
+            66 unrecognized input, 69 no target reachable, 77 wrong password.
             """
     )
 
@@ -47,7 +47,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
     @Argument(
-        help: ArgumentHelp("Nodes, files of any kind, folders, or - for standard input.", valueName: "target"),
+        help: ArgumentHelp("Nodes, files, directories, or - for standard input.", valueName: "target"),
         completion: .file()
     )
     var targets: [String] = []
@@ -71,7 +71,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
         try reports.exit(examination.diagnosis)
     }
 
-    /// Examines the sources, including the servers that run from them if all targets are folders.
+    /// Examines the sources, including the servers that run from them if all targets are directories.
     ///
     /// Correct config files alone do not prove that a cluster is healthy.
     private func examine(_ sources: Sources, book: RuleBook) async throws -> Examination {
@@ -83,7 +83,9 @@ struct ScanCommand: ReportCommand, SourceFlags {
             let both = try await client.adding(to: self.sources(targets + running), flags: ruleFlags)
             return try await ExaminationRun.examine(both, with: book)
         } catch let failure as CommandError where failure.status != .interrupted {
-            let note = Language.current.localized("Servers run from this folder, but only their files are examined.")
+            let note = Language.current.localized(
+                "Servers are running from this directory, but only their files could be examined."
+            )
             Output.error("rcdoctor: \(failure.message)\n          \(note)")
             return try await ExaminationRun.examine(sources, with: book)
         }

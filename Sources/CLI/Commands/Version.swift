@@ -6,7 +6,7 @@ import Facts
 enum Version {
     /// The release date, as YYYY-MM-DD.
     static let date = "2026-12-30"
-    static let text = "1.1.0"
+    static let text = "1.2.0"
 
     /// The output of `--version`: the build, and the versions of the system libraries in use.
     static var summary: String {
@@ -15,7 +15,7 @@ enum Version {
         return """
             rcdoctor \(text)\(commit.isEmpty ? "" : " (\(commit))")
             SQLite \(FactStore.sqliteVersion)
-            libpcap \(pcap ?? "is not installed: no --interface, no --filter")
+            libpcap \(pcap ?? "is not installed: --interface and --filter are unavailable")
 
             """
     }

@@ -74,8 +74,8 @@ package struct CaptureRun: Sendable {
             file.failure = CaptureError(
                 .unsupported,
                 description:
-                    "\(file.name) goes back in time, so findings may be wrong. If it holds several captures, save it to a "
-                    + "file: these are merged by time."
+                    "\(file.name) has timestamps out of order, so findings may be wrong. If it contains several "
+                    + "captures, save it to a file so that rcdoctor can merge them by time."
             )
         }
         return engine.summary(files: [file], isWhole: readToEnd)

@@ -116,7 +116,7 @@ extension TrafficSummary {
         var clients = Self.fact(name, collector: .captureClients, missing: unreadableReason ?? missingClients)
         if isAlone, unreadableReason != nil { clients.status = .unreachable }
         let hidden = clients.status == .ok && isMostlyEncrypted
-        let partly = "most connections to the nodes use TLS, which can't be read"
+        let partly = "most connections to the nodes use TLS, which can't be decoded"
         return read + (hidden ? [Self.fact("TLS", collector: .captureClients, missing: partly)] : [])
             + [
                 clients,
@@ -162,16 +162,16 @@ extension TrafficSummary {
             if quality.frames == 0 {
                 "no frame matches the filter. Change it, or capture \(command)"
             } else if quality.tlsConnections > 0 {
-                "its connections use TLS, which can't be read. Ask the nodes instead (rcdoctor scan --tls HOST:PORT), "
-                    + "or capture a port without TLS \(command)"
+                "its connections use TLS, which can't be decoded. Scan the nodes instead "
+                    + "(rcdoctor scan --tls HOST:PORT), or capture a port without TLS \(command)"
             } else if encrypted > 0 {
-                "IPsec or WireGuard encrypts it. Capture inside the tunnel, \(command)"
+                "the traffic is encrypted by IPsec or WireGuard. Capture inside the tunnel, \(command)"
             } else if quality.cutFrames * 2 > quality.frames || quality.cutHeaders * 2 > quality.frames {
-                "its frames are truncated. Capture whole packets \(command)"
+                "its frames are truncated. Capture complete packets \(command)"
             } else if quality.unknownLinks > 0 {
-                "its link type is not known. Capture \(command)"
+                "its link type is not supported. Capture \(command)"
             } else if unknown * 2 > quality.frames {
-                "most frames were not understood. Capture \(command)"
+                "most frames could not be decoded. Capture \(command)"
             } else {
                 "no connection carries requests or bus messages. Capture \(command)"
             }
@@ -190,7 +190,7 @@ extension TrafficSummary {
     private var missingClients: String? {
         if quality.respConnections == 0, quality.commands == 0, logins.isEmpty {
             return quality.tlsConnections > 0
-                ? "clients use TLS, which can't be read" : "the capture has no client connections"
+                ? "clients use TLS, which can't be decoded" : "the capture has no client connections"
         }
         let isOneSided = !flows.contains { ["resp", "scan"].contains($0.kind) && !$0.isOneSided }
         return isOneSided && quality.respConnections > 0
@@ -201,9 +201,9 @@ extension TrafficSummary {
         if quality.busMessages == 0 {
             if truncatedKinds.contains(.bus) { return Self.truncationReason }
             if quality.tlsConnections > 0 {
-                return "the capture has no cluster bus traffic that can be read: TLS hides it"
+                return "the capture has no cluster bus traffic that can be decoded, because TLS is in use"
             }
-            return "the capture has no cluster bus traffic: bus ports are the client ports + 10000, for example "
+            return "the capture has no cluster bus traffic. Include the bus ports (client port + 10000), for example "
                 + "tcpdump 'tcp portrange 7000-7005 or tcp portrange 17000-17005'"
         }
         let isCut = quality.busDamaged * 4 > quality.busMessages

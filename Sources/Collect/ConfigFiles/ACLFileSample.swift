@@ -24,12 +24,12 @@ struct ACLFileSample: Sendable {
                 problem = note(
                     line,
                     kind: "bad-acl-line",
-                    text: "neither 'user NAME RULES' nor blank, or a duplicate user"
+                    text: "the line is not of the form 'user NAME RULES', or defines a user twice"
                 )
             } else if let (line, what) = content.badRule {
-                problem = note(line, kind: "bad-acl-line", text: "a user with \(what)")
+                problem = note(line, kind: "bad-acl-line", text: "the user definition has \(what)")
             } else if let line = content.databaseLine {
-                let text = "a rule for databases (alldbs, resetdbs or db=), which no server before Valkey 9.1 accepts"
+                let text = "database rules (alldbs, resetdbs or db=) require Valkey 9.1 or later"
                 problem = note(line, kind: "young-acl-rule", text: text)
             }
         } catch {

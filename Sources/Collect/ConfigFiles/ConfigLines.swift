@@ -118,7 +118,7 @@ package struct ConfigLines: Sendable {
     private static func refusal(of directive: ConfigDirective) -> String? {
         guard let expected = SettingTable.expectation(of: directive) else { return nil }
         let hasComment = directive.arguments.dropFirst().contains { $0.hasPrefix("#") }
-        return "\(directive.name) takes \(expected)" + (hasComment ? "; a comment needs a line of its own" : "")
+        return "\(directive.name) takes \(expected)" + (hasComment ? "; a comment must be on its own line" : "")
     }
 
     /// Marks template placeholders as unknown values, since something outside the examined files may fill them in.

@@ -102,8 +102,8 @@ extension ConfigSample {
             let port = other.port, !other.listens(on: address.port)
         else { return nil }
         let isPublished = target.ports.contains { $0.outside == address.port }
-        let hint = isPublished ? "; a published port counts only outside the containers' network" : ""
-        return (.refused, "that container listens on port \(port)\(hint)")
+        let hint = isPublished ? "; a published port applies only outside the container network" : ""
+        return (.refused, "the target container listens on port \(port)\(hint)")
     }
 
     /// Whether the config file is a writable single-file mount, which the server cannot rewrite.

@@ -97,13 +97,13 @@ package struct DataFileSample: Sendable {
                 (fact.hasKeys, fact.keys) = (!header.isEmpty, header.keys)
                 if header.version >= 5, !RDBHeader.isWhole(end: tail), !hasTrailingBytes(path, size: fact.bytes ?? 0) {
                     fact.state = "corrupt"
-                    fact.problem = "it has no RDB end marker: it is truncated"
+                    fact.problem = "the file is truncated (no RDB end marker)"
                 }
             } else {
                 fact.state = "corrupt"
                 fact.problem =
-                    Self.wrappers.first { head.starts(with: $0.magic) }.map { "it is packed with \($0.name)" }
-                    ?? "it does not begin with REDIS or VALKEY and a version"
+                    Self.wrappers.first { head.starts(with: $0.magic) }.map { "the file is in \($0.name) format" }
+                    ?? "the file does not begin with an RDB header (REDIS or VALKEY and a version)"
             }
         }
         facts.append(fact)
@@ -190,10 +190,10 @@ package struct DataFileSample: Sendable {
             fact.serverVersion = header?.serverVersion
             if header == nil, let first = head.first, first != UInt8(ascii: "*"), first != UInt8(ascii: "#") {
                 fact.state = "corrupt"
-                fact.problem = "it begins neither with a command nor with an RDB"
+                fact.problem = "the file does not begin with a command or an RDB preamble"
             } else if header == nil, let end = head.firstIndex(of: 0x0A), end > 0, head[end - 1] != 0x0D {
                 fact.state = "corrupt"
-                fact.problem = "its line ends are LF instead of CR LF: it was converted as if it were text"
+                fact.problem = "its line endings were converted from CRLF to LF"
             } else {
                 evaluate(
                     tail,
@@ -219,7 +219,7 @@ package struct DataFileSample: Sendable {
             // Bytes of an RDB may look like the beginning of a command.
             guard !hasRDB || tail.count < fact.bytes ?? 0 else { return }
             fact.state = "corrupt"
-            fact.problem = "it contains bytes that are not a command"
+            fact.problem = "the file contains data that is not a valid command"
         }
     }
 

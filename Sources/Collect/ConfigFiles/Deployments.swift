@@ -91,7 +91,7 @@ struct Deployments {
         let read = Set(started.flatMap(\.sources)).union(project.used)
         for path in kinds[.template] ?? [] { skip(path, kind: "template", reason: "a template with placeholders") }
         for path in kinds[.notes] ?? [] {
-            skip(path, kind: "unknown", reason: "settings mixed with other text; to check it, name it with --conf")
+            skip(path, kind: "unknown", reason: "settings mixed with other text; to check it, pass it with --conf")
         }
         let idle = configs.filter { !read.contains($0) }
         arrange(idle, with: started, nodesConfs: kinds[.nodesConf] ?? [], root: root, areNamed: areNamed)
@@ -99,7 +99,7 @@ struct Deployments {
             arrange(vendor, with: [], nodesConfs: [], root: root, areNamed: false)
         } else {
             for path in vendor where !read.contains(path) {
-                note(path, kind: "spare", detail: "comes with the server's sources")
+                note(path, kind: "spare", detail: "part of the server's source distribution")
             }
         }
         for path in configs where read.contains(path) && rows[path] == nil {
@@ -169,7 +169,7 @@ struct Deployments {
                 !text.mentions("# Source:"), !text.mentions("services:")
             {
                 if text.mentions("containers:") {
-                    skip(path, kind: "template", reason: "render it: helm template … | rcdoctor scan -")
+                    skip(path, kind: "template", reason: "render the template first: helm template … | rcdoctor scan -")
                 }
                 continue
             }
@@ -202,10 +202,10 @@ struct Deployments {
             found.append((path, "manifest", starts))
         }
         for path in configMaps.subtracting(manifests.used) {
-            project.recordUncertainty(path, reason: "no pod among the files mounts this ConfigMap")
+            project.recordUncertainty(path, reason: "no pod in the examined files mounts this ConfigMap")
         }
         for path in manifests.used where !names.isEmpty && isRelevant(path) && rows[path] == nil {
-            note(path, kind: "manifest", detail: "settings for its pods")
+            note(path, kind: "manifest", detail: "pod settings")
         }
         return found
     }
@@ -227,7 +227,7 @@ struct Deployments {
             } else {
                 // Any other word may be a password.
                 let name = path.known.map(FilePath.name).flatMap { $0.hasSuffix(".conf") ? $0 : nil } ?? "a config file"
-                let reason = "starts a server with \(name), which is not among the files"
+                let reason = "starts a server with \(name), which is not among the examined files"
                 project.recordUncertainty(start.place.file, reason: reason)
                 guard !start.options.isEmpty else { return nil }
                 start.config = nil
@@ -255,7 +255,11 @@ struct Deployments {
         }
         let included = Set(candidates.flatMap(\.lines.included)).union(nodes.map { disk.identity($0.file) })
         for config in candidates where !included.contains(disk.identity(config.file)) {
-            skip(config.file, kind: "config", reason: "no port, and no file includes it; to check it, scan it alone")
+            skip(
+                config.file,
+                kind: "config",
+                reason: "sets no port and is not included by another file; to check it, scan it alone"
+            )
         }
         let configs = nodes.filter { rows[$0.file]?.kind != "unknown" } + Layout.distinct(started).filter(\.joinsLayout)
         let layout = Layout(configs, nodesConfs: nodesConfs, root: root, areNamed: areNamed)
@@ -315,7 +319,11 @@ struct Deployments {
                 for path in kinds[kind] ?? [] { note(path, kind: name) }
             } else {
                 for path in paths(kind) {
-                    skip(path, kind: name, reason: "no config file has this path; to check a file, scan it alone")
+                    skip(
+                        path,
+                        kind: name,
+                        reason: "no config file refers to this path; to check the file, scan it alone"
+                    )
                 }
             }
         }
@@ -369,7 +377,7 @@ struct Deployments {
             let counts = [(servers.count - sentinels, "server"), (sentinels, "Sentinel")].filter { $0.0 > 0 }
             let isApart = main != nil && servers.allSatisfy { $0.deployment != main }
             return counts.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }.joined(separator: ", ")
-                + (isApart ? ", apart from the others" : "")
+                + (isApart ? ", in a separate deployment" : "")
         }
         let starters = Dictionary(grouping: servers) { $0.start?.place.file }
         for (path, row) in rows where ["compose", "manifest", "script", "unit"].contains(row.kind) {
@@ -383,7 +391,7 @@ struct Deployments {
             if let failure = servers.first(where: { !$0.isReadable })?.lines.failure {
                 note(path, kind: "unknown", detail: failure.description)
             } else if let kind = FileKind(path, disk: disk, isNamed: false), let name = Self.holders[kind] {
-                note(path, kind: name, detail: "has settings of \(summary(servers))")
+                note(path, kind: name, detail: "has settings for \(summary(servers))")
             } else {
                 let kind = servers.allSatisfy(\.isSentinel) ? "sentinel_config" : "config"
                 note(path, kind: kind, detail: summary(servers))

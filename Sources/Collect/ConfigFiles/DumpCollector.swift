@@ -50,8 +50,8 @@ package struct DumpCollector {
             guard file.failure == 0, !Task.isCancelled else { return nil }
             return switch error.reason {
             case .checksum: "its checksum is wrong"
-            case .truncated: "it ends within a key"
-            case .malformed where !isNewer, .unknownType where !isNewer: "it is malformed at byte \(error.offset)"
+            case .truncated: "the file is truncated in the middle of a key"
+            case .malformed where !isNewer, .unknownType where !isNewer: "the file is malformed at byte \(error.offset)"
             default: nil
             }
         }
@@ -73,14 +73,14 @@ package struct DumpCollector {
             let candidates = [manifests, dumps, aofs].first { !$0.isEmpty } ?? []
             guard candidates.count == 1 else {
                 let found = candidates.isEmpty ? "no RDB file" : "several files with keys"
-                throw ReadError(description: "\(path) holds \(found). Name the files to read.")
+                throw ReadError(description: "\(path) contains \(found). Specify the files to read.")
             }
             return try dump(at: folder + candidates[0])
         }
         guard access(path, R_OK) == 0 else { throw unreadable(path, number: errno) }
         guard path.hasSuffix(".manifest") else { return path }
         guard let base = manifest(at: path).base else {
-            throw ReadError(description: "\(path) names no base file. BGREWRITEAOF makes a server write one.")
+            throw ReadError(description: "\(path) lists no base file. Run BGREWRITEAOF on the server to create one.")
         }
         return String(path.dropLast(FilePath.name(of: path).count)) + base.name
     }
@@ -151,11 +151,11 @@ package struct DumpCollector {
     private static func notRDB(_ path: String, head: [UInt8]) -> String {
         if head.isEmpty { return "\(path) is empty" }
         if let wrapper = DataFileSample.wrappers.first(where: { head.starts(with: $0.magic) }) {
-            return "\(path) is packed with \(wrapper.name). Unpack it, or pipe it into: rcdoctor keys -"
+            return "\(path) is in \(wrapper.name) format. Unpack it, or pipe it into: rcdoctor keys -"
         }
         if head.first == UInt8(ascii: "*") || head.starts(with: "#TS:".utf8) {
-            return "\(path) is an AOF of commands, which only a server can turn into keys. Start a server on a "
-                + "copy of it, and name that server."
+            return "\(path) is an AOF of commands, which only a server can replay. Start a server with a "
+                + "copy of the file, and use that server as the target."
         }
         return "\(path) is not an RDB file: it does not begin with REDIS or VALKEY and a version"
     }

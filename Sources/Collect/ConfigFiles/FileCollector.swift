@@ -34,14 +34,14 @@ package struct FileCollector: Sendable {
         read(files: files, folders: folders, foreign: foreign, server: server)
         guard !configs.contains(where: \.isReadable), inputs.allSatisfy({ $0.kind == "unknown" }) else { return }
         let reasons = inputs.prefix(5).map { input in
-            let detail = input.detail ?? "not understood"
+            let detail = input.detail ?? "unrecognized format"
             return detail.contains(input.path)
                 ? detail : "\(input.path)\(detail.hasPrefix("belongs") ? "" : ":") \(detail)"
         }
         throw FileExaminationError(
             description: reasons.isEmpty
-                ? "no config file under \(targets.joined(separator: " ")). A node's file is called redis.conf or "
-                    + "valkey.conf, or has a port or cluster-enabled directive; name it with --conf FILE."
+                ? "no config file under \(targets.joined(separator: " ")). Expected a file named redis.conf or "
+                    + "valkey.conf, or one with a port or cluster-enabled directive. Specify it with --conf FILE."
                 : reasons.joined(separator: "\n          "),
             inputs: inputs
         )

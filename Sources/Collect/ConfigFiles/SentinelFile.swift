@@ -37,7 +37,7 @@ struct SentinelFile: Sendable {
     ]
 
     private static let hostNameRefusal =
-        "from 6.2 on a Sentinel takes a host name only with: sentinel resolve-hostnames yes"
+        "Sentinel 6.2 and later accepts a host name only with 'sentinel resolve-hostnames yes'"
 
     private(set) var monitors: [Monitor] = []
     private(set) var problems: [ConfigLines.Problem] = []
@@ -80,15 +80,15 @@ struct SentinelFile: Sendable {
     /// Returns why a Sentinel refuses the line.
     private mutating func consume(_ arguments: [String], line: ConfigLines.Line) -> String? {
         let name = arguments[0].lowercased()
-        guard let option = Self.options[name] else { return "no Sentinel knows this option" }
+        guard let option = Self.options[name] else { return "unknown Sentinel option" }
         if let release,
             release.version.number < option.since || name.hasPrefix("primary-") && release.version.flavour == .redis
         {
-            return "\(release) does not know sentinel \(name)"
+            return "\(release) does not support sentinel \(name)"
         }
         guard option.count.contains(line.directive.argumentCount - 1) else {
             guard arguments.allSatisfy(\.isKnown) else { return nil }
-            let hint = arguments.contains { $0.hasPrefix("#") } ? "; a comment needs a line of its own" : ""
+            let hint = arguments.contains { $0.hasPrefix("#") } ? "; a comment must be on its own line" : ""
             let count = option.count.upperBound
             return "sentinel \(name) takes \(count) argument\(count == 1 ? "" : "s")\(hint)"
         }
@@ -96,28 +96,28 @@ struct SentinelFile: Sendable {
         guard option.isOfMaster else {
             settings[name] = Secret(arguments[1])
             guard arguments[1].isKnown else { return nil }
-            if name == "myid", arguments[1].utf8.count != 40 { return "sentinel myid takes 40 characters" }
+            if name == "myid", arguments[1].utf8.count != 40 { return "sentinel myid must be 40 characters long" }
             let isSwitch = name.hasSuffix("-hostnames") || name == "deny-scripts-reconfig"
             return isSwitch && !["yes", "no"].contains(arguments[1].lowercased())
                 ? "sentinel \(name) takes yes or no" : nil
         }
         guard let index = monitors.firstIndex(where: { $0.name == arguments[1] }) else {
             let isProved = isComplete && arguments[1].isKnown && monitors.allSatisfy(\.name.isKnown) && problems.isEmpty
-            return isProved ? "sentinel \(name) names a master that has no sentinel monitor line before it" : nil
+            return isProved ? "sentinel \(name) refers to a master that has no sentinel monitor line before it" : nil
         }
         switch name {
         case "auth-pass": monitors[index].password = Secret(arguments[2...].joined(separator: " "))
         case "auth-user": monitors[index].user = arguments[2]
         case "down-after-milliseconds", "failover-timeout":
             if arguments[2].isKnown, Self.number(arguments[2]) <= 0 {
-                return "sentinel \(name) takes milliseconds, at least 1"
+                return "sentinel \(name) must be at least 1 millisecond"
             }
         case "known-sentinel":
             monitors[index].peers.insert("\(arguments[2]):\(arguments[3])")
             return arguments.count == 5 ? refusal(ofHost: arguments[2]) : nil
         case "known-replica", "known-slave":
             let isNew = replicas.insert(Array(arguments[1...])).inserted || !arguments.allSatisfy(\.isKnown)
-            return isNew ? refusal(ofHost: arguments[2]) : "an earlier line names the same replica"
+            return isNew ? refusal(ofHost: arguments[2]) : "an earlier line lists the same replica"
         default: break
         }
         return nil
@@ -131,7 +131,7 @@ struct SentinelFile: Sendable {
         let place = "\(line.file):\(line.number)"
         monitors.append(Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place))
         if quorum ?? 1 < 1 { return "the quorum of sentinel monitor must be 1 or more" }
-        if !(0...65535).contains(port ?? 0) { return "sentinel monitor takes a port up to 65535" }
+        if !(0...65535).contains(port ?? 0) { return "the port of sentinel monitor must not exceed 65535" }
         return refusal(ofHost: arguments[2])
     }
 

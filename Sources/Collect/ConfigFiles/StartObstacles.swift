@@ -29,39 +29,39 @@ struct StartObstacles {
         {
             note(
                 "sentinel",
-                text: "sentinel lines need redis-sentinel or --sentinel, and the server is started without"
+                text: "sentinel directives require starting the server with redis-sentinel or --sentinel"
             )
         }
         guard config.clusterEnabled == true else { return }
         if let master = config.text("replicaof"), master.lowercased() != "no one" {
-            note("replicaof", text: "replicaof is not allowed in cluster mode; roles are in nodes.conf")
+            note("replicaof", text: "replicaof is not allowed in cluster mode, where roles are stored in nodes.conf")
         }
-        note("sentinel", text: "sentinel lines belong in a Sentinel's file, not in that of a cluster node")
+        note("sentinel", text: "sentinel directives are not allowed in the config file of a cluster node")
     }
 
     private mutating func checkListeners() {
         guard config.isComplete else { return }
         if config.tlsPort != nil, config.tlsPort == config.plainPort {
-            note("tls-port", text: "tls-port and port are the same; for TLS only, add: port 0")
+            note("tls-port", text: "tls-port and port are the same. To accept only TLS, set port 0")
         }
         if config.plainPort == 0, config.tlsPort == nil, config.text("unixsocket") == nil {
-            note("port", text: "with port 0 and neither tls-port nor unixsocket, it listens nowhere")
+            note("port", text: "port is 0 and neither tls-port nor unixsocket is set, so the server can't listen")
         }
         let bound = config.last("bind")?.directive.values.filter { !$0.contains(":") && !$0.hasPrefix("-") } ?? []
         if Set(bound).count < bound.count || bound.count > 1 && bound.contains(where: ["*", "0.0.0.0"].contains) {
-            note("bind", text: "bind covers an address twice, so the server finds its own port in use")
+            note("bind", text: "bind has overlapping addresses, so the server fails with 'Address already in use'")
         }
     }
 
     private mutating func checkUsers() {
-        if config.text("aclfile") != nil { note("user", text: "user lines and an aclfile can't be combined") }
+        if config.text("aclfile") != nil { note("user", text: "user directives can't be combined with aclfile") }
         var names: Set<Substring> = []
         // More words than arguments: a password with spaces.
         for (line, arguments) in secretLines("user") where arguments.count == line.directive.argumentCount {
             if let mistake = ACLSyntax.firstError(in: "user " + arguments.joined(separator: " ")) {
-                note(line, text: "a user with \(mistake)", kind: "bad-value")
+                note(line, text: "the user definition has \(mistake)", kind: "bad-value")
             } else if !names.insert(arguments[0]).inserted {
-                note(line, text: "an earlier line defines the same user, which servers refuse from 7.0 on")
+                note(line, text: "the user is already defined on an earlier line, which is an error in 7.0 and later")
             }
         }
     }
@@ -74,13 +74,13 @@ struct StartObstacles {
             let names = arguments.map { $0.uppercased() }
             func isCommand(_ name: String) -> Bool { exists[name] ?? (ServerCommand.find([name]) != nil) }
             if exists[names[0]] == false {
-                note(line, text: "rename-command names a command that an earlier line has already renamed")
+                note(line, text: "rename-command refers to a command that an earlier line has already renamed")
             } else if !isCommand(names[0]) {
-                note(line, text: "rename-command names no built-in command", kind: "bad-value")
+                note(line, text: "rename-command refers to an unknown command", kind: "bad-value")
             } else if names.count > 2, names.last == "" {
-                note(line, text: "rename-command works on whole commands, not on subcommands", kind: "bad-value")
+                note(line, text: "rename-command can't rename a subcommand", kind: "bad-value")
             } else if names.count == 2, names[1] != names[0], isCommand(names[1]) {
-                note(line, text: "rename-command gives a command a name that is already taken")
+                note(line, text: "the new name in rename-command is already in use")
             }
             exists[names[0]] = false
             if names.count == 2, !names[1].isEmpty { exists[names[1]] = true }
@@ -95,11 +95,12 @@ struct StartObstacles {
                 config.text("tls-auth-clients")?.lowercased() != "no" || config.isYes("tls-cluster")
                 || config.isYes("tls-replication")
             if config.text("tls-cert-file") == nil || config.text("tls-key-file") == nil {
-                note(reason, text: "\(reason) needs tls-cert-file and tls-key-file")
+                note(reason, text: "\(reason) requires tls-cert-file and tls-key-file")
             } else if verifies, config.text("tls-ca-cert-file") == nil, config.text("tls-ca-cert-dir") == nil {
                 note(
                     reason,
-                    text: "tls-ca-cert-file is missing; tls-cluster, tls-replication and tls-auth-clients need it"
+                    text:
+                        "tls-ca-cert-file is not set, but tls-cluster, tls-replication and tls-auth-clients require it"
                 )
             }
         }
@@ -123,7 +124,7 @@ struct StartObstacles {
         } else if text.contains("ENCRYPTED"), config.isComplete, config.secret("\(name)-pass") == nil {
             note(name, text: "the key in \(name) has a passphrase, and \(name)-pass is not set")
         } else if TLSFiles.matches(certificate: certificate, key: key) == false {
-            note(name, text: "the key in \(name) does not belong to the certificate in \(certificateName)")
+            note(name, text: "the key in \(name) does not match the certificate in \(certificateName)")
         }
     }
 
@@ -133,11 +134,11 @@ struct StartObstacles {
     private mutating func checkPaths() {
         let data = config.dataFolder
         if config.files.isFile(data) {
-            return note("dir", text: "\(data) is a file, not a folder")
+            return note("dir", text: "\(data) is a file, not a directory")
         }
         guard exists(data) else {
             if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.folder(of: data)) {
-                note("dir", text: "the folder \(data) does not exist", kind: "missing-path")
+                note("dir", text: "the directory \(data) does not exist", kind: "missing-path")
             }
             return
         }
@@ -155,13 +156,13 @@ struct StartObstacles {
             if !tls.contains(name), !path.hasPrefix("/dev/"), let other = owners.updateValue(name, forKey: path) {
                 note(name, text: "\(name) and \(other) are the same file, \(path)")
             } else if config.files.isFolder(path) {
-                note(name, text: "\(name) \(path) is a folder, not a file")
+                note(name, text: "\(name) \(path) is a directory, not a file")
             } else if read.contains(name), !exists(path) {
                 note(name, text: "the file \(path) does not exist", kind: "missing-path")
             } else if value.contains("/"), !exists(FilePath.folder(of: path)) {
                 note(
                     name,
-                    text: "the folder \(FilePath.folder(of: path)) of \(name) does not exist",
+                    text: "the directory \(FilePath.folder(of: path)) of \(name) does not exist",
                     kind: "missing-path"
                 )
             }
@@ -179,7 +180,7 @@ struct StartObstacles {
             guard config.files.isFolder(path), let line = config.last("dir") ?? config.lines.lines.first else {
                 continue
             }
-            note(line, text: "\(path) is a folder, not a file")
+            note(line, text: "\(path) is a directory, not a file")
         }
     }
 
@@ -188,7 +189,11 @@ struct StartObstacles {
         guard let start = config.start, start.isCertain else { return }
         func isReadOnly(_ path: String) -> Bool { path.isKnown && start.files.mount(of: path)?.isReadOnly == true }
         if start.isSentinel, let path = start.config, isReadOnly(path) {
-            let text = "a Sentinel must write to \(path), which is on a read-only mount; start it with a writable copy"
+            let text =
+                """
+                a Sentinel must write to \(path), which is on a read-only mount. Start the Sentinel with a \
+                writable copy
+                """
             problems.append(
                 ConfigLines.Problem(file: start.place.file, line: start.place.line, kind: "conflict", text: text)
             )

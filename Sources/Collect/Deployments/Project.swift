@@ -25,7 +25,7 @@ package final class Project {
         let starts = follow()
         reserve -= granted - max(0, steps)
         guard steps <= 0 else { return starts }
-        recordUncertainty(file, reason: "too many steps to follow")
+        recordUncertainty(file, reason: "too many steps to analyze")
         return []
     }
 
@@ -77,7 +77,10 @@ package final class Project {
         guard var container = shell.container else { return [] }
         let family = container.image.family
         if shell.starts.isEmpty, family == .custom, container.command == nil, container.entrypoint == nil {
-            recordUncertainty(container.place.file, reason: "\(container.workload): what its image starts is not known")
+            recordUncertainty(
+                container.place.file,
+                reason: "\(container.workload): the startup command of its image is unknown"
+            )
         }
         if family == .official, container.build == nil, container.entrypoint == nil, !shell.starts.isEmpty {
             let isDirect = container.command?.first.map { ShellSimulation.servers.contains($0.text) } ?? true

@@ -82,7 +82,7 @@ extension YAMLValue {
     ///
     /// The error never quotes the file, which may hold passwords.
     static func documents(_ text: String, file: String) throws(FileError) -> [YAMLValue] {
-        guard isBounded(text) else { throw FileError("YAML that is nested too deeply or has too many aliases") }
+        guard isBounded(text) else { throw FileError("the YAML is nested too deeply or has too many aliases") }
         let result = Mutex<Result<[YAMLValue], FileError>>(.success([]))
         let done = DispatchSemaphore(value: 0)
         // The parser recurses once for each level, which may be more than the stack of a task holds.
@@ -105,7 +105,7 @@ extension YAMLValue {
             while let node = try parser.nextRoot() {
                 documents.append(YAMLValue(node, file: file, depth: 0, budget: &budget))
             }
-            return budget > 0 ? .success(documents) : .failure(FileError("YAML with too many values"))
+            return budget > 0 ? .success(documents) : .failure(FileError("the YAML has too many values"))
         } catch YamlError.scanner(_, _, let mark, _), YamlError.parser(_, _, let mark, _),
             YamlError.composer(_, _, let mark, _)
         {

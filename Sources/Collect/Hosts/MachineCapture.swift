@@ -33,7 +33,7 @@ package struct MachineCapture: Sendable {
             for await (host, result) in group {
                 switch result {
                 case .success(let recording): recordings.append(recording)
-                case .failure(let failure): failures.append("no traffic from the machine \(host): \(failure)")
+                case .failure(let failure): failures.append("cannot capture traffic on host \(host): \(failure)")
                 }
             }
             return (recordings.sorted { $0.machine < $1.machine }, failures.sorted())
@@ -49,7 +49,10 @@ package struct MachineCapture: Sendable {
             let limit = access.timeout + .seconds(seconds)
             let answer = try await access.call([query], at: node, routes: routes, within: limit)[0]
             guard answer.status == 0 else {
-                throw ShellError(answer.text.split(separator: "\n").last.map(String.init) ?? "it does not say why")
+                throw ShellError(
+                    answer.text.split(separator: "\n").last.map(String.init)
+                        ?? "the capture failed without an error message"
+                )
             }
             return .success(try Recording(machine: node.host, bytes: answer.bytes))
         } catch {
@@ -70,14 +73,16 @@ package final class Recording: Sendable {
         self.machine = machine
         let name = "/rcdoctor-" + String(UInt64.random(in: .min ... .max), radix: 36)
         descriptor = shm_open(name, O_CREAT | O_EXCL | O_RDWR, 0o600)
-        guard descriptor >= 0 else { throw ShellError("no memory for it: \(String(cString: strerror(errno)))") }
+        guard descriptor >= 0 else {
+            throw ShellError("cannot buffer the capture: \(String(cString: strerror(errno)))")
+        }
         shm_unlink(name)
         var written = 0
         while written < bytes.count {
             let count = bytes.withUnsafeBytes { raw in
                 write(descriptor, raw.baseAddress.map { $0 + written }, raw.count - written)
             }
-            guard count > 0 else { throw ShellError("no memory for it: \(String(cString: strerror(errno)))") }
+            guard count > 0 else { throw ShellError("cannot buffer the capture: \(String(cString: strerror(errno)))") }
             written += count
         }
     }

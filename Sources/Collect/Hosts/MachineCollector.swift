@@ -210,13 +210,13 @@ package struct MachineSample: Sendable {
         // Many images have no shell, and many users may not start one; the servers are examined all the same.
         cachedFiles.collections += host.refusals.map { refusal in
             let reason = ContainerError(
-                ofShell: String((refusal.detail ?? "").trimmingPrefix("the machine of \(refusal.node): "))
+                ofShell: String((refusal.detail ?? "").trimmingPrefix("the host of \(refusal.node): "))
             )
             return CollectionFact(
                 node: refusal.node,
                 collector: .configFile,
                 status: .notAsked,
-                detail: "files and limits: \(reason)"
+                detail: "files and limits were not read: \(reason)"
             )
         }
         host.refusals = []

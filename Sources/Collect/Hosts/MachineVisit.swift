@@ -39,7 +39,7 @@ struct MachineVisit: Sendable {
                 if let failure { throw failure }
                 files.record(queries, answers: answers)
             }
-            throw ShellError("its files reference each other endlessly")
+            throw ShellError("too many levels of references between its files")
         } catch {
             var sample = MachineSample()
             // Unread files would look missing, so keep only network data and settings, which may explain the failure.
@@ -72,7 +72,7 @@ struct MachineVisit: Sendable {
 extension CollectionFact {
     /// A machine that could not be examined.
     static func refused(_ node: String, failure: ShellError) -> CollectionFact {
-        let detail = "the machine of \(node): \(failure)"
+        let detail = "the host of \(node): \(failure)"
         return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)
     }
 }

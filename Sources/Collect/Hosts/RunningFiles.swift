@@ -66,13 +66,15 @@ struct RunningFiles: Sendable {
     }
 
     private static func runsFrom(_ node: String, word: String, config: ConfigSample?) -> RunsFromFact {
-        if word.isEmpty { return RunsFromFact(node: node, read: false, reason: "it was started without a config file") }
+        if word.isEmpty {
+            return RunsFromFact(node: node, read: false, reason: "the server was started without a config file")
+        }
         guard let config else {
             return RunsFromFact(
                 node: node,
                 file: word,
                 read: false,
-                reason: "the file is on another machine, or the process can't be seen from here"
+                reason: "the file is on another host, or the process is not visible to rcdoctor"
             )
         }
         return RunsFromFact(

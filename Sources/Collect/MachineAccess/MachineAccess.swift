@@ -39,7 +39,7 @@ package struct MachineAccess: Sendable {
     package func command(for node: Endpoint, routes: Routes) throws(ShellError) -> [String] {
         var host = node.host
         if case .tcp(let outside) = routes.address(of: node) { host = outside.host }
-        guard Self.isHost(host) else { throw ShellError("its address is not the name of a machine") }
+        guard Self.isHost(host) else { throw ShellError("the node's address is not a valid host name") }
         let shell = usesSudo ? ["sudo", "-n", "sh"] : ["sh"]
         switch transport {
         case .ssh(let user, let config):
@@ -55,7 +55,9 @@ package struct MachineAccess: Sendable {
                 word.replacing("{host}", with: host).replacing("{port}", with: "\(node.port)")
             } + shell
         case .containers(let set):
-            guard let container = set.container(at: node) else { throw ShellError("no container has its address") }
+            guard let container = set.container(at: node) else {
+                throw ShellError("no container has the node's address")
+            }
             return container.execCommand() + shell
         }
     }

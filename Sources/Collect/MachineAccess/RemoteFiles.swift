@@ -46,13 +46,13 @@ package final class RemoteFiles: FileSource {
 
     /// The output of a successful request.
     private func bytes(_ query: ShellQuery, path: String) throws(FileError) -> [UInt8] {
-        guard let answer = ask(query) else { throw FileError("\(path) was not read in time") }
+        guard let answer = ask(query) else { throw FileError("timed out reading \(path)") }
         guard answer.status != 0 else { return answer.bytes }
         // `head: cannot open '/x' for reading: Permission denied`, in busybox `head: /x: …`, maybe with more lines.
         let reason = ["No such file or directory", "Permission denied", "Operation not permitted"]
             .first { answer.text.contains($0) }
         var failure = FileError(
-            "cannot read \(path): \(reason ?? "it is not a regular file, or the machine is in trouble")"
+            "cannot read \(path): \(reason ?? "it is not a regular file, or the read failed on the host")"
         )
         failure.isMissing = reason?.hasPrefix("No") == true
         failure.isDenied = reason != nil && !failure.isMissing
@@ -74,7 +74,7 @@ package final class RemoteFiles: FileSource {
         let fields = line.split(whereSeparator: \.isWhitespace)
         let numbers = fields.dropFirst().compactMap { Int($0) }
         guard let mode = fields.first.flatMap({ UInt32($0, radix: 16) }), numbers.count == 4 else {
-            throw FileError("cannot read \(path): the machine's stat gives no numbers")
+            throw FileError("cannot read \(path): unexpected output from stat on the host")
         }
         return FileStatus(
             mode: mode,

@@ -98,25 +98,25 @@ package struct ShellSession: Sendable {
             while answers.count < wanted {
                 let rest = (min(session.deadline, lastOutputTime + session.idleTimeout) - ContinuousClock.now)
                     .milliseconds
-                guard rest > 0 else { return failure("it did not answer in time") }
+                guard rest > 0 else { return failure("the remote shell timed out") }
                 var waits = [
                     pollfd(fd: left.isEmpty ? -1 : session.input, events: Int16(POLLOUT), revents: 0),
                     pollfd(fd: session.output, events: Int16(POLLIN), revents: 0),
                     pollfd(fd: isErrorStreamClosed ? -1 : session.errors, events: Int16(POLLIN), revents: 0),
                 ]
                 guard poll(&waits, 3, Int32(min(rest, 60_000))) >= 0 || errno == EINTR else {
-                    return failure("the connection broke")
+                    return failure("the connection was lost")
                 }
                 if waits[0].revents != 0, !write() { left = [] }
                 if waits[2].revents != 0 { isErrorStreamClosed = Self.read(session.errors, into: &errorOutput) == nil }
                 if waits[1].revents != 0 {
                     guard let count = Self.read(session.output, into: &outputBuffer) else {
                         while let count = Self.read(session.errors, into: &errorOutput), count > 0 {}
-                        return failure("the connection ended")
+                        return failure("the connection was closed")
                     }
                     if count > 0 { lastOutputTime = .now }
                     total += count
-                    guard total <= ShellSession.maxBytes else { return failure("its output was too large") }
+                    guard total <= ShellSession.maxBytes else { return failure("the command output was too large") }
                     extractAnswers()
                 }
             }

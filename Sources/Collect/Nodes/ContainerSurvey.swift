@@ -33,7 +33,7 @@ package struct ContainerSurvey {
                     return
                         "\n  \(selection)   # \(names.prefix(3).joined(separator: ", "))\(names.count > 3 ? ", …" : "")"
                 }
-                throw ContainerError("there are several sets of servers. Choose one:" + lines.joined(), isUsage: true)
+                throw ContainerError("found several groups of servers. Choose one:" + lines.joined(), isUsage: true)
             }
             if !active.isEmpty { groups = active }
         }

@@ -24,7 +24,7 @@ struct NodeCollector {
             // A node that was still in the queue at Ctrl-C.
             if Task.isCancelled { throw ConnectionError(.cancelled, address: access.routes.address(of: endpoint)) }
             guard endpoint.host != Endpoint.misreadHost else {
-                let detail = "the other nodes have no valid address for this node; name it as a target, too"
+                let detail = "the other nodes have no valid address for this node. Add it as a target"
                 return (NodeSample(endpoint: endpoint, seed: seed, state: .unresolvable, detail: detail), nil)
             }
             let connection = try await access.connect(to: endpoint, deadline: deadline)
@@ -49,7 +49,7 @@ struct NodeCollector {
             var sample = failureSample(for: error)
             if case .handshakeTimedOut = error.kind, await speaksPlainText() {
                 (sample.state, sample.tlsFailure) = (.tls, .tlsOff)
-                sample.detail = "\(endpoint) does not answer the TLS handshake: it speaks plain text."
+                sample.detail = "\(endpoint) does not use TLS on this port."
             }
             return (sample, nil)
         }
@@ -59,7 +59,7 @@ struct NodeCollector {
     private func diagnoseClosedConnection(_ sample: inout NodeSample, until deadline: ContinuousClock.Instant) async {
         if await speaksTLS(deadline) {
             (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
-            sample.detail = "\(endpoint) speaks TLS only. Use --tls, and --cacert with its CA certificate."
+            sample.detail = "\(endpoint) accepts only TLS connections. Use --tls, and --cacert with its CA certificate."
             return
         }
         // A process that is being killed resets its connections before it stops listening.
@@ -68,8 +68,8 @@ struct NodeCollector {
             let connection = try await access.connect(to: endpoint, deadline: deadline)
             if await isProxy(connection, until: deadline) {
                 sample = unsupported(
-                    "is a proxy such as twemproxy: it answers PING and closes the connection on INFO. "
-                        + "Name one of the servers behind it."
+                    "is a proxy such as twemproxy: it replies to PING and closes the connection on INFO. "
+                        + "Specify one of the servers behind the proxy."
                 )
             }
             await connection.close()
@@ -236,8 +236,8 @@ struct NodeCollector {
             guard info.count > 0, sample.nodes?.nodes.isEmpty != true else {
                 sample.state = .notRedis
                 sample.detail =
-                    "\(endpoint) answers, but not like a server: "
-                    + (info.count == 0 ? "INFO has no field. " : "CLUSTER NODES lists no nodes. ")
+                    "\(endpoint) responds, but not like a Redis or Valkey server: "
+                    + (info.count == 0 ? "INFO returns no fields. " : "CLUSTER NODES lists no nodes. ")
                     + "Check that this is the client port of a server."
                 return
             }

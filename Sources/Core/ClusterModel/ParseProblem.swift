@@ -14,7 +14,7 @@ package struct ParseProblem: Sendable, Hashable {
         /// The text holds no node at all.
         case empty
         case tooFewFields(Int)
-        /// Not 40 lower-case hex digits: a line cut off or edited by hand.
+        /// Not 40 lower-case hex digits: a line cut off or edited manually.
         case badNodeID(String)
         case badAddress(String)
         case unknownFlag(String)
@@ -48,21 +48,21 @@ extension ParseProblem: CustomStringConvertible {
 extension ParseProblem.Reason: CustomStringConvertible {
     package var description: String {
         switch self {
-        case .empty: "the text describes no node"
-        case .tooFewFields(let count): "\(count) fields where a node has at least 8"
-        case .badNodeID(let text): "'\(text)' is not a node id (40 lower-case hex digits)"
+        case .empty: "the text contains no node entries"
+        case .tooFewFields(let count): "expected at least 8 fields, found \(count)"
+        case .badNodeID(let text): "'\(text)' is not a node ID (40 lower-case hex digits)"
         case .badAddress(let text): "'\(text)' is not an address (host:port@busport)"
         case .unknownFlag(let text): "unknown flag '\(text)'"
-        case .badNumber(let field, let text): "\(field) is '\(text)', not a number in range"
+        case .badNumber(let field, let text): "\(field) is '\(text)', which is not a number in the valid range"
         case .badLinkState(let text): "link state '\(text)' is neither connected nor disconnected"
         case .badSlots(let text): "'\(text)' is not a slot, a range of slots or an open slot"
-        case .duplicateNode(let id): "node \(id.short) is described twice"
+        case .duplicateNode(let id): "node \(id.short) is listed twice"
         case .noMyself: "no node is marked as myself"
         case .missingVars: "there is no vars line; the file is truncated"
-        case .badVars(let text): "vars line not understood at '\(text)'"
+        case .badVars(let text): "the vars line is invalid at '\(text)'"
         case .incompleteVars: "the vars line lacks an epoch; the file is truncated"
-        case .noColon(let text): "'\(text)' is not field:value"
-        case .tooManyEntries(let count): "more than \(count) lines; the others were left out"
+        case .noColon(let text): "'\(text)' is not in the form field:value"
+        case .tooManyEntries(let count): "more than \(count) lines; the rest were ignored"
         case .unbalancedQuotes: "unbalanced quotes; the server would not start with this line"
         case .notUTF8: "the line is not valid UTF-8"
         }

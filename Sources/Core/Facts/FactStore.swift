@@ -177,7 +177,10 @@ extension FactStore {
             guard count <= rowLimit else { throw SnapshotError("has more than \(rowLimit) rows in \(table.name)") }
             if let name = absent ?? requiredIndices.first(where: rows.isNull).map({ columns[$0] }) {
                 throw SnapshotError(
-                    "is damaged: a row of \(table.name) has no \(name). Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
+                    """
+                    is damaged: a row of \(table.name) has no \(name). Create a new one: rcdoctor scan HOST:PORT \
+                    --save FILE.rcd
+                    """
                 )
             }
             insertion.bind(rowOf: rows)

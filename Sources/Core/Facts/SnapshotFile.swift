@@ -69,7 +69,7 @@ struct SnapshotFile {
         guard status.st_size > 0 else { throw SnapshotError("\(file.path) is empty, so it is not a snapshot") }
         guard status.st_size <= sizeLimit else {
             throw SnapshotError(
-                "\(file.path) has \(status.st_size >> 20) MB; a snapshot of any real cluster has less than "
+                "\(file.path) is too large (\(status.st_size >> 20) MB). The limit for a snapshot is "
                     + "\(sizeLimit >> 20) MB"
             )
         }
@@ -77,14 +77,14 @@ struct SnapshotFile {
 
     private static func requireFormat(_ db: Database) throws {
         guard try Int32.fetchOne(db, sql: "PRAGMA application_id") == FactStore.applicationID else {
-            throw SnapshotError("is not an rcdoctor snapshot. Make one with: rcdoctor scan HOST:PORT --save FILE.rcd")
+            throw SnapshotError("is not an rcdoctor snapshot. Create one with: rcdoctor scan HOST:PORT --save FILE.rcd")
         }
         let format = try Int.fetchOne(db, sql: "PRAGMA user_version") ?? 0
-        guard format >= 0 else { throw SnapshotError("is damaged: it says that its format is \(format)") }
+        guard format >= 0 else { throw SnapshotError("is damaged: invalid format version \(format)") }
         guard format >= FactStore.formatVersion else {
             throw SnapshotError(
                 "was written by an older rcdoctor: its format is \(format), and this version reads "
-                    + "\(FactStore.formatVersion). Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
+                    + "\(FactStore.formatVersion). Create a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
             )
         }
         guard format <= FactStore.formatVersion else {
@@ -98,7 +98,7 @@ struct SnapshotFile {
     private static func unreadable(_ file: URL, error: DatabaseError) -> SnapshotError {
         SnapshotError(
             "\(file.path) is not a readable snapshot: \(error.message ?? "\(error.resultCode)"). "
-                + "Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
+                + "Create a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
         )
     }
 }

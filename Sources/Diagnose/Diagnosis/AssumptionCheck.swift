@@ -54,18 +54,20 @@ struct AssumptionCheck {
         case .sameCluster, .address:
             for server in named where named.count > 1 {
                 guard let address = sources[.address]?[server.file]?.min() else { continue }
-                return language.localized("if \(address) is the server of \(server.file.withReadableServerNames), ")
+                return language.localized(
+                    "Assumption: \(address) is the server configured in \(server.file.withReadableServerNames). "
+                )
             }
-            return language.localized("if the servers in these files belong together, ")
-        case .sameHost: return language.localized("if both servers run on the same host at the same time, ")
-        case .sameDirectory: return language.localized("if both servers run in the same working directory, ")
-        case .separateHosts: return language.localized("if the servers run on different hosts, ")
-        case .runningState: return language.localized("if roles and addresses at run time are those in the files, ")
-        case .noOtherSentinels: return language.localized("if these files describe all Sentinels, ")
-        case .paths: return language.localized("if the server finds the same files and directories as this scan, ")
-        case .recentVersion: return language.localized("if the version is 6.2 or later (specify it with --server), ")
+            return language.localized("Assumption: the servers in these files belong together. ")
+        case .sameHost: return language.localized("Assumption: both servers run on the same host at the same time. ")
+        case .sameDirectory: return language.localized("Assumption: both servers run in the same working directory. ")
+        case .separateHosts: return language.localized("Assumption: the servers run on different hosts. ")
+        case .runningState: return language.localized("Assumption: the roles and addresses at runtime match the files. ")
+        case .noOtherSentinels: return language.localized("Assumption: these files describe all Sentinels. ")
+        case .paths: return language.localized("Assumption: the server finds the same files and directories as this scan. ")
+        case .recentVersion: return language.localized("Assumption: the version is 6.2 or later (specify it with --server). ")
         case .installedServer:
-            return language.localized("if the installed server reads the file (specify another with --server), ")
+            return language.localized("Assumption: the installed server reads the file (specify another with --server). ")
         }
     }
 

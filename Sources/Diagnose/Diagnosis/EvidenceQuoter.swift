@@ -47,9 +47,9 @@ final class EvidenceQuoter {
     private static func inFiles(_ source: String) -> String? {
         // These only list what the files set.
         if let command = source.firstRange(of: #/ (CONFIG GET|ACL LIST)/#) {
-            return source[..<command.lowerBound] + ", by its files"
+            return source[..<command.lowerBound] + ", according to its files"
         }
-        let isRequest = source.contains(#/^(connect|login) |(^| )(?!TLS|RDB|AOF)[A-Z]{3,}( |,|$)/#)
+        let isRequest = source.contains(#/^connect |(^| )(?!TLS|RDB|AOF)[A-Z]{3,}( |,|$)/#)
         return isRequest && !source.hasPrefix("/") ? nil : source
     }
 

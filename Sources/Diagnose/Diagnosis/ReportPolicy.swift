@@ -23,7 +23,7 @@ package struct ReportPolicy: Sendable {
         var notes: [String] = []
         if let baseline {
             for index in findings.indices where findings[index].isKnown(in: baseline.findings) {
-                findings[index].muteReason = "known since \(baseline.file)"
+                findings[index].muteReason = "already in the baseline \(baseline.file)"
             }
         }
         for mute in mutes {
@@ -39,10 +39,10 @@ package struct ReportPolicy: Sendable {
 
     private func reasonToIgnore(_ mute: RuleMute, matchCount count: Int) -> String? {
         if let until = mute.until, until < today {
-            return "the mute of \(mute.rule) ended on \(until)"
+            return "the mute for \(mute.rule) expired on \(until)"
         }
         if let most = mute.count, count > most {
-            return "the mute of \(mute.rule) is lifted: it was for \(most), and now there are \(count)"
+            return "the mute for \(mute.rule) no longer applies: \(count) findings exceed its limit of \(most)"
         }
         return nil
     }

@@ -54,7 +54,7 @@ package struct Examination: Sendable {
     package var copies: Copies {
         var copies = cache.copies.withLock { known in
             let copies =
-                known ?? withWarningOnFailure("the copies of the data can't be compared") {
+                known ?? withWarningOnFailure("the datasets of the nodes can't be compared") {
                     try store.read { try Copies($0) }
                 } ?? Copies()
             known = copies
@@ -70,7 +70,7 @@ package struct Examination: Sendable {
         cache.absentMembers.withLock { known in
             known =
                 known
-                ?? withWarningOnFailure("the members that don't answer can't be classified") {
+                ?? withWarningOnFailure("the unresponsive nodes can't be classified") {
                     try store.read { try AbsentMemberDerivation.derive(from: $0) }
                 }
             return known ?? []

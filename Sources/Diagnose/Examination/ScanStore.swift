@@ -104,7 +104,7 @@ package enum ScanStore {
                 if condition(scan) { return scan }
             } catch {
                 throw InputError(
-                    "the last scan can't be read: \(error). Name a node or a snapshot, or delete that file."
+                    "the last scan can't be read: \(error). Specify a node or a snapshot, or delete that file."
                 )
             }
         }

@@ -58,7 +58,7 @@ enum CommandCheck {
             let title = arguments.prefix(ServerCommand.containers[arguments[0].uppercased()] == nil ? 1 : 2)
                 .joined(separator: " ")
             let hint = ServerCommand.nearest(arguments).map { ", did you mean '\($0)'?" } ?? ""
-            return [file.source.problem("\(path).0", message: "no server knows the command '\(title)'\(hint)")]
+            return [file.source.problem("\(path).0", message: "unknown command '\(title)'\(hint)")]
         }
         var problems: [RuleFileError] = []
         if !command.accepts(argumentCount: arguments.count) {
@@ -66,7 +66,8 @@ enum CommandCheck {
             problems.append(
                 file.source.problem(
                     path,
-                    message: "\(command.name) takes \(wanted) words with its name, not \(arguments.count)"
+                    message:
+                        "\(command.name) takes \(wanted) arguments including the command name, not \(arguments.count)"
                 )
             )
         }
@@ -75,7 +76,7 @@ enum CommandCheck {
         {
             let hint = KnownDirectives.nearest(to: arguments[2]).map { ", did you mean '\($0)'?" } ?? ""
             problems.append(
-                file.source.problem("\(path).2", message: "no server knows the setting '\(arguments[2])'\(hint)")
+                file.source.problem("\(path).2", message: "unknown setting '\(arguments[2])'\(hint)")
             )
         }
         let least = command.risk(arguments)

@@ -39,7 +39,7 @@ enum QueryCheck {
         }
         if statement.reads.isEmpty {
             problems.append(
-                file.source.problem("sql", message: "the query reads no fact table, so it says nothing about a cluster")
+                file.source.problem("sql", message: "the query must read at least one fact table")
             )
         }
         return problems + parameterProblems(file, tokens: tokens)
@@ -78,7 +78,7 @@ enum QueryCheck {
                 var problems: [RuleFileError] = []
                 if !queries.allSatisfy(isUsed) {
                     let user = file.rule.cases.first { isUsed($0.sql ?? "") }
-                    let hint = user.map { "; declare it in the case '\($0.name)', which does" } ?? ""
+                    let hint = user.map { "; declare it in the case '\($0.name)', which uses it" } ?? ""
                     problems.append(file.source.problem(path, message: "the query does not use '\(name)'\(hint)"))
                 }
                 if parameter.value == .null {

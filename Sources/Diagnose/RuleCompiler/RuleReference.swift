@@ -25,7 +25,7 @@ package enum RuleReference {
 
     private static func section(_ rule: Rule) -> String {
         var text = "\n### \(rule.id)\n\n**\(rule.title).**"
-        text += rule.impact.isEmpty ? "\n\n" : " \(capital(generic(rule.impact))).\n\n"
+        text += rule.impact.isEmpty ? "\n\n" : " \(generic(rule.impact))\n\n"
         text += rule.explain.split(separator: "\n").joined(separator: "\n") + "\n"
         if !rule.allParameters.isEmpty {
             text += "\nParameters:\n\n"
@@ -49,8 +49,6 @@ package enum RuleReference {
     }
 
     private static func generic(_ text: String) -> String { (try? Template(text))?.generic ?? text }
-
-    private static func capital(_ text: String) -> String { text.prefix(1).uppercased() + text.dropFirst() }
 
     private static func line(_ text: String) -> String { text.split(separator: "\n").joined(separator: " ") }
 

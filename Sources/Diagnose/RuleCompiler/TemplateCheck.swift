@@ -40,7 +40,10 @@ struct TemplateCheck {
         }
         if rule.message.isEmpty || rule.impact.isEmpty {
             problems.append(
-                file.source.problem("cases", message: "a row gets no message or no impact, from its case or the rule")
+                file.source.problem(
+                    "cases",
+                    message: "a row has no message or no impact; define both in its case or in the rule"
+                )
             )
         }
         checkTemplate(rule.message, path: "message")
@@ -97,9 +100,12 @@ struct TemplateCheck {
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
                 let known = types[placeholder.column] ?? nil, known != wanted
             else { continue }
-            let typeName = wanted == .text ? "a string" : "a whole number"
+            let typeName = wanted == .text ? "a string" : "an integer"
             let message =
-                "':\(formatter.name)' wants \(typeName), and '\(placeholder.column)' is \(known.rawValue.lowercased())"
+                """
+                ':\(formatter.name)' requires \(typeName), but '\(placeholder.column)' is \
+                \(known.rawValue.lowercased())
+                """
             problems.append(file.source.problem(path, offset: placeholder.offset, in: text, message: message))
         }
     }

@@ -8,10 +8,10 @@ enum TestCheck {
         var problems: [RuleFileError] = []
         let tests = file.tests
         if !tests.contains(where: { !$0.expect.isEmpty }) {
-            problems.append(file.source.problem("tests", message: "no test in which it fires"))
+            problems.append(file.source.problem("tests", message: "the rule needs a test in which it fires"))
         }
         if !tests.contains(where: \.expect.isEmpty) {
-            problems.append(file.source.problem("tests", message: "no test in which it is silent"))
+            problems.append(file.source.problem("tests", message: "the rule needs a test in which it does not fire"))
         }
         return try problems + failures(file, columns: columns, bench: bench)
     }
@@ -80,7 +80,9 @@ enum TestCheck {
                     }
                     if !column.type.accepts(value) {
                         let message = "'\(given.table).\(name)' is \(column.type.rawValue.lowercased())"
-                        problems.append(file.source.problem(cell, message: "\(message), which \(value.literal) is not"))
+                        problems.append(
+                            file.source.problem(cell, message: "\(message), but the value is \(value.literal)")
+                        )
                     }
                 }
             }

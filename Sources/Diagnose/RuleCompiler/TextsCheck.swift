@@ -94,10 +94,10 @@ package struct TextsCheck {
         guard let model = try? Template(original) else { return }
         let (here, there) = (Set(parsed.columns), Set(model.columns))
         for column in there.subtracting(here).sorted() {
-            report(path, message: "the rule says {\(column)} here, this does not")
+            report(path, message: "the translation lacks the placeholder {\(column)}")
         }
         for column in here.subtracting(there).sorted() {
-            report(path, message: "{\(column)} is not in the rule's own text")
+            report(path, message: "{\(column)} is not in the English text")
         }
         for placeholder in parsed.placeholders where there.contains(placeholder.column) {
             let usual = model.placeholders.filter { $0.column == placeholder.column }.map(\.formatter)
@@ -105,7 +105,7 @@ package struct TextsCheck {
             if case .plural = placeholder.formatter {
                 report(path, message: "plural inflects English words; write {\(placeholder.column):number}")
             } else if !usual.contains(placeholder.formatter), !(isCount && placeholder.formatter == .number) {
-                report(path, message: "{\(placeholder.column)} is formatted differently in the rule's own text")
+                report(path, message: "{\(placeholder.column)} is formatted differently in the English text")
             }
         }
     }

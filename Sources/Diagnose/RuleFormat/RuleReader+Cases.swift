@@ -42,7 +42,7 @@ extension RuleReader {
             }
             for key in ["optional", "parameters"] where map.node("sql") == nil {
                 guard let node = map.node(key) else { continue }
-                top.context.report("'\(key)' belongs to a query, and this case has none", at: node)
+                top.context.report("'\(key)' requires a query, but this case has none", at: node)
             }
             return parts(map, of: name, keyIsSubject: top.node("subjects") == nil)
         }
@@ -64,10 +64,10 @@ extension RuleReader {
             let rows = map.items("rows").map { row in
                 let cells = row.sequence.map(Array.init) ?? []
                 if cells.count != columns.count {
-                    context.report("a row of '\(name)' is a list of \(columns.count) cells", at: row)
+                    context.report("a row of '\(name)' must be a list of \(columns.count) cells", at: row)
                 }
                 for cell in cells where cell.float?.isFinite == false || cell.string?.contains("\0") == true {
-                    context.report("a cell can't be infinite or hold a NUL", at: cell)
+                    context.report("a cell can't be infinite or contain a NUL", at: cell)
                 }
                 return cells.map { scalar($0, in: context) }
             }

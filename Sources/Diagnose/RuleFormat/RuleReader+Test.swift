@@ -38,7 +38,7 @@ extension RuleReader {
         }
         return rows.enumerated().compactMap { index, row in
             guard let cells = row.mapping else {
-                context.report("a row is a mapping of columns to values", at: row)
+                context.report("a row must be a mapping of columns to values", at: row)
                 return nil
             }
             context.recordPosition("\(path).\(index)", for: row)
@@ -55,7 +55,7 @@ extension RuleReader {
     /// YAML 1.1 by Yams' own resolver, so that a quoted "1" stays a text.
     static func scalar(_ node: Node, in context: YAMLContext) -> RuleScalar {
         guard node.scalar != nil else {
-            context.report("a cell is a number, a string or null", at: node)
+            context.report("a cell must be a number, a string or null", at: node)
             return .null
         }
         if node.null != nil { return .null }

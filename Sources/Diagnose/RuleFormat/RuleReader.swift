@@ -81,10 +81,10 @@ package enum RuleReader {
                 for key in keys.sorted() {
                     context.report(duplicateKey: key, line: place.mark.line, column: place.mark.column)
                 }
-            default: context.report("this is not YAML: \(error)", line: 1, column: 1)
+            default: context.report("invalid YAML: \(error)", line: 1, column: 1)
             }
         } catch {
-            context.report("this is not YAML: \(error)", line: 1, column: 1)
+            context.report("invalid YAML: \(error)", line: 1, column: 1)
         }
         return nil
     }
@@ -108,7 +108,7 @@ extension RuleReader {
     static func confirm(_ top: YAMLMapping) -> Int? {
         guard let milliseconds = top.milliseconds("confirm"), let node = top.node("confirm") else { return nil }
         if !(0...60_000).contains(milliseconds) {
-            top.context.report("the second check runs after 1m at most", at: node)
+            top.context.report("the delay before the second check must not exceed 1m", at: node)
         }
         return milliseconds
     }
@@ -135,7 +135,7 @@ extension RuleReader {
         }
         let ends = (subjects.count { $0.kind == .from }, subjects.count { $0.kind == .to })
         if ends != (0, 0), ends != (1, 1) {
-            top.context.report("a pair has one subject of kind 'from' and one of kind 'to'", at: node)
+            top.context.report("a pair must have one subject of kind 'from' and one of kind 'to'", at: node)
         }
         return subjects
     }

@@ -40,7 +40,7 @@ package enum SettingsReader {
         }
         let count = map.node("count")
         if let count, count.int.map({ $0 < 1 }) ?? true {
-            context.report("'count' is the number of findings that are accepted", at: count)
+            context.report("'count' must be a positive number of findings to accept", at: count)
         }
         return RuleMute(
             rule: map.string("rule"),
@@ -80,7 +80,7 @@ package enum SettingsReader {
         }
         for (rule, values) in pairs {
             guard let cells = values.mapping else {
-                top.context.report("the parameters of a rule are a mapping of names to values", at: values)
+                top.context.report("the parameters of a rule must be a mapping of names to values", at: values)
                 continue
             }
             let id = top.context.string(rule, key: "parameters")

@@ -115,7 +115,7 @@ struct YAMLMapping {
         for (unit, factor) in [("ms", 1), ("s", 1000), ("m", 60_000)] where text.hasSuffix(unit) {
             if let number = Int(text.dropLast(unit.count)) { return number * factor }
         }
-        context.report("'\(text)' is not a time; write 500ms, 2s or 1m", at: value)
+        context.report("'\(text)' is not a duration; write 500ms, 2s or 1m", at: value)
         return nil
     }
 }

@@ -95,7 +95,7 @@ package struct RuleBook {
                 warnings.append(error.description)
                 rules.removeAll { $0.id == file.id }
                 let first = error.problems.first.map { "\($0.file):\($0.line):\($0.column): \($0.message)" }
-                unreadable.append(.unreadable(file.id, reason: first ?? "it can't be read"))
+                unreadable.append(.unreadable(file.id, reason: first ?? "the rule can't be read"))
             }
         }
         rules.sort { $0.id < $1.id }
@@ -125,7 +125,7 @@ package struct RuleBook {
         while let (id, cycle) = firstCycle() {
             let cycleText = cycle.joined(separator: " → ")
             warnings.append(
-                "rcdoctor: the rule \(id) is left out: it explains itself through other rules: \(cycleText)"
+                "rcdoctor: the rule \(id) is skipped: it explains itself through other rules: \(cycleText)"
             )
             rules.removeAll { $0.id == id }
             unreadable.append(.unreadable(id, reason: "it explains itself through other rules: \(cycleText)"))
@@ -151,14 +151,14 @@ package struct RuleBook {
             let known = rules[index].allParameters.map(\.name)
             for name in values.keys.sorted() where !known.contains(name) {
                 let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
-                warnings.append("rcdoctor: the settings name '\(name)', which is not a parameter of \(id).\(hint)")
+                warnings.append("rcdoctor: the settings refer to '\(name)', which is not a parameter of \(id).\(hint)")
             }
             for parameter in rules[index].allParameters where Double(parameter.value.literal) != nil {
                 // SQLite would take "5s" for 5, and any other text for 0.
                 guard let value = values[parameter.name], Double(value.literal) == nil else { continue }
                 values[parameter.name] = nil
                 warnings.append(
-                    "rcdoctor: the settings give \(value.literal) for '\(parameter.name)' of \(id), so it keeps its "
+                    "rcdoctor: \(value.literal) is not a valid value for '\(parameter.name)' of \(id). Using the "
                         + "default. Write a plain number, such as \(parameter.value.literal)."
                 )
             }
@@ -178,7 +178,7 @@ package struct RuleBook {
             let message =
                 ignored.contains(id)
                 ? language.localized("--ignore: there is no rule '\(id)'.")
-                : language.localized("the settings name '\(id)', which is not a rule.")
+                : language.localized("the settings refer to '\(id)', which is not a rule.")
             warnings.append("rcdoctor: \(message)\(hint)")
         }
     }
@@ -190,7 +190,7 @@ package struct RuleBook {
         do {
             let results = try FactStore.results(inSnapshot: URL(fileURLWithPath: path))
             guard !results.rules.isEmpty else {
-                throw InputError("--baseline: \(path) holds no findings. Make one with scan --save.")
+                throw InputError("--baseline: \(path) contains no findings. Create a baseline with scan --save.")
             }
             return results.findings
         } catch let error as InputError {
@@ -204,7 +204,7 @@ package struct RuleBook {
 extension RuleOutcome {
     fileprivate static func unreadable(_ id: String, reason: String) -> RuleOutcome {
         var rule = Rule(id: id)
-        rule.title = "A rule that can't be read"
+        rule.title = "A rule can't be read"
         return RuleOutcome(rule: rule, status: .broken("\(id): \(reason)"))
     }
 }

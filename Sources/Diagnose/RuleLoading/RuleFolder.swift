@@ -46,7 +46,7 @@ package struct RuleFolder {
     private func all() throws -> [File] {
         var isFolder: ObjCBool = false
         guard FileManager.default.fileExists(atPath: root.path, isDirectory: &isFolder) else {
-            throw InputError("there is no rule file or folder \(root.path)")
+            throw InputError("there is no rule file or directory \(root.path)")
         }
         guard isFolder.boolValue else {
             // A rule comes with its tests, whichever of the two files is named.

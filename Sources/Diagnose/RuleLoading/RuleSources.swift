@@ -30,7 +30,7 @@ package struct RuleSources {
         for file in try folder.tests() where !brokenIDs.contains(file.id) {
             do {
                 guard let rule = files.first(where: { $0.rule.id == file.id })?.rule else {
-                    throw InputError("\(file.path) has tests of a rule that is not beside it")
+                    throw InputError("\(file.path) contains tests, but the rule file is not in the same directory")
                 }
                 furtherTests.append(try RuleReader.readTests(file.text(), of: rule, file: file.path))
             } catch let error as InvalidRulesError {

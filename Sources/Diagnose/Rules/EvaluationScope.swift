@@ -63,7 +63,7 @@ struct EvaluationScope {
             if !hasCluster, table.filledBy.allSatisfy(CollectorName.ofClusters.contains) {
                 inapplicable[table.name] = Self.noCluster
             } else if !hasSentinels, table.filledBy == [.sentinel] {
-                inapplicable[table.name] = "it applies to Sentinels, and none was found"
+                inapplicable[table.name] = "a Sentinel is required, and none was found"
             } else {
                 unfillable[table.name] = coverage.reasonForMissingRows(from: table.filledBy)
             }
@@ -122,17 +122,17 @@ struct EvaluationScope {
         else {
             return nil
         }
-        return "it applies to servers \(rule.applies), and no node is that new"
+        return "server version \(rule.applies) is required, and all nodes are older"
     }
 
-    static let pastedTextReason = "the text does not show it, but it is only a part of what servers know"
-    private static let noCluster = "it is about clusters, and this is not one"
+    static let pastedTextReason = "the pasted text does not contain enough information"
+    private static let noCluster = "applicable only in cluster mode"
 
     /// Why the rule does not apply to this topology: it declares so, or its query needs a table that only another
     /// topology fills.
     func topologyReason(_ rule: Rule) -> String? {
         if let topology = rule.topology, !topologies.contains(topology), !rule.readsTraffic {
-            return topology == .cluster ? Self.noCluster : "it applies to servers outside of clusters"
+            return topology == .cluster ? Self.noCluster : "not applicable in cluster mode"
         }
         guard !inapplicable.isEmpty else { return nil }
         let reasons = (rule.tableUsage ?? TableUsage(rule)).rowSources.map { tables in
@@ -160,23 +160,28 @@ private struct CollectorCoverage {
         let tried = fillers.filter { !unused.contains($0) }
         guard !tried.isEmpty else { return Self.requirement(for: fillers) }
         if tried.allSatisfy(CollectorName.traffic.contains) {
-            return tried.compactMap { failureReasons[$0] }.first ?? "the capture does not contain it"
+            return tried.compactMap { failureReasons[$0] }.first ?? "the capture does not contain the required traffic"
         }
         let names = tried.map(\.rawValue).joined(separator: " and ")
-        return "\(names) succeeded on no node: \(tried.compactMap { failureReasons[$0] }.first ?? "no answer")"
+        return "\(names) did not succeed on any node: \(tried.compactMap { failureReasons[$0] }.first ?? "no response")"
     }
 
     /// What a person must do so that these collectors are used.
     private static func requirement(for fillers: [CollectorName]) -> String {
-        if fillers == [.tools] { return "it looks at the programs of this machine: scan a folder, or use --host" }
+        if fillers == [.tools] {
+            return "the tools installed on this host were not examined: scan a directory, or use --host"
+        }
         if fillers.contains(where: CollectorName.machine.contains) {
-            return "it looks at the machine itself, and no node runs on this one"
+            return "access to a node's host is required, and no node runs on this host"
         }
         if fillers.allSatisfy(CollectorName.files.contains) {
-            return "it reads \(fillers.map(\.rawValue).joined(separator: " or ")), and none was read"
+            return
+                "required input was not read (\(fillers.map(\.rawValue).joined(separator: " or ")))"
         }
-        if fillers.allSatisfy(CollectorName.traffic.contains) { return "it reads captures: rcdoctor pcap FILE" }
-        return "it needs running nodes"
+        if fillers.allSatisfy(CollectorName.traffic.contains) {
+            return "a packet capture is required: rcdoctor pcap FILE"
+        }
+        return "running nodes are required"
     }
 
     /// Even a failed connection adds a row to `node`, so `connect` counts only if it was never tried.

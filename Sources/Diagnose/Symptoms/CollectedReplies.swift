@@ -37,7 +37,7 @@ struct CollectedReplies {
             hasEvidence
             ? language.localized("To see whether this coincides with the error, record when it begins and ends:")
             : language.localized(
-                "rcdoctor has read \(command), and found no sign of this. If it comes and goes, record it:"
+                "rcdoctor found no sign of this in \(command). If the problem is intermittent, record it:"
             )
         return [AdviceStep(text, kind: .rcdoctor, arguments: ["watch", "{seed}"])]
     }

@@ -38,7 +38,7 @@ package enum SharePhrase: String, CaseIterable {
         case .timeLeft:
             guard let seconds = row?["seconds_left"]?.integer, (1..<86_400).contains(seconds) else { return "" }
             let time = Formatter.duration(seconds, in: language)
-            return language.localized("; at this rate it is full in \(time)")
+            return language.localized("; at this rate the limit will be reached in \(time)")
         }
     }
 }

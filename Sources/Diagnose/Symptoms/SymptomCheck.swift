@@ -63,7 +63,7 @@ package struct SymptomCheck {
         for (index, example) in symptom.examples.enumerated() {
             let found = Complaint(example, book: book)?.symptom.name
             guard found != symptom.name else { continue }
-            let message = found.map { "this is taken for the symptom '\($0)'" } ?? "no pattern matches this"
+            let message = found.map { "this example matches the symptom '\($0)'" } ?? "no pattern matches this example"
             problems.append(source.problem("examples.\(index)", message: message))
         }
         return problems
@@ -95,7 +95,9 @@ package struct SymptomCheck {
                 let path = "\(name).\(key).\(index)"
                 switch proof {
                 case .finding where ["ruled_out_by", "unlikely_if"].contains(key):
-                    problems.append(source.problem(path, message: "only a fact rules a candidate out: write a query"))
+                    problems.append(
+                        source.problem(path, message: "only a fact can rule out a candidate: write a query")
+                    )
                 case .finding(let id): problems += self.name(id, path: path, among: rules, what: "rule", source: source)
                 case .query(let sql, let origin, let text):
                     let own = query(sql, path: "\(path).sql", source: source, into: &problems)
@@ -104,7 +106,10 @@ package struct SymptomCheck {
                     problems += template(text, path: "\(path).text", columns: own, source: source)
                     if key == "confirmed_by", candidate.fix == nil {
                         problems.append(
-                            source.problem(path, message: "it is confirmed without a finding, so it needs a fix")
+                            source.problem(
+                                path,
+                                message: "the candidate is confirmed without a finding, so it needs a fix"
+                            )
                         )
                     }
                 }
@@ -126,7 +131,7 @@ package struct SymptomCheck {
             candidate.options,
             path: "\(name).options",
             among: options,
-            what: "option of a library",
+            what: "library option",
             source: source
         )
         if !book.symptoms.values.contains(where: { $0.candidates.contains(name) }) {
@@ -181,7 +186,7 @@ package struct SymptomCheck {
             }
             // An aggregate returns a row even from an empty store, which would count as evidence.
             if try !statement.rows().isEmpty {
-                problems.append(source.problem(path, message: "the query has a row although there are no facts"))
+                problems.append(source.problem(path, message: "the query returns a row although there are no facts"))
             }
             return statement.columns
         } catch {

@@ -134,9 +134,9 @@ struct TextPattern {
             pieces.append(piece)
             rest = rest[end...].dropFirst()
         }
-        guard case .literal? = pieces.first else { throw SyntaxError(message: "a pattern begins with a word") }
+        guard case .literal? = pieces.first else { throw SyntaxError(message: "a pattern must begin with a word") }
         guard pieces.count(where: { if case .gap = $0 { true } else { false } }) <= 1 else {
-            throw SyntaxError(message: "a pattern skips text only once")
+            throw SyntaxError(message: "a pattern may skip text only once")
         }
         let isCaseSensitive = !literals.contains(where: \.isLowercase)
         self.text = text

@@ -7,7 +7,7 @@ enum BasicFaults {
         LabFault(
             "masterauth-missing",
             rule: "replication/masterauth-missing",
-            summary: "masters require a password, replicas have none set: replication stops (the tutorial's mistake)",
+            summary: "masters require a password, but replicas have no masterauth: replication stops",
             at: .all,
             needs: (1, 1),
             steps: lockedMasters(replicasPresent: Secret("")) + brokenLinks
@@ -15,7 +15,7 @@ enum BasicFaults {
         LabFault(
             "masterauth-latent",
             rule: "replication/masterauth-latent",
-            summary: "the same, but links are still open: nothing shows until one of them breaks",
+            summary: "replicas have no masterauth but are still connected: replication stops at the next reconnect",
             at: .all,
             needs: (1, 1),
             steps: [.requireLinks] + lockedMasters(replicasPresent: Secret(""))
@@ -43,7 +43,7 @@ enum BasicFaults {
         LabFault(
             "replica-down",
             rule: "topology/replica-node-down",
-            summary: "a replica crashes (SIGKILL): its master is left without a copy",
+            summary: "a replica crashes (SIGKILL): its master is left without a replica",
             at: .replica,
             needs: (1, 1),
             steps: [.crash(.replica)]
@@ -51,7 +51,7 @@ enum BasicFaults {
         LabFault(
             "shard-down",
             rule: "topology/shard-down",
-            summary: "a master and its replica crash together: their slots are gone and the cluster stops",
+            summary: "a master and its replica both crash: their slots are not served and the cluster goes down",
             at: .master,
             needs: (1, 1),
             steps: [.crash(.masterReplicas, .master)]
@@ -59,7 +59,7 @@ enum BasicFaults {
         LabFault(
             "node-frozen",
             rule: "topology/node-unresponsive",
-            summary: "a replica hangs (SIGSTOP): it accepts connections and never answers",
+            summary: "a replica hangs (SIGSTOP): it accepts connections but never responds",
             at: .replica,
             needs: (1, 1),
             steps: [.freeze(.replica)]
@@ -67,7 +67,7 @@ enum BasicFaults {
         LabFault(
             "slot-uncovered",
             rule: "slots/slot-uncovered",
-            summary: "a slot is taken from its owner everywhere: the cluster stops, its keys stay where they are",
+            summary: "a slot is unassigned on all nodes: the cluster goes down, and the keys stay on the former owner",
             at: .all,
             needs: (2, 0),
             steps: [.uncoverSlot]
@@ -91,7 +91,7 @@ enum BasicFaults {
         LabFault(
             "orphaned-master",
             rule: "topology/orphaned-master",
-            summary: "a replica is moved to another master, and replica migration is off: one master has no copy",
+            summary: "a replica is moved to another master, and replica migration is off: one master has no replica",
             at: .all,
             needs: (2, 1),
             steps: [.forbidMigration, .send(.masterReplicas, "CLUSTER", "REPLICATE", "{other.id}")]
@@ -107,7 +107,7 @@ enum BasicFaults {
         LabFault(
             "partial-coverage",
             rule: "slots/partial-coverage-served",
-            summary: "a slot belongs to nobody, and cluster_state is ok since full coverage is not required",
+            summary: "a slot is unassigned, but cluster_state is ok because full coverage is not required",
             at: nil,
             needs: (2, 0),
             steps: [.send(.all, "CONFIG", "SET", "cluster-require-full-coverage", "no"), .uncoverSlot]
@@ -133,7 +133,7 @@ enum BasicFaults {
             "member-forgotten",
             rule: "topology/membership-asymmetric",
             summary:
-                "one master forgets a replica of another, all others know it (up to 7.0; later versions tell all to forget it)",
+                "CLUSTER FORGET removes a replica on one master only (up to 7.0; later versions propagate it)",
             at: .other,
             needs: (2, 1),
             steps: [.send(.other, "CLUSTER", "FORGET", "{replica.id}")]
@@ -141,7 +141,7 @@ enum BasicFaults {
         LabFault(
             "ghost-node",
             rule: "topology/ghost-node",
-            summary: "a replica is reset and has a new id: the others keep the old one forever",
+            summary: "a replica is reset and gets a new node ID: the other nodes keep listing the old ID",
             // The old id has no address any more; only the master that lost it shows where it was.
             at: .master,
             needs: (1, 1),
@@ -150,7 +150,7 @@ enum BasicFaults {
         LabFault(
             "identity-lost",
             rule: "topology/node-identity-lost",
-            summary: "a replica is restarted without its nodes.conf: it has a new id and knows nobody",
+            summary: "a replica is restarted without its nodes.conf: it has a new node ID and no peers",
             at: .replica,
             ask: .also(.replica),
             needs: (1, 1),

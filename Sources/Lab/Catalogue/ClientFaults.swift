@@ -3,7 +3,7 @@ enum ClientFaults {
         LabFault(
             "script-busy",
             rule: "clients/script-busy",
-            summary: "a script runs forever: a master answers everything with BUSY, and nobody fails over",
+            summary: "a script runs forever: a master replies BUSY to all commands, and no failover happens",
             at: .other,
             settles: 7,
             steps: [.load(.other, every: nil, ["EVAL", "while true do end", "0"])]
@@ -11,7 +11,7 @@ enum ClientFaults {
         LabFault(
             "script-unkillable",
             rule: "clients/script-busy",
-            summary: "a script that had written kept running, and SCRIPT KILL was refused",
+            summary: "a script keeps running after a write, so SCRIPT KILL is rejected",
             at: .master,
             settles: 5,
             steps: [
@@ -52,14 +52,14 @@ enum ClientFaults {
         LabFault(
             "latency-monitor-off",
             rule: "clients/latency-monitor-off",
-            summary: "a master stalls, and nothing records why",
+            summary: "a master stalls while the latency monitor is disabled",
             at: .other,
             steps: [.sendRepeatedly(.other, count: 6, "EVAL", HeavyWork.script(milliseconds: 150), "0")]
         ),
         LabFault(
             "big-key",
             rule: "clients/big-key",
-            summary: "one list has 600 000 elements (seen by servers that count sizes: Redis 8)",
+            summary: "one list has 600,000 elements (detection requires the key size statistics of Redis 8)",
             at: .master,
             on: "redis-8",
             steps: [
@@ -77,7 +77,7 @@ enum ClientFaults {
         LabFault(
             "hot-slot",
             rule: "clients/hot-key-or-slot",
-            summary: "clients keep requesting one key (seen by servers with per-slot statistics: Valkey 8)",
+            summary: "clients keep requesting one key (detection requires the per-slot statistics of Valkey 8)",
             at: .master,
             slot: true,
             on: "valkey",
@@ -106,7 +106,7 @@ enum ClientFaults {
         LabFault(
             "fd-limit-too-low",
             rule: "clients/fd-limit-too-low",
-            summary: "a master may open fewer files than it allows clients",
+            summary: "a master's open file limit is lower than maxclients",
             at: .other,
             steps: [.limit(.other, name: .nofile, to: 256)]
         ),
@@ -122,7 +122,7 @@ enum ClientFaults {
         LabFault(
             "clients-paused",
             rule: "clients/clients-paused",
-            summary: "an operator paused writes on a master and forgot it (6.2 on)",
+            summary: "writes on a master were paused with CLIENT PAUSE and never resumed (6.2+)",
             at: .master,
             settles: 2,
             steps: [
@@ -133,7 +133,7 @@ enum ClientFaults {
         LabFault(
             "monitor-attached",
             rule: "clients/monitor-attached",
-            summary: "somebody left MONITOR running on a master",
+            summary: "MONITOR was left running on a master",
             at: .other,
             settles: 1,
             steps: [.load(.other, every: nil, ["MONITOR"])]
@@ -141,14 +141,14 @@ enum ClientFaults {
         LabFault(
             "functions-drift",
             rule: "clients/functions-drift",
-            summary: "a function library is loaded on one master only (7.0 on)",
+            summary: "a function library is loaded on one master only (7.0+)",
             at: nil,
             steps: [.send(.other, "FUNCTION", "LOAD", libraryCode, undo: ["FUNCTION", "DELETE", "lab"])]
         ),
         LabFault(
             "lazyfree-off",
             rule: "clients/lazyfree-off",
-            summary: "a huge key was deleted synchronously, which blocked its master (4.0 on)",
+            summary: "a huge key was deleted synchronously, which blocked its master (4.0+)",
             at: .master,
             settles: 1,
             steps: [.set(.all, name: "appendonly", to: "no"), .set(.all, name: "lazyfree-lazy-user-del", to: "no")]
@@ -158,7 +158,7 @@ enum ClientFaults {
         LabFault(
             "script-undeclared-key",
             rule: "clients/commands-refused",
-            summary: "a script uses an undeclared key of another master (6.2 on)",
+            summary: "a script uses an undeclared key of another master (6.2+)",
             at: .other,
             settles: 3,
             steps: [.load(.other, every: 0.02, ["EVAL", "return redis.call('INCR', ARGV[1])", "0", "{key}"])]
@@ -166,7 +166,7 @@ enum ClientFaults {
         LabFault(
             "reads-without-readonly",
             rule: "clients/client-not-cluster-aware",
-            summary: "a client reads from a replica without READONLY (6.2 on)",
+            summary: "a client reads from a replica without READONLY (6.2+)",
             at: .replica,
             settles: 3,
             steps: [.load(.replica, every: 0.02, ["GET", "{key}"])]

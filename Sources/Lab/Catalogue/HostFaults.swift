@@ -4,7 +4,7 @@ enum HostFaults {
         LabFault(
             "shards-on-one-host",
             rule: "topology/master-and-replica-same-host",
-            summary: "each master shares a machine with its only replica (needs extra addresses)",
+            summary: "each master shares a host with its only replica (needs extra addresses)",
             at: .masters,
             ask: .fromAfar,
             settles: 4,
@@ -17,7 +17,7 @@ enum HostFaults {
         LabFault(
             "majority-on-one-host",
             rule: "topology/master-majority-on-one-host",
-            summary: "two of three masters run on one machine (needs extra addresses)",
+            summary: "two of three masters run on one host (needs extra addresses)",
             at: nil,
             ask: .fromAfar,
             settles: 4,
@@ -29,7 +29,7 @@ enum HostFaults {
         LabFault(
             "loopback-among-hosts",
             rule: "topology/loopback-in-multihost",
-            summary: "one node is announced as 127.0.0.1 in a cluster of several machines (needs extra addresses)",
+            summary: "one node is announced as 127.0.0.1 in a cluster of several hosts (needs extra addresses)",
             at: .lastReplica,
             ask: .fromAfar,
             settles: 4,
@@ -41,7 +41,7 @@ enum HostFaults {
         LabFault(
             "bind-loopback-only",
             rule: "network/bind-loopback-only",
-            summary: "one node listens on loopback only, in a cluster of several machines (needs extra addresses)",
+            summary: "one node listens on loopback only, in a cluster of several hosts (needs extra addresses)",
             at: .lastReplica,
             ask: .fromAfar,
             settles: 4,
@@ -53,7 +53,7 @@ enum HostFaults {
         LabFault(
             "protected-mode-denied",
             rule: "auth/protected-mode-denied",
-            summary: "a master in protected mode rejects all clients from other machines (needs an extra address)",
+            summary: "a master in protected mode rejects all clients from other hosts (needs an extra address)",
             at: .other,
             ask: .fromAfar,
             settles: 3,
@@ -84,7 +84,7 @@ enum HostFaults {
         LabFault(
             "too-many-nodes-per-host",
             rule: "host/too-many-nodes-per-host",
-            summary: "more servers than processors on a machine (needs an extra address)",
+            summary: "a host runs more servers than it has CPUs (needs an extra address)",
             at: .all,
             settles: 3,
             steps: [locked([.all], address: "10.77.0.1")]

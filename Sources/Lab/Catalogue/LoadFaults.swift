@@ -12,7 +12,7 @@ enum LoadFaults {
         LabFault(
             "client-not-cluster-aware",
             rule: "clients/client-not-cluster-aware",
-            summary: "a client asks one master for everything and ignores redirections",
+            summary: "a client sends all commands to one master and ignores redirections",
             at: .other,
             settles: 5,
             steps: [.load(.other, every: 0.02, rounds: 50, ["GET", "{key}"])]
@@ -82,7 +82,7 @@ enum LoadFaults {
         LabFault(
             "slots-edited-by-hand",
             rule: "operations/manual-slot-edit-in-history",
-            summary: "somebody took a slot from a master by hand, and it shows (7.0 on)",
+            summary: "a slot was manually removed from a master, as its command statistics show (7.0+)",
             at: nil,
             settles: 1,
             steps: [.send(.master, "CLUSTER", "DELSLOTS", "{slot}")]

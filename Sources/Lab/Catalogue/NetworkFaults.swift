@@ -33,7 +33,7 @@ enum NetworkFaults {
         LabFault(
             "bus-answers-lost",
             rule: "network/announce-bus-port-wrong",
-            summary: "a replica announces the port of a proxy, which passes on pings and loses the answers",
+            summary: "a replica announces the port of a proxy, which forwards pings but drops the replies",
             at: .lastReplica,
             settles: 12,
             steps: [.proxy(.lastReplica, treatment: .mute)]
@@ -41,7 +41,7 @@ enum NetworkFaults {
         LabFault(
             "partition",
             rule: "network/partition",
-            summary: "one shard is cut off from the rest: both sides run but can't reach each other",
+            summary: "one shard is partitioned from the rest: both sides run but can't reach each other",
             at: nil,
             settles: 28,
             steps: [
@@ -76,7 +76,7 @@ enum NetworkFaults {
         LabFault(
             "hostname-missing",
             rule: "network/hostname-missing-or-stale",
-            summary: "all nodes but one announce a host name (7.0 on)",
+            summary: "all nodes but one announce a host name (7.0+)",
             at: .master,
             settles: 3,
             steps: [.set(.rest, name: "cluster-announce-hostname", to: "node-{port}.lab.example")]
@@ -92,7 +92,7 @@ enum NetworkFaults {
         LabFault(
             "bus-link-buffer-overflow",
             rule: "network/bus-link-buffer-overflow",
-            summary: "a node reads the bus so slowly that another drops its link (7.0 on)",
+            summary: "a node reads the bus so slowly that a peer drops the link (7.0+)",
             at: .master,
             settles: 3,
             steps: [

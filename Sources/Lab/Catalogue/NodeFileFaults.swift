@@ -7,12 +7,12 @@ enum NodeFileFaults {
         LabFault(
             "nodes-conf-corrupt",
             rule: "topology/nodes-conf-corrupt",
-            summary: "only the first 60 bytes of a replica's nodes.conf are left: it does not start",
+            summary: "a replica's nodes.conf is truncated to 60 bytes: the node does not start",
             at: .replica,
             ask: .files,
             steps: [
                 .stop(.replica),
-                .edit(.replica, file: "nodes.conf", what: "cut off after 60 bytes") { text, _ in String(text.prefix(60))
+                .edit(.replica, file: "nodes.conf", what: "truncated to 60 bytes") { text, _ in String(text.prefix(60))
                 },
                 .start(.replica, mayFail: true),
             ]
@@ -20,7 +20,7 @@ enum NodeFileFaults {
         LabFault(
             "nodes-conf-shared",
             rule: "topology/nodes-conf-shared",
-            summary: "two config files name one nodes.conf: the second node does not start",
+            summary: "two config files use the same nodes.conf: the second node does not start",
             at: .replica,
             ask: .files,
             steps: .restart(
@@ -32,10 +32,10 @@ enum NodeFileFaults {
         LabFault(
             "nodes-conf-unwritable",
             rule: "topology/nodes-conf-unwritable",
-            summary: "a folder has replaced a replica's nodes.conf: the node exits at the next change",
+            summary: "a directory has replaced a replica's nodes.conf: the node exits at the next change",
             at: .replica,
             steps: [
-                .files(.replica, what: "nodes.conf is a folder now") { folder, _ in
+                .files(.replica, what: "nodes.conf replaced by a directory") { folder, _ in
                     try LabFile.remove(folder + "/nodes.conf")
                     try LabFile.makeFolder(folder + "/nodes.conf")
                 },
@@ -45,12 +45,12 @@ enum NodeFileFaults {
         LabFault(
             "nodes-conf-stale",
             rule: "topology/nodes-conf-stale",
-            summary: "a master's nodes.conf was restored from an old copy, in which it has fewer slots",
+            summary: "a master's nodes.conf was restored from an old backup that lists fewer slots",
             at: .other,
             // A file of the last five seconds counts as up to date.
             settles: 7,
             steps: [
-                .edit(.other, file: "nodes.conf", what: "its own line has one slot only") { text, run in
+                .edit(.other, file: "nodes.conf", what: "the myself line now has only one slot") { text, run in
                     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
                         guard line.contains("myself") else { return String(line) }
                         let first = run.members(.other).first?.slots.min() ?? 0
@@ -68,7 +68,7 @@ enum NodeFileFaults {
             ask: .files,
             steps: [
                 .stop(.all),
-                .edit(.other, file: "nodes.conf", what: "its own config epoch is that of another master") { text, run in
+                .edit(.other, file: "nodes.conf", what: "config epoch set to that of another master") { text, run in
                     let (own, other) = (run.members(.other).first?.id.text, run.members(.master).first?.id.text)
                     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
                     let epoch = lines.first { line in other.map { line.hasPrefix($0) } ?? false }
@@ -87,12 +87,12 @@ enum NodeFileFaults {
             "replica-follows-nobody",
             rule: "topology/replica-follows-dead-or-replica",
             summary:
-                "a replica's nodes.conf names a master that never existed: gossip makes it a dead member everywhere",
+                "a replica's nodes.conf lists a master that never existed: gossip spreads it as a failed node",
             at: .replica,
             settles: 12,
             steps: [
                 .stop(.replica),
-                .edit(.replica, file: "nodes.conf", what: "another master's id in its own line") { text, run in
+                .edit(.replica, file: "nodes.conf", what: "master ID changed in the myself line") { text, run in
                     let own = run.members(.replica).first?.id.text ?? ""
                     let foreignNode = String(repeating: "ab", count: 20)
                     return text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
@@ -109,7 +109,7 @@ enum NodeFileFaults {
         LabFault(
             "unknown-directive",
             rule: "config/refused-by-server",
-            summary: "a config file has a misspelt directive: the node does not start",
+            summary: "a config file has a misspelled directive: the node does not start",
             at: .replica,
             ask: .files,
             steps: .restart(.replica, .appendConfig(.replica, "maxmemory-polcy allkeys-lru"), mayFail: true)
@@ -129,7 +129,7 @@ enum NodeFileFaults {
         LabFault(
             "port-used-twice",
             rule: "config/port-used-twice",
-            summary: "two config files claim one port: the second node does not start",
+            summary: "two config files use the same port: the second node does not start",
             at: .otherReplica,
             ask: .files,
             steps: .restart(.replica, .appendConfig(.replica, "port {otherReplica.port}"), mayFail: true)
@@ -145,7 +145,7 @@ enum NodeFileFaults {
         LabFault(
             "masterauth-missing-in-file",
             rule: "config/masterauth-missing-in-file",
-            summary: "config files set requirepass and no masterauth: it shows at the next restart",
+            summary: "config files set requirepass but not masterauth: replication fails after the next restart",
             at: .masters,
             ask: .files,
             steps: [.appendConfig(.all, "requirepass tutorial")]
@@ -153,7 +153,7 @@ enum NodeFileFaults {
         LabFault(
             "cluster-mode-off-in-file",
             rule: "config/cluster-mode-off",
-            summary: "the config file of a stopped node says cluster-enabled no",
+            summary: "the config file of a stopped node sets cluster-enabled no",
             at: .replica,
             ask: .files,
             steps: [.stop(.replica), .appendConfig(.replica, "cluster-enabled no")]

@@ -5,11 +5,11 @@ enum PersistenceFaults {
         LabFault(
             "rdb-save-failing",
             rule: "persistence/rdb-save-failing",
-            summary: "a master can't save: writes are refused with MISCONF, and nobody fails over",
+            summary: "a master can't save: writes are refused with MISCONF, and no failover happens",
             at: .other,
             settles: 2,
             steps: [
-                .files(.other, what: "dump.rdb is a folder now") { folder, _ in
+                .files(.other, what: "dump.rdb replaced by a directory") { folder, _ in
                     try LabFile.remove(folder + "/dump.rdb")
                     try LabFile.makeFolder(folder + "/dump.rdb/in-the-way")
                 },
@@ -43,12 +43,12 @@ enum PersistenceFaults {
         LabFault(
             "aof-corrupt",
             rule: "persistence/aof-corrupt",
-            summary: "the AOF of a replica has junk in it: the node does not start",
+            summary: "the AOF of a replica is corrupt: the node does not start",
             at: .replica,
             ask: .files,
             steps: [
                 .stop(.replica),
-                .files(.replica, what: "junk in the middle of the AOF") { folder, _ in
+                .files(.replica, what: "invalid data written into the AOF") { folder, _ in
                     for file in LabFile.below(folder) where file.hasSuffix(".incr.aof") || file.hasSuffix("only.aof") {
                         try LabFile.append("*3\r\n$3\r\nSET\r\njunk\r\n*1\r\n$4\r\nPING\r\n", to: file)
                     }
@@ -73,14 +73,14 @@ enum PersistenceFaults {
         LabFault(
             "appendfsync-always",
             rule: "persistence/appendfsync-always",
-            summary: "each write waits for the disk",
+            summary: "appendfsync is set to always: each write waits for the disk",
             at: .all,
             steps: [.set(.all, name: "appendfsync", to: "always")]
         ),
         LabFault(
             "no-persistence-in-shard",
             rule: "persistence/no-persistence-in-shard",
-            summary: "a master and its replica both save nothing, unlike the other shards",
+            summary: "persistence is disabled on a master and its replica, unlike in the other shards",
             at: .master,
             settles: 1,
             steps: [
@@ -92,7 +92,7 @@ enum PersistenceFaults {
         LabFault(
             "persistence-files-shared",
             rule: "persistence/persistence-files-shared",
-            summary: "two config files name one folder for the data: each node overwrites the other's",
+            summary: "two config files use the same data directory: the nodes overwrite each other's files",
             at: .replica,
             ask: .files,
             steps: [
@@ -123,7 +123,7 @@ enum PersistenceFaults {
         LabFault(
             "data-flushed",
             rule: "persistence/data-lost",
-            summary: "somebody ran FLUSHALL on a master: a third of all keys is gone, and no client gets an error",
+            summary: "FLUSHALL was run on a master: a third of all keys are lost, and no client gets an error",
             at: .other,
             settles: 1,
             steps: [.sendRepeatedly(.masters, count: 1_500, "SET", "key:{n}", "value"), .send(.other, "FLUSHALL")]
@@ -131,7 +131,7 @@ enum PersistenceFaults {
         LabFault(
             "one-key-takes-most",
             rule: "memory/one-key-takes-most",
-            summary: "a list that nobody reads has taken nearly all of a master's memory (4.0 on)",
+            summary: "a list without consumers uses nearly all of a master's memory (4.0+)",
             at: .master,
             settles: 1,
             steps: [.sendRepeatedly(.master, count: 400, "RPUSH", "{key}", "{x60000}")]
@@ -157,7 +157,7 @@ enum PersistenceFaults {
         LabFault(
             "maxmemory-over-ram",
             rule: "memory/maxmemory-over-ram",
-            summary: "the nodes of a machine may use more memory together than it has",
+            summary: "the combined maxmemory of the nodes on a host exceeds its RAM",
             at: .all,
             steps: [.set(.all, name: "maxmemory", to: "4096gb")]
         ),
@@ -176,7 +176,7 @@ enum PersistenceFaults {
         LabFault(
             "volatile-policy-without-ttl",
             rule: "memory/volatile-policy-without-ttl",
-            summary: "only keys with a TTL may be evicted, and none has one: full memory means OOM",
+            summary: "only keys with a TTL may be evicted, and none has one: writes get OOM at maxmemory",
             at: .master,
             steps: [
                 .set(.all, name: "maxmemory-policy", to: "volatile-lru"),
@@ -187,7 +187,7 @@ enum PersistenceFaults {
         LabFault(
             "client-buffers-heavy",
             rule: "memory/client-buffers-heavy",
-            summary: "clients request large replies and do not read them: they pile up on a master",
+            summary: "clients request large replies and do not read them: output buffers grow on a master",
             at: .master,
             settles: 2,
             steps: [
@@ -209,14 +209,14 @@ enum PersistenceFaults {
         LabFault(
             "script-cache-growth",
             rule: "memory/script-cache-growth",
-            summary: "clients put values into script bodies: each one is cached forever",
+            summary: "clients put values into script bodies: each script is cached forever",
             at: .master,
             steps: [.sendRepeatedly(.master, count: 3_000, "EVAL", "return {n}", "0")]
         ),
         LabFault(
             "fragmentation-high",
             rule: "memory/fragmentation-high",
-            summary: "a master holds far more memory than its data needs: most small values gave way to larger ones",
+            summary: "a master's memory is fragmented after most small values were replaced by larger ones",
             at: .master,
             settles: 2,
             steps: [

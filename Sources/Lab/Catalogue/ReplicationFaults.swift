@@ -3,7 +3,7 @@ enum ReplicationFaults {
         LabFault(
             "replication-user-noperm",
             rule: "replication/replication-user-noperm",
-            summary: "replicas log in as a user who may not replicate (6.0 on)",
+            summary: "replicas authenticate as a user without replication permissions (6.0+)",
             at: .replicas,
             settles: 2,
             steps: [
@@ -15,7 +15,7 @@ enum ReplicationFaults {
         LabFault(
             "replication-user-latent",
             rule: "replication/replication-user-latent",
-            summary: "the same, but links are still open: nothing shows until one of them breaks (6.0 on)",
+            summary: "the replication user lacks permissions: replication stops at the next reconnect (6.0+)",
             at: .all,
             steps: [
                 .send(.all, "ACL", "SETUSER", "repl", "on", ">tutorial", "+ping", "+replconf"),
@@ -25,7 +25,7 @@ enum ReplicationFaults {
         LabFault(
             "replication-link-down",
             rule: "replication/replication-link-down",
-            summary: "a master was started with PSYNC and SYNC renamed: its replica can't sync, and nothing says why",
+            summary: "a master was started with PSYNC and SYNC renamed: its replica can't sync",
             at: .replica,
             settles: 12,
             steps: .restart(.master, .appendConfig(.master, "rename-command PSYNC \"\"", "rename-command SYNC \"\""))
@@ -34,7 +34,7 @@ enum ReplicationFaults {
             "replica-wrong-master-address",
             rule: "replication/replica-wrong-master-address",
             summary:
-                "a replica's link breaks while its master announces an address at which it does not answer (4.0 on)",
+                "a replica's link breaks while its master announces an unreachable address (4.0+)",
             at: .lastReplica,
             ask: .also(.last),
             settles: 14,
@@ -46,7 +46,7 @@ enum ReplicationFaults {
         LabFault(
             "full-sync-loop",
             rule: "replication/full-sync-loop",
-            summary: "a full sync never ends: the master disconnects its replica and starts over",
+            summary: "a full sync never completes: the master disconnects its replica and starts over",
             at: .replica,
             settles: 16,
             steps: [
@@ -69,14 +69,14 @@ enum ReplicationFaults {
         LabFault(
             "replica-buffer-limit-risky",
             rule: "replication/replica-buffer-limit-risky",
-            summary: "a master drops replicas at a limit below its backlog size",
+            summary: "a master's output buffer limit for replicas is smaller than its backlog",
             at: .other,
             steps: [.set(.other, name: "client-output-buffer-limit", to: "slave 262144 0 0")]
         ),
         LabFault(
             "replica-lagging",
             rule: "replication/replica-lagging",
-            summary: "a replica hangs while its master is written to: it falls behind",
+            summary: "a replica hangs while its master receives writes: the replica falls behind",
             at: .lastReplica,
             settles: 12,
             steps: [.freeze(.lastReplica)]
@@ -84,7 +84,7 @@ enum ReplicationFaults {
         LabFault(
             "replica-refuses-stale-reads",
             rule: "replication/replica-refuses-stale-reads",
-            summary: "a replica that is cut off from its master answers reads with MASTERDOWN",
+            summary: "a replica that is disconnected from its master rejects reads with MASTERDOWN",
             at: .replica,
             settles: 2,
             steps: [
@@ -103,7 +103,7 @@ enum ReplicationFaults {
         LabFault(
             "master-restart-wipes-replicas",
             rule: "replication/master-restart-wipes-replicas",
-            summary: "a master saves nothing: after a quick restart it is empty, and its replica copies that",
+            summary: "a master has no persistence: a quick restart empties both the master and its replica",
             at: .master,
             settles: 1,
             steps: [.set(.master, name: "save", to: ""), .set(.master, name: "appendonly", to: "no")]
@@ -111,7 +111,7 @@ enum ReplicationFaults {
         LabFault(
             "rogue-replica",
             rule: "replication/rogue-replica",
-            summary: "a server that is not a member copies a master's data",
+            summary: "a server outside the cluster replicates from a master",
             at: .master,
             settles: 3,
             steps: [.extra("cluster-enabled no"), .send(.extra, "REPLICAOF", "127.0.0.1", "{master.port}")]
@@ -119,21 +119,21 @@ enum ReplicationFaults {
         LabFault(
             "replica-announce-conflict",
             rule: "replication/replica-announce-conflict",
-            summary: "a replica tells its master a different port than it announces to the cluster",
+            summary: "a replica announces different ports to its master and to the cluster",
             at: .replica,
             steps: [.set(.replica, name: "replica-announce-port", to: "7777")]
         ),
         LabFault(
             "min-replicas-unset",
             rule: "replication/min-replicas-unset",
-            summary: "a master accepts writes with no replica, while the others require at least one (5.0 on)",
+            summary: "a master accepts writes with no replica, while the others require at least one (5.0+)",
             at: .master,
             steps: [.set(.rest, name: "min-replicas-to-write", to: "1")]
         ),
         LabFault(
             "masteruser-missing",
             rule: "replication/masterauth-wrong",
-            summary: "a replica has the password of the replication user, but not its name (6.0 on)",
+            summary: "a replica has masterauth for the replication user, but no masteruser (6.0+)",
             at: .replica,
             settles: 3,
             steps: [
@@ -146,7 +146,7 @@ enum ReplicationFaults {
         LabFault(
             "backlog-takes-memory",
             rule: "memory/overhead-eats-budget",
-            summary: "the replication backlog takes most of a master's maxmemory",
+            summary: "the replication backlog uses most of a master's maxmemory",
             at: .master,
             settles: 1,
             steps: [

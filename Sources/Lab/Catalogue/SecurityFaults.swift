@@ -3,7 +3,7 @@ enum SecurityFaults {
         LabFault(
             "acl-users-drift",
             rule: "auth/acl-users-drift",
-            summary: "a user exists on one master only (6.0 on)",
+            summary: "a user exists on one master only (6.0+)",
             at: .other,
             steps: [
                 .send(
@@ -22,7 +22,7 @@ enum SecurityFaults {
         LabFault(
             "acl-not-persisted",
             rule: "auth/acl-not-persisted",
-            summary: "a user was created on all nodes and saved on none: gone after a restart (6.0 on)",
+            summary: "a user was created on all nodes but not saved: a restart removes it (6.0+)",
             at: .all,
             steps: [
                 .send(
@@ -41,14 +41,14 @@ enum SecurityFaults {
         LabFault(
             "password-not-persisted",
             rule: "auth/password-not-persisted",
-            summary: "all nodes got one password at run time, and no file has it: open again after a restart",
+            summary: "a password was set on all nodes at runtime but not saved: a restart removes it",
             at: .all,
             steps: [.set(.all, name: "masterauth", to: "tutorial"), .set(.all, name: "requirepass", to: "tutorial")]
         ),
         LabFault(
             "auth-failure-burst",
             rule: "auth/logins-refused",
-            summary: "a client with an old password keeps trying to log in (6.0 on)",
+            summary: "a client with an old password keeps trying to authenticate (6.0+)",
             at: .master,
             settles: 2,
             steps: [.load(.master, every: 0.05, reconnects: true, ["AUTH", "app", "of-last-year"])]
@@ -56,7 +56,7 @@ enum SecurityFaults {
         LabFault(
             "dangerous-commands-open",
             rule: "auth/dangerous-commands-open",
-            summary: "a master allows DEBUG for all clients (7.0 on)",
+            summary: "a master allows DEBUG for all clients (7.0+)",
             at: .other,
             settles: 2,
             steps: .restart(.other, .appendConfig(.other, "enable-debug-command yes"))
@@ -72,7 +72,7 @@ enum SecurityFaults {
         LabFault(
             "tool-user-lacks-rights",
             rule: "auth/tool-user-lacks-rights",
-            summary: "the user that all clients use may not read settings (6.0 on)",
+            summary: "the user that all clients use may not read settings (6.0+)",
             at: nil,
             steps: [
                 .send(.all, "ACL", "SETUSER", "default", "-config", undo: ["ACL", "SETUSER", "default", "+config"])
@@ -84,14 +84,14 @@ enum SecurityFaults {
         LabFault(
             "node-timeout-drift",
             rule: "config/node-timeout-drift",
-            summary: "a master waits three times as long as the others before it suspects a node",
+            summary: "one master's cluster-node-timeout is three times that of the other nodes",
             at: .other,
             steps: [.set(.other, name: "cluster-node-timeout", to: "15000")]
         ),
         LabFault(
             "node-timeout-too-low",
             rule: "config/node-timeout-too-low",
-            summary: "the node timeout is hardly longer than the pauses that happen",
+            summary: "cluster-node-timeout is barely longer than the observed stalls",
             at: .other,
             settles: 2,
             steps: [
@@ -102,7 +102,7 @@ enum SecurityFaults {
         LabFault(
             "node-timeout-too-high",
             rule: "config/node-timeout-too-high",
-            summary: "a dead node is not noticed for a minute and a half",
+            summary: "cluster-node-timeout is so high that detecting a failed node takes 90 seconds",
             at: .all,
             steps: [.set(.all, name: "cluster-node-timeout", to: "90000")]
         ),
@@ -123,14 +123,14 @@ enum SecurityFaults {
         LabFault(
             "running-differs-from-file",
             rule: "config/running-differs-from-file",
-            summary: "a limit was changed at run time and not in the file: it is gone after a restart",
+            summary: "a limit was changed at runtime but not in the config file: a restart reverts it",
             at: .all,
             steps: [.set(.all, name: "maxmemory", to: "100mb")]
         ),
         LabFault(
             "no-config-file",
             rule: "config/no-config-file",
-            summary: "a replica was started with options only: CONFIG REWRITE fails there",
+            summary: "a replica was started without a config file: CONFIG REWRITE fails",
             at: .replica,
             settles: 3,
             steps: [
@@ -148,7 +148,7 @@ enum SecurityFaults {
         LabFault(
             "replica-migration-ineffective",
             rule: "config/replica-migration-ineffective",
-            summary: "a master lost its replica to another one, and the migration barrier keeps it from coming back",
+            summary: "a master's replica moved to another master, and cluster-migration-barrier prevents its return",
             at: .master,
             settles: 2,
             steps: [

@@ -4,7 +4,7 @@ enum SingleSettingFaults {
         LabFault(
             "announce-ip-wrong",
             rule: "network/announce-ip-wrong",
-            summary: "a master announces a dead address: clients and replicas are misdirected (4.0 on)",
+            summary: "a master announces an unreachable address: clients and replicas are misdirected (4.0+)",
             at: .last,
             ask: .also(.last),
             settles: 8,
@@ -14,7 +14,7 @@ enum SingleSettingFaults {
         LabFault(
             "announce-port-wrong",
             rule: "network/announce-ip-wrong",
-            summary: "a master announces a client port that nothing listens on (4.0 on)",
+            summary: "a master announces a client port that nothing listens on (4.0+)",
             at: .last,
             ask: .also(.last),
             settles: 8,
@@ -24,7 +24,7 @@ enum SingleSettingFaults {
         LabFault(
             "announce-bus-port-wrong",
             rule: "network/announce-bus-port-wrong",
-            summary: "a replica announces a bus port that nothing listens on (4.0 on)",
+            summary: "a replica announces a bus port that nothing listens on (4.0+)",
             at: .lastReplica,
             settles: 3,
             needs: (1, 1),
@@ -33,7 +33,7 @@ enum SingleSettingFaults {
         LabFault(
             "failover-disabled",
             rule: "topology/failover-disabled",
-            summary: "the only replica of a master may not take over (5.0 on)",
+            summary: "failover is disabled on the only replica of a master (5.0+)",
             at: .replica,
             needs: (1, 1),
             steps: [.set(.replica, name: "cluster-replica-no-failover", to: "yes")]
@@ -41,7 +41,7 @@ enum SingleSettingFaults {
         LabFault(
             "min-replicas-blocks-writes",
             rule: "replication/min-replicas-blocks-writes",
-            summary: "a master requires two replicas in sync and has one: it refuses writes (5.0 on)",
+            summary: "a master requires two replicas in sync and has one: it refuses writes (5.0+)",
             at: .master,
             needs: (1, 1),
             steps: [.set(.master, name: "min-replicas-to-write", to: "2")]
@@ -49,7 +49,7 @@ enum SingleSettingFaults {
         LabFault(
             "replica-maxmemory-smaller",
             rule: "replication/replica-maxmemory-smaller",
-            summary: "a replica may use less memory than its master",
+            summary: "a replica has a lower maxmemory than its master",
             at: .lastReplica,
             needs: (1, 1),
             steps: [.set(.lastReplica, name: "maxmemory", to: "50mb")]
@@ -57,7 +57,7 @@ enum SingleSettingFaults {
         LabFault(
             "replica-writable",
             rule: "replication/replica-writable",
-            summary: "a replica accepts writes (5.0 on)",
+            summary: "a replica accepts writes (5.0+)",
             at: .lastReplica,
             needs: (1, 1),
             steps: [.set(.lastReplica, name: "replica-read-only", to: "no")]
@@ -65,7 +65,7 @@ enum SingleSettingFaults {
         LabFault(
             "backlog-too-small",
             rule: "replication/repl-backlog-too-small",
-            summary: "a master keeps only 16 kB of writes for disconnected replicas",
+            summary: "a master's replication backlog is only 16 kB",
             at: .master,
             needs: (1, 1),
             steps: [.set(.master, name: "repl-backlog-size", to: "16384")]
@@ -73,7 +73,7 @@ enum SingleSettingFaults {
         LabFault(
             "moved-empty-host",
             rule: "network/moved-empty-host",
-            summary: "a replica redirects clients without saying where (7.0 on)",
+            summary: "a replica sends MOVED redirections with an empty host (7.0+)",
             at: .lastReplica,
             needs: (1, 1),
             steps: [.set(.lastReplica, name: "cluster-preferred-endpoint-type", to: "unknown-endpoint")]
@@ -81,7 +81,7 @@ enum SingleSettingFaults {
         LabFault(
             "moved-question-mark",
             rule: "network/moved-question-mark",
-            summary: "a master redirects clients to '?', as it names hosts and none has a name (7.0 on)",
+            summary: "a master redirects clients to '?' because it prefers host names and none is announced (7.0+)",
             at: .master,
             needs: (1, 1),
             steps: [.set(.master, name: "cluster-preferred-endpoint-type", to: "hostname")]

@@ -51,7 +51,7 @@ enum SlotFaults {
         LabFault(
             "migrate-big-key-stall",
             rule: "slots/migrate-big-key-stall",
-            summary: "one huge key was moved: both sides were blocked for more than half the node timeout",
+            summary: "one huge key was migrated: both sides were blocked for more than half the node timeout",
             at: .master,
             settles: 2,
             steps: [
@@ -85,7 +85,7 @@ enum SlotFaults {
         LabFault(
             "slots-fragmented",
             rule: "slots/slots-fragmented",
-            summary: "every other one of 240 slots went to another master: over a hundred ranges",
+            summary: "every second slot of 240 was assigned to another master, creating over 100 ranges",
             at: .master,
             settles: 3,
             steps: [.reassignSlots(to: .other, from: .master) { $0.prefix(240).filter { $0.isMultiple(of: 2) } }]
@@ -93,7 +93,7 @@ enum SlotFaults {
         LabFault(
             "data-unbalanced",
             rule: "slots/data-unbalanced",
-            summary: "all keys have one hash tag: they are on one master",
+            summary: "all keys have the same hash tag, so they are all on one master",
             at: .master,
             steps: [.sendRepeatedly(.master, count: 2_000, "SET", "{tag}:{n}", "value")]
         ),
@@ -108,7 +108,7 @@ enum SlotFaults {
         LabFault(
             "migrate-auth",
             rule: "slots/target-refuses-keys",
-            summary: "a migration is stuck because the target requires a password and MIGRATE gives none",
+            summary: "a migration is stuck because the target requires a password and MIGRATE sends none",
             at: .master,
             settles: 1,
             steps: [

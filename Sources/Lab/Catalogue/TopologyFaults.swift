@@ -5,7 +5,7 @@ enum TopologyFaults {
         LabFault(
             "master-majority-lost",
             rule: "topology/master-majority-lost",
-            summary: "two of three masters crash: nobody is left to vote for their replicas",
+            summary: "two of three masters crash: no majority is left to promote their replicas",
             at: nil,
             settles: 8,
             steps: [.crash(.other, .last)]
@@ -13,7 +13,7 @@ enum TopologyFaults {
         LabFault(
             "master-down",
             rule: "topology/node-down",
-            summary: "a master crashes and its replica takes over: the dead node is still a member",
+            summary: "a master crashes and its replica is promoted: the failed node is still a member",
             at: .master,
             settles: 9,
             steps: [.crash(.master)]
@@ -33,7 +33,7 @@ enum TopologyFaults {
         LabFault(
             "too-few-masters",
             rule: "topology/too-few-masters",
-            summary: "only two masters own slots: neither can be replaced when it fails",
+            summary: "only two masters own slots: neither can fail over automatically",
             at: nil,
             settles: 4,
             steps: [.reassignSlots(to: .master, from: .last) { $0 }]
@@ -41,7 +41,7 @@ enum TopologyFaults {
         LabFault(
             "emptied-master-turned-replica",
             rule: "topology/master-became-replica-after-reshard",
-            summary: "a master that gave all its slots away becomes a replica by itself (replica migration)",
+            summary: "a master automatically becomes a replica after losing its last slot (replica migration)",
             at: .master,
             settles: 4,
             steps: [
@@ -55,7 +55,7 @@ enum TopologyFaults {
         LabFault(
             "handshake-stuck",
             rule: "topology/handshake-stuck",
-            summary: "somebody keeps telling a master to meet a dead address",
+            summary: "a master repeatedly receives CLUSTER MEET for an unreachable address",
             at: nil,
             settles: 2,
             steps: [.load(.other, every: 0.05, ["CLUSTER", "MEET", "127.0.0.1", "7"])]
@@ -64,7 +64,7 @@ enum TopologyFaults {
             "forgotten-node-returns",
             rule: "topology/forgotten-node-returns",
             summary:
-                "a replica is forgotten by all masters but one and keeps running: it will come back after a minute",
+                "CLUSTER FORGET removes a running replica on all masters but one: it rejoins after a minute",
             at: .lastReplica,
             settles: 85,
             steps: [
@@ -77,7 +77,7 @@ enum TopologyFaults {
         LabFault(
             "clusters-merged",
             rule: "topology/clusters-merged",
-            summary: "another cluster of three masters, which have all slots as well, is met by mistake",
+            summary: "an accidental CLUSTER MEET joins a second cluster whose three masters also own all slots",
             at: nil,
             ask: .also(.extra),
             settles: 10,
@@ -89,7 +89,7 @@ enum TopologyFaults {
         LabFault(
             "endpoint-collision",
             rule: "topology/endpoint-collision",
-            summary: "a replica announces the client port of another replica (4.0 on)",
+            summary: "a replica announces the client port of another replica (4.0+)",
             at: .lastReplica,
             ask: .also(.lastReplica),
             settles: 4,
@@ -98,7 +98,7 @@ enum TopologyFaults {
         LabFault(
             "isolated-node",
             rule: "topology/isolated-node",
-            summary: "an empty server runs beside the cluster and was never added",
+            summary: "an empty server is running but was never added to the cluster",
             at: .extra,
             ask: .also(.extra),
             steps: [.extra()]
@@ -106,7 +106,7 @@ enum TopologyFaults {
         LabFault(
             "empty-master",
             rule: "topology/empty-master",
-            summary: "a master was added ten minutes ago and never got a slot",
+            summary: "a master was added ten minutes ago and still has no slots",
             at: .extra,
             settles: 602,
             steps: [.extra(), .send(.master, "CLUSTER", "MEET", "127.0.0.1", "{extra.port}")]
@@ -127,7 +127,7 @@ enum TopologyFaults {
         LabFault(
             "failover-churn",
             rule: "topology/failover-churn",
-            summary: "two nodes keep taking over a shard from each other",
+            summary: "a shard repeatedly fails over between two nodes",
             at: nil,
             settles: 14,
             steps: [
@@ -138,7 +138,7 @@ enum TopologyFaults {
         LabFault(
             "replica-too-stale",
             rule: "topology/replica-too-stale-to-fail-over",
-            summary: "a replica was disconnected for too long when its master crashed: it may not take over",
+            summary: "a replica was disconnected for too long when its master crashed: it can't be promoted",
             at: .replica,
             settles: 8,
             steps: [
@@ -153,7 +153,7 @@ enum TopologyFaults {
         LabFault(
             "manual-failover-timeout",
             rule: "topology/manual-failover-timeout",
-            summary: "an operator's CLUSTER FAILOVER is not answered by the master and times out after five seconds",
+            summary: "a manual CLUSTER FAILOVER times out after five seconds because the master does not respond",
             at: .replica,
             settles: 7,
             steps: [
@@ -164,7 +164,7 @@ enum TopologyFaults {
         LabFault(
             "create-with-hostnames",
             rule: "slots/create-with-hostnames",
-            summary: "a fresh node is told to meet another by its name, which CLUSTER MEET does not accept",
+            summary: "a new node receives CLUSTER MEET with a host name, which the command does not accept",
             at: .extra,
             ask: .also(.extra),
             steps: [
@@ -175,7 +175,7 @@ enum TopologyFaults {
         LabFault(
             "failover-waits",
             rule: "topology/failover-waits",
-            summary: "a master dies while the node timeout is an hour",
+            summary: "a master crashes while the node timeout is an hour",
             at: .master,
             settles: 3,
             steps: [.set(.all, name: "cluster-node-timeout", to: "3600000"), .crash(.master)]
@@ -192,7 +192,7 @@ enum TopologyFaults {
                 [RESPCommand("CLUSTER", arguments: [.text("ADDSLOTS")] + share.map { .text($0) })],
                 to: member.port
             )
-            run.cluster.reportAction("CLUSTER ADDSLOTS, a third of all", on: member)
+            run.cluster.reportAction("CLUSTER ADDSLOTS, a third of all slots", on: member)
             try await run.send(["CLUSTER", "MEET", "127.0.0.1", "{extra.port}"], on: member)
         }
         try await Task.sleep(for: .seconds(4))

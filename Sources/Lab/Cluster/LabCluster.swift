@@ -100,7 +100,7 @@ extension LabCluster {
         try change(lab)
         try await lab.launch(member.port)
         try await lab.waitForAnswers([member.port])
-        reportAction("started again", on: member)
+        reportAction("restarted", on: member)
     }
 
     func waitForExit(of member: LabMember) async throws {

@@ -25,7 +25,7 @@ package struct LabKeys: Sendable {
     package func verify(_ count: Int) async throws -> Tally {
         try await send(count, command: { RESPCommand("GET", .text(key($0))) }) { number, reply in
             if let error = reply.error { return error.code }
-            return reply.isNull ? "missing" : reply.string == value(number) ? nil : "other value"
+            return reply.isNull ? "missing" : reply.string == value(number) ? nil : "wrong value"
         }
     }
 
@@ -43,7 +43,7 @@ package struct LabKeys: Sendable {
         let owned = Dictionary(grouping: 1...count) { cluster.owner(of: HashSlot.of(key: key($0)))?.port }
         for (port, numbers) in owned {
             guard let port else {
-                tally.failures["no owner of the slot", default: 0] += numbers.count
+                tally.failures["unassigned slot", default: 0] += numbers.count
                 continue
             }
             let replies = try await cluster.lab.send(numbers.map(command), to: port)

@@ -28,8 +28,8 @@ package struct LabHosts: Sendable {
     /// - Throws: ``LabError`` if the caller is not root, `count` is not in 3...50, a lab exists already, or setup
     ///   fails.
     package static func start(_ count: Int, in folder: LabFolder, server: String?) async throws -> LabHosts {
-        guard geteuid() == 0 else { throw LabError.hosts("lab hosts use namespaces: run it as root") }
-        guard (3...50).contains(count) else { throw LabError.hosts("a lab has 3 to 50 hosts, not \(count)") }
+        guard geteuid() == 0 else { throw LabError.hosts("lab hosts require namespaces: run rcdoctor as root") }
+        guard (3...50).contains(count) else { throw LabError.hosts("a lab must have 3 to 50 hosts, not \(count)") }
         guard try open(folder) == nil, !folder.hasRecord else {
             throw LabError.hosts("there is already a lab in \(folder.path); stop it first: rcdoctor lab down")
         }
@@ -45,7 +45,7 @@ package struct LabHosts: Sendable {
             do {
                 try await hosts.down()
             } catch {
-                Warnings.report("the lab's machines may still be running", error: error)
+                Warnings.report("the lab's hosts may still be running", error: error)
             }
             throw error
         }
@@ -90,7 +90,7 @@ package struct LabHosts: Sendable {
         for endpoint in endpoints {
             while await !LabSession.answers(endpoint) {
                 guard ContinuousClock.now < deadline else {
-                    throw LabError.noAnswer(node: endpoint, detail: "not within 15 s")
+                    throw LabError.noAnswer(node: endpoint, detail: "timed out after 15 s")
                 }
                 try await Task.sleep(for: .milliseconds(20))
             }
@@ -139,13 +139,13 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-directive-misspelt",
             rule: "config/refused-by-server",
-            summary: "a line of redis.conf is misspelt, and the server does not start with it",
+            summary: "redis.conf has a misspelled directive, and the server does not start",
             script: "stop $host; on $host sed -i 's/^appendonly/apendonly/' /etc/redis/redis.conf; start $host || true"
         ),
         HostFault(
             name: "host-aof-damaged",
             rule: "persistence/aof-corrupt",
-            summary: "the AOF ends in something that is not a command, and the server does not start with it",
+            summary: "the AOF ends with invalid data, and the server does not start",
             script: """
                 stop $host KILL
                 on $host sh -c 'echo "neither this nor that" >>$(ls /var/lib/redis/appendonlydir/*.incr.aof)'
@@ -164,7 +164,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-folder-not-writable",
             rule: "host/data-folder-unwritable",
-            summary: "the data folder belongs to root since a backup was restored, and the server does not start",
+            summary: "root owns the data directory after a restore from backup, and the server does not start",
             script:
                 "stop $host; on $host chown -R root:root /var/lib/redis; on $host chmod 700 /var/lib/redis; start $host || true"
         ),
@@ -188,19 +188,19 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-kernel-setting",
             rule: "host/somaxconn-low",
-            summary: "net.core.somaxconn is 8 on one machine",
+            summary: "net.core.somaxconn is 8 on one host",
             script: "on $host sh -c 'echo 8 >/proc/sys/net/core/somaxconn'; stop $host; start $host"
         ),
         HostFault(
             name: "host-not-started",
             rule: "host/server-not-started",
-            summary: "the machine was booted and nobody started the server",
+            summary: "the server was not started after the host booted",
             script: "reboot $host"
         ),
         HostFault(
             name: "host-bus-port-taken",
             rule: "host/server-not-started",
-            summary: "the server was stopped, and another program has its bus port now",
+            summary: "the server was stopped, and another process now uses its bus port",
             script: """
                 stop $host
                 on $host redis-server --port 17000 --bind 127.0.0.1 --daemonize yes --save '' --dir /tmp >/dev/null
@@ -209,13 +209,13 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-killed",
             rule: "host/server-not-started",
-            summary: "the server was killed, and nobody started it again",
+            summary: "the server was killed and not restarted",
             script: "stop $host KILL"
         ),
         HostFault(
             name: "host-files-of-root",
             rule: "host/data-folder-unwritable",
-            summary: "somebody ran the server as root once, and root now owns its files",
+            summary: "the server was once run as root, and root now owns its files",
             script: """
                 stop $host
                 on $host sh -c 'rm -f /var/log/redis/*; touch /var/log/redis/redis-server.log; chown -R root /var/lib/redis/*; chmod -R go-w /var/lib/redis'
@@ -231,7 +231,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-few-processes",
             rule: "host/limit-reached",
-            summary: "the server's user may have only a few processes, so that it can't fork to save",
+            summary: "the process limit of the server's user is too low to fork for a save",
             script: """
                 on $host sh -c 'setpriv --reuid=redis --regid=redis --clear-groups prlimit --pid $(cat /run/redis/redis.pid) --nproc=4:4'
                 on $host sh -c 'export REDISCLI_AUTH=tutorial
@@ -271,7 +271,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-jumbo-frames",
             rule: "network/large-packets-lost",
-            summary: "two machines send jumbo frames, which the switch between them drops",
+            summary: "two hosts send jumbo frames, which the switch between them drops",
             script: """
                 for host in 1 4; do
                   on $host ip link set eth0 gso_max_segs 1; on $host ip link set eth0 mtu 9000
@@ -282,7 +282,7 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-packet-loss",
             rule: "network/packet-loss",
-            summary: "a bad switch port loses a quarter of what the machine sends",
+            summary: "a faulty switch port drops 25% of the host's outbound packets",
             script: """
                 nft "add table netdev $bridge"
                 nft "add chain netdev $bridge loss { type filter hook ingress device \"$bridge-$host\" priority 0; }"
@@ -292,13 +292,13 @@ package struct HostFault: Sendable {
         HostFault(
             name: "host-bus-way-out",
             rule: "network/firewall-drops",
-            summary: "a firewall drops what the machine sends to bus ports",
+            summary: "a firewall drops the host's outbound packets to cluster bus ports",
             script: "on $host iptables -I OUTPUT -p tcp --dport 17000 -j DROP"
         ),
         HostFault(
             name: "host-peer-blocked",
             rule: "network/firewall-drops",
-            summary: "a firewall drops what the first host sends to the bus port",
+            summary: "a firewall drops packets from the first host to the cluster bus port",
             script: "on $host iptables -I INPUT -s 10.79.$net.1 -p tcp --dport 17000 -j DROP"
         ),
     ]

@@ -44,7 +44,8 @@ enum LabFile {
         } catch {
             throw LabError.unreadableRecord(
                 path: path,
-                detail: error is DecodingError ? "it is damaged, or of another version" : SystemReason.of(error)
+                detail: error is DecodingError
+                    ? "it is damaged, or was written by another version" : SystemReason.of(error)
             )
         }
     }

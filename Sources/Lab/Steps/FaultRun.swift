@@ -21,7 +21,7 @@ struct FaultRun: Sendable {
     init(_ cluster: LabCluster, fault: String, masters: Int, replicas: Int) throws(LabError) {
         func missing(_ what: String) -> LabError { .noCandidate(fault: fault, missing: what) }
         guard cluster.masters.count >= masters, cluster.replicas.count >= replicas else {
-            throw missing("\(masters) masters with slots and \(replicas) replicas that answer")
+            throw missing("\(masters) masters with slots and \(replicas) replicas that respond")
         }
         // Masters that have a replica come first; a cluster that is broken already may have others.
         let shards = cluster.masters.filter { !cluster.replicas(of: $0).isEmpty }

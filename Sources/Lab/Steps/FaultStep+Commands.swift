@@ -118,7 +118,7 @@ extension FaultStep {
                 }
                 for member in [taker, giver] { _ = try await run.lab.send(batch, to: member.port) }
             }
-            run.cluster.reportAction("gets \(slots.count) slots of \(giver.endpoint)", on: taker)
+            run.cluster.reportAction("receives \(slots.count) slots from \(giver.endpoint)", on: taker)
         }
     }
 
@@ -151,7 +151,7 @@ extension FaultStep {
             holders = await run.cluster.holders(of: slot)
             if holders.isEmpty { return }
         }
-        throw LabError.noEffect(fault: run.fault, expected: "slot \(slot) without an owner in every view")
+        throw LabError.noEffect(fault: run.fault, expected: "slot \(slot) unassigned on every node")
     }
 }
 

@@ -46,7 +46,7 @@ extension FaultStep {
                     run.cluster.reportAction("does not start", on: member)
                     continue
                 }
-                run.cluster.reportAction("started again", on: member)
+                run.cluster.reportAction("restarted", on: member)
             }
         }
     }
@@ -103,7 +103,7 @@ extension FaultStep {
     static func extra(_ lines: String...) -> FaultStep {
         FaultStep { run in
             let member = try await run.lab.startExtra(lines: lines.map(run.fill))
-            run.cluster.reportAction("a new server", on: member)
+            run.cluster.reportAction("started a new server", on: member)
             run.add(extra: member)
         }
     }
@@ -115,7 +115,7 @@ extension FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 guard let process = run.lab.process(member.port), await name.set(process, to: value) else {
-                    throw LabError.noEffect(fault: run.fault, expected: "a lower limit by prlimit (util-linux)")
+                    throw LabError.noEffect(fault: run.fault, expected: "a lower limit set by prlimit (util-linux)")
                 }
                 run.cluster.reportAction("prlimit --\(name.rawValue)=\(value):", on: member)
             }

@@ -56,7 +56,10 @@ extension FaultStep {
                 if senders != nil { proxy.begins = Date().addingTimeInterval(8) }
                 try await run.lab.startHelper(.proxy(proxy))
                 for _ in 0..<80 where PortCheck.isFree(port) { try await Task.sleep(for: .milliseconds(25)) }
-                run.cluster.reportAction("a proxy on port \(port) before the bus: \(treatment.rawValue)", on: member)
+                run.cluster.reportAction(
+                    "a proxy on port \(port) in front of the cluster bus: \(treatment.rawValue)",
+                    on: member
+                )
                 let undo = ["CONFIG", "SET", "cluster-announce-bus-port", "0"]
                 try run.lab.recordUndo(LabUndo(port: member.port, argv: undo))
                 try await run.send(["CONFIG", "SET", "cluster-announce-bus-port", "\(port)"], on: member)
@@ -88,7 +91,10 @@ extension FaultStep {
         FaultStep { run in
             for member in run.members(place) {
                 guard await waitUntil({ await run.cluster.isLost(member) }) else {
-                    throw LabError.noEffect(fault: run.fault, expected: "an entry without an address in another view")
+                    throw LabError.noEffect(
+                        fault: run.fault,
+                        expected: "an entry without an address in another node's view"
+                    )
                 }
             }
         }
@@ -126,7 +132,7 @@ extension FaultStep {
             guard PortCheck.isFree(0, at: address) else {
                 throw LabError.noCandidate(
                     fault: run.fault,
-                    missing: "the address \(address) on this machine (ip address add \(address)/32 dev lo)"
+                    missing: "the address \(address) on this host (ip address add \(address)/32 dev lo)"
                 )
             }
             for place in places {

@@ -24,7 +24,7 @@ package struct HTTPClient: Sendable {
     package init(_ url: String, path: String) throws {
         guard let parts = URLComponents(string: url), let host = parts.host, !host.isEmpty,
             let scheme = parts.scheme, ["http", "https"].contains(scheme)
-        else { throw DeliveryError(description: "write the address as http://HOST:PORT") }
+        else { throw DeliveryError(description: "expected an address like http://HOST:PORT") }
         self.host = host.trimmingCharacters(in: ["[", "]"])
         port = parts.port ?? (scheme == "https" ? 443 : 80)
         let prefix = parts.percentEncodedPath
@@ -70,10 +70,10 @@ package struct HTTPClient: Sendable {
                 case .end:
                     let code = status?.code ?? 0
                     guard code / 100 != 2 else { return }
-                    throw DeliveryError(description: "\(host):\(port) says \(code): \(message.prefix(300))")
+                    throw DeliveryError(description: "\(host):\(port) returned HTTP \(code): \(message.prefix(300))")
                 }
             }
-            throw DeliveryError(description: "\(host):\(port) closed the connection without an answer")
+            throw DeliveryError(description: "\(host):\(port) closed the connection without a response")
         }
     }
 }

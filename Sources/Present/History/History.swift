@@ -8,7 +8,7 @@ import Platform
 /// Each scan is one transaction, so a killed process loses at most one. Old metrics are averaged, old snapshots
 /// thinned, and the file size is capped.
 ///
-/// Times are stored as Unix time in milliseconds. A file of another program or of a newer version throws
+/// Times are stored as Unix time in milliseconds. A file of another application or of a newer version throws
 /// ``HistoryError``.
 package struct History: Sendable {
     /// The data that one scan adds to the history.
@@ -95,7 +95,7 @@ package struct History: Sendable {
             throw error
         }
         guard version <= Self.format else {
-            throw HistoryError("\(file.path) was written by a newer rcdoctor. Update this one.")
+            throw HistoryError("\(file.path) was written by a newer rcdoctor. Upgrade rcdoctor to read it.")
         }
     }
 
@@ -459,7 +459,7 @@ extension History {
                 do {
                     return try decoder.decode(Value.self, from: Data(json.utf8))
                 } catch {
-                    Warnings.report("\(file.path) has entries that this version can't read; they are left out.")
+                    Warnings.report("\(file.path) has entries that this version can't read; they are skipped.")
                     return nil
                 }
             }
@@ -493,6 +493,6 @@ extension FileLock {
         } catch {
             throw HistoryError("\(path) can't be created: \(error)")
         }
-        throw HistoryError("another watch of this cluster writes \(file.path)")
+        throw HistoryError("another watch of this cluster is already writing to \(file.path)")
     }
 }

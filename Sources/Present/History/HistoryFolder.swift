@@ -31,7 +31,7 @@ package struct HistoryFolder: Sendable {
         return try History(best.file, readonly: readonly)
     }
 
-    /// The history of a cluster, created if needed; its folder must exist.
+    /// The history of a cluster, created if needed; its directory must exist.
     package func open(_ members: some Collection<String>) throws -> History {
         removeLeftovers()
         if let history = try history(of: members, readonly: false) { return history }

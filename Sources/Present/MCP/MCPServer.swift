@@ -79,7 +79,7 @@ package final class MCPServer: Sendable {
         guard line.count <= Self.maxLine, let message = try? JSONDecoder().decode(JSONValue.self, from: line) else {
             return refuse(
                 .null,
-                refusal: RequestError(code: -32700, message: "Send one JSON message a line, of at most 4 MB.")
+                refusal: RequestError(code: -32700, message: "Send one JSON message per line, of at most 4 MB.")
             )
         }
         guard let method = message["method"]?.string else {

@@ -98,7 +98,10 @@ package struct MCPTool: Sendable {
         let kept = start[..<(start.suffix(500).lastIndex(of: "\n") ?? start.endIndex)]
         let missing = characters.count - kept.count
         return
-            "\(String(kept))\n\n[Cut: \(missing) of \(characters.count) characters are not shown. \(truncationHint)]\n"
+            """
+            \(String(kept))\n\n[Truncated: \(missing) of \(characters.count) characters are not shown. \
+            \(truncationHint)]\n
+            """
     }
 }
 

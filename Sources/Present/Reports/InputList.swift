@@ -18,7 +18,7 @@ struct InputList {
 
     var readTitle: String { language.localized("read") }
     var unknownTitle: String { language.localized("skipped") }
-    var missingTitle: String { language.localized("To settle the rest, add the output of:") }
+    var missingTitle: String { language.localized("For a more complete diagnosis, add the output of:") }
 
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.
     func read(all: Bool = false) -> [String] {
@@ -28,7 +28,7 @@ struct InputList {
         return kinds.flatMap { kind -> [String] in
             let (files, name) = (inputs.filter { $0.kind == kind }, name(of: kind))
             guard all || files.count <= Self.maxNamed else {
-                let plurals = ["nodes_conf": "nodes.conf files", "spare": "config files that nothing starts"]
+                let plurals = ["nodes_conf": "nodes.conf files", "spare": "unused config files"]
                 let plural = language == .english ? plurals[kind] ?? name + "s" : name
                 return [language.localized("\(files.count) \(plural)\(hint: "files of a kind")")]
             }
@@ -62,7 +62,7 @@ struct InputList {
         case "script": language.localized("start script")
         case "unit": language.localized("systemd unit")
         case "template": language.localized("template")
-        case "spare": language.localized("config file that nothing starts")
+        case "spare": language.localized("unused config file")
         default: kind
         }
     }

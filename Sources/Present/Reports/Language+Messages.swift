@@ -49,7 +49,7 @@ extension Language {
     /// `207 rules: 199 clean, 3 fired, 5 not evaluated`; a count that is nil is left out.
     func outcomes(_ all: Int, clean: Int, fired: Int?, skipped: Int?, broken: Int? = nil) -> String {
         let parts = [
-            localized("\(clean) clean"), fired.map { localized("\($0) fired") },
+            localized("\(clean) passed"), fired.map { localized("\($0) with findings") },
             skipped.map { localized("\($0) not evaluated") },
             broken.map { localized("\($0) broken") },
         ]
@@ -66,7 +66,7 @@ extension Language {
     var noProblems: String { localized("No problems found.") }
 
     var nothingFoundButIncomplete: String {
-        localized("Nothing was found, but not everything could be examined.")
+        localized("No problems were found, but the scan was incomplete.")
     }
 
     var capturesAreNotEvaluated: String {

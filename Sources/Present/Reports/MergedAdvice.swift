@@ -31,7 +31,7 @@ extension [[Instruction]] {
             let left = alike.count - shown.count
             let more =
                 isSerial
-                ? language.localized("Repair one node at a time: scan again for the next one (\(left) left).")
+                ? language.localized("Repair one node at a time, then scan again (\(left) more to repair).")
                 : language.localized("-v shows \(left) more.")
             return steps + (left > 0 ? [Instruction(more)] : [])
         }
@@ -44,7 +44,8 @@ extension String {
         split { $0 == " " || !$0.isASCII && $0.isPunctuation }.compactMap { word in
             if word.contains(where: { $0.isNumber || $0 == "/" }) { return nil }
             // Ignore differences between singular and plural.
-            let stem = word.prefix { $0 != "," }
+            let stem = word.trimmingPrefix("(").prefix { !",):".contains($0) }
+            if stem.hasSuffix("ies") { return stem.dropLast(3) + "y" }
             return ["once", "times", "first"].contains(stem) ? nil : stem.hasSuffix("s") ? stem.dropLast() : stem
         }
     }

@@ -29,7 +29,7 @@ package struct Report: Sendable {
     package var repairOptions: [String] = []
     /// The servers were found with `--kubernetes` or `--docker`, so commands need no target.
     package var isOfContainers = false
-    /// Remote machines were examined, and a repair may need access to them.
+    /// Remote hosts were examined, and a repair may need access to them.
     package var hasMachines = false
     /// Recent problems from the watch history that the nodes no longer show, or show without a time.
     package var recentProblems: [PastProblem] = []

@@ -56,11 +56,11 @@ struct ClusterChanges {
         if change.kind == .member, change.before == nil, let node = change.nodes.first,
             earlier.members.values.contains(where: { $0.node == node })
         {
-            return style.localized("\(labels.after[node]) has a new node id")
+            return style.localized("\(labels.after[node]) has a new node ID")
         }
         guard change.kind == .address, let before = change.before, let after = change.after, !Self.isAddress(after)
         else { return change.describe(style, labels: labels) }
-        return style.localized("the cluster has dropped \(before) as the address of \(after)")
+        return style.localized("the cluster no longer lists \(before) as the address of \(after)")
     }
 
     private static let kinds: Set<Difference.Change.Kind> = [
@@ -92,7 +92,7 @@ struct ClusterChanges {
             var event = Event(
                 time,
                 kind: .changed,
-                text: style.localized("\(labels.after[node]) took over from \(labels.before[master])") + range
+                text: style.localized("\(labels.after[node]) was promoted to replace \(labels.before[master])") + range
             )
             event.nodes = [node, master]
             event.subject = "failover"

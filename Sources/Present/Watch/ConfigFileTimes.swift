@@ -2,7 +2,7 @@ import ClusterModel
 import Foundation
 import Nodes
 
-/// When the config files of the nodes were last modified, as far as they are on this machine.
+/// When the config files of the nodes were last modified, for the files on this host.
 struct ConfigFileTimes {
     private let times: [String: Int]
 

@@ -67,7 +67,7 @@ extension Event {
             let lasted = Rules.Formatter.duration(Int64(seconds ?? 0), in: language)
             let place = (pod ?? nodes.first).map { language.localized("on \($0), ") } ?? ""
             text = place + language.localized("after \(lasted)")
-            if let count, count > 1 { notes.append(language.localized("it occurred \(count) times")) }
+            if let count, count > 1 { notes.append(language.localized("occurred \(count) times")) }
         case .explained, .changed, .packets, .measured: break
         }
         guard !notes.isEmpty else { return text }

@@ -2,7 +2,7 @@ import Foundation
 
 /// Decides for how long polls may stand in for an examination while they show nothing urgent.
 ///
-/// Polls don't show logs, machines and keys, nor what rules conclude from the passing of time.
+/// Polls don't show logs, hosts and keys, nor what rules conclude from the passing of time.
 struct ExaminationSchedule {
     /// For this long after a change its effects may still appear, for example in a log.
     private static let settlingTime: TimeInterval = 45
@@ -28,7 +28,7 @@ struct ExaminationSchedule {
         if foundChange { lastChange = time }
     }
 
-    /// Records that an examination has read machines, files and keys, rather than reused them.
+    /// Records that an examination has read hosts, files and keys, rather than reused them.
     mutating func recordMachineReading(at time: Date) { lastMachineReading = time }
 
     /// Makes the next examination due within a minute of the last one.

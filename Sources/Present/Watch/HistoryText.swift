@@ -88,10 +88,10 @@ extension CounterGrowth {
             case "evicted_keys": language.localized("evicted \(count, "key")")
             case "full_syncs": language.localized("served \(count, "full sync")")
             case "partial_syncs_refused":
-                language.localized("refused \(count, "partial sync")")
-            case "denied_logins": language.localized("refused \(count, "login")")
+                language.localized("refused \(count, "partial resync")")
+            case "denied_logins": language.localized("rejected \(count, "authentication attempt")")
             case "output_limit_disconnections":
-                language.localized("dropped \(count, "client") at the output buffer limit")
+                language.localized("disconnected \(count, "client") for exceeding the output buffer limit")
             default: "\(counter) +\(amount)"
             }
         let time = amount == 1 ? language.localized(" at \(last)") : language.localized(", most recently at \(last)")

@@ -169,7 +169,7 @@ struct LoadMonitor {
             let failures = min(Self.maxDoublings, (backoffs[node]?.failures ?? 0) + 1)
             let minutes = 1 << failures
             backoffs[node] = (WaitClock.now + .seconds(60 * minutes), failures)
-            update.notes.append("\(node) did not answer a measurement in time; it is not measured for \(minutes) min")
+            update.notes.append("the load measurement of \(node) timed out and is suspended for \(minutes) min")
         }
         for trigger in result.triggers {
             let (key, cause) = (Key(trigger), result.causes[trigger.subject])

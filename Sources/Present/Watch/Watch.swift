@@ -85,7 +85,7 @@ package struct Watch {
             nodes?.update(with: sample, rates: rates)
         }
 
-        /// Whether a node answered; without one, logs and machines may still give a report.
+        /// Whether a node answered; without one, logs and hosts may still give a report.
         package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
     }
 
@@ -103,7 +103,7 @@ package struct Watch {
     private static let machineInterval: TimeInterval = 60
     /// The shorter interval while an error is recent, and also how long every scan reads them after a new finding.
     private static let machineIntervalAfterChange: TimeInterval = 10
-    /// A scan that is this late ends the period that counts as watched: the process was stopped, or the machine slept.
+    /// A scan that is this late ends the period that counts as watched: the process was stopped, or the host slept.
     private static let maxDelay: TimeInterval = 30
 
     private let plan: Plan
@@ -118,11 +118,11 @@ package struct Watch {
     /// How the nodes were last reached, for measurements and suggested commands.
     private var access = ClusterAccess()
     private var examinesHost = false
-    /// Members that answered last, as a fallback if the seeds are gone.
+    /// Members that answered last, as a fallback if the seeds are lost.
     private var fallbackSeeds: [String] = []
 
     private var members: [String: String] = [:]
-    /// The scan that last read the machine and the files.
+    /// The scan that last read the host and the files.
     private var surroundings: (time: Date, sample: CachedSamples, findings: Set<String>)?
     /// The scan since which a finding has been unconfirmed.
     private var unconfirmedSince: Date?
@@ -198,7 +198,7 @@ package struct Watch {
         do {
             if let event = try savePackets(events, at: time) { events.append(event) }
         } catch {
-            if let failure = reportOnce("the packets can't be kept: \(error)") { notes.append(failure) }
+            if let failure = reportOnce("the captured packets can't be saved: \(error)") { notes.append(failure) }
         }
         if let failure = record(report, events: events, numbers: numbers, at: time) {
             notes.append(failure)
@@ -302,7 +302,7 @@ package struct Watch {
     /// Whether a prompt recheck would settle a finding.
     private var needsRecheck: Bool { tracker.needsRecheck || earlierScans.hasUnconfirmedFindings }
 
-    /// Examines as a plain scan does, except that files, machines and keys are reused while nothing changes.
+    /// Examines as a plain scan does, except that files, hosts and keys are reused while nothing changes.
     private mutating func examine(_ time: Date) async throws -> Examination {
         let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.machineIntervalAfterChange } ?? false
         let maxAge = hasRecentError(time) ? Self.machineIntervalAfterChange : Self.machineInterval
@@ -383,7 +383,7 @@ extension Watch {
 
     /// Short if a recheck is pending; reduced while something is wrong and changing.
     private func pause(_ time: Date, after elapsed: Duration) -> Duration {
-        // Measured from start to start, with a minimum pause to spare this machine.
+        // Measured from start to start, with a minimum pause to limit the load on this host.
         max(interval(time) - elapsed, min(plan.every, elapsed / 4))
     }
 
@@ -394,7 +394,7 @@ extension Watch {
         return load.measuredNodes.isEmpty ? usual : min(usual, NodeMeasurement.duration * 1.5)
     }
 
-    /// Whether an error is open, and something has happened lately.
+    /// Whether an error is open, and something has happened recently.
     private func hasRecentError(_ time: Date) -> Bool {
         tracker.open.contains { $0.severity >= .error } && time.timeIntervalSince(lastEvent) < Self.fastScanWindow
     }
@@ -435,7 +435,7 @@ extension Watch {
             return fix.advice.isEmpty
                 ? nil : report.diagnosis.labels.forAdvice(on: [finding]).applied(to: fix.advice).text
         }
-        // Without a target, fix would take whichever cluster was shown last on that machine.
+        // Without a target, fix would take whichever cluster was shown last on that host.
         return (["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions).joined(separator: " ")
     }
 
@@ -450,9 +450,9 @@ extension Watch {
                 severity: .critical,
                 title: style.localized("The cluster can't be examined"),
                 message: style.localized("no node could be examined: ") + reason,
-                impact: style.localized("the cluster is down, or it can't be reached from here"),
+                impact: style.localized("The cluster is down or unreachable from this host."),
                 nodes: [],
-                remedy: style.localized("run \(scan), here and on another machine"),
+                remedy: style.localized("run \(scan) on this host and on another host"),
                 opened: time
             )
         )
@@ -556,7 +556,7 @@ extension Watch {
         let file = history.prepareCaptureFile(at: time).path
         guard let seconds = try packets.write(to: file) else { return nil }
         lastPackets = time
-        let message = plan.style.localized("the last \(seconds) s before this")
+        let message = plan.style.localized("saved the last \(seconds) s of traffic")
         return Event(time, kind: .packets, text: "\(message): rcdoctor pcap \(file)")
     }
 

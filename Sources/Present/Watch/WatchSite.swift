@@ -82,7 +82,7 @@ package final class WatchSite: Sendable {
 
         private init(unreachable reason: String?, language: Language) {
             verdict = "unreachable"
-            name = language.localized("no answer")
+            name = language.localized("no response")
             headline = reason ?? language.localized("No node could be examined.")
         }
     }
@@ -143,7 +143,7 @@ package final class WatchSite: Sendable {
     /// Handles a request; only `/healthz`, the login page and static files are served without authorization.
     package func response(to request: HTTPRequest) async -> HTTPResponse {
         guard request.method == "GET" || request.method == "HEAD" else {
-            return HTTPResponse(405, text: "only GET is served here")
+            return HTTPResponse(405, text: "only GET and HEAD are supported")
         }
         if request.path == "/healthz" { return health() }
         guard isAuthorized(request) else {
@@ -176,7 +176,7 @@ package final class WatchSite: Sendable {
             guard let board = clusterState(of: cluster) else {
                 return HTTPResponse(404, text: "no such cluster has been scanned")
             }
-            guard let report = board.round.report else { return HTTPResponse(503, text: "no node answers") }
+            guard let report = board.round.report else { return HTTPResponse(503, text: "no node responds") }
             return Self.addingSecurityHeaders(
                 to: HTTPResponse(type: "application/json", data: try JSONReport.data(report))
             )
@@ -210,7 +210,7 @@ extension WatchSite {
         }
     }
 
-    /// Whether the host of a request, with or without a port, means this machine.
+    /// Whether the host of a request, with or without a port, is a loopback address.
     private static func isLoopback(_ host: String) -> Bool {
         if host.hasPrefix("[::1]") { return true }
         let name = String(host.prefix(while: { $0 != ":" }))
@@ -276,7 +276,7 @@ extension WatchSite {
             state.subscribers[state.nextSubscriberID] = Subscriber(cluster: cluster, send: continuation)
             return state.nextSubscriberID
         }
-        guard let number else { return HTTPResponse(503, text: "too many readers") }
+        guard let number else { return HTTPResponse(503, text: "too many clients") }
         continuation.yield(
             withWarningOnFailure("the live page can't be updated") { try initialMessage(for: cluster) }
                 ?? Data(": waiting for the first scan\n\n".utf8)
@@ -450,7 +450,7 @@ extension WatchSite {
             let round = board.round
             page.addGauge(
                 "rcdoctor_up",
-                help: "1 if any node answered the last scan.",
+                help: "1 if any node responded to the last scan.",
                 samples: [([], round.hasAnswer ? 1 : 0)]
             )
             page.addCounter(
@@ -460,7 +460,7 @@ extension WatchSite {
             )
             page.addCounter(
                 "rcdoctor_failed_scans_total",
-                help: "Scans that no node answered.",
+                help: "Scans in which no node responded.",
                 samples: [([], Double(board.failures))]
             )
             page.addGauge(
@@ -475,7 +475,7 @@ extension WatchSite {
             }
             page.addGauge(
                 "rcdoctor_open_problems",
-                help: "Findings that two scans have confirmed, consequences left out.",
+                help: "Findings that two scans have confirmed, excluding consequences.",
                 samples: open.sorted { $0.key < $1.key }.map { ($0.value.labels, $0.value.count) }
             )
             if let rendered = board.rendered { page.add(contentsOf: rendered.metrics(labels: page.common)) }
@@ -497,8 +497,8 @@ extension WatchSite {
         gauge("rcdoctor_node_replication_lag_bytes", help: "How far a replica is behind its master.") {
             $0.lag.map(Double.init)
         }
-        gauge("rcdoctor_node_commands_per_second", help: "Commands of applications.") { $0.operations }
-        gauge("rcdoctor_node_answer_seconds", help: "Time it took to answer all queries.") {
+        gauge("rcdoctor_node_commands_per_second", help: "Application commands.") { $0.operations }
+        gauge("rcdoctor_node_answer_seconds", help: "Time the node took to reply to all queries.") {
             $0.latency.map { $0 / 1000 }
         }
     }

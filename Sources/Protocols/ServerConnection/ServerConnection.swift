@@ -92,12 +92,12 @@ package final class ServerConnection: Sendable {
         for (command, reply) in zip(commands, replies) {
             let title = ReadOnlyCommands.title(command)
             if let error = reply.error {
-                Self.logger.debug("\(address) refuses \(title): \(error)")
+                Self.logger.debug("\(address) rejected \(title): \(error)")
             } else {
-                Self.logger.trace("\(address) answers \(title)")
+                Self.logger.trace("\(address) replied to \(title)")
             }
         }
-        Self.logger.debug("\(address) answered \(commands.count) commands in \(start.elapsedMilliseconds) ms")
+        Self.logger.debug("\(address) replied to \(commands.count) commands in \(start.elapsedMilliseconds) ms")
     }
 
     /// The first matching message on a channel; nil if none comes in time.

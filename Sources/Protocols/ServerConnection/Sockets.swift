@@ -62,7 +62,7 @@ extension Sockets.Probe.Outcome {
         case .connectTimedOut: self = .timedOut
         case .hostUnreachable: self = .unreachable
         case .unresolvable, .lookupTimedOut: self = .unresolvable
-        case .tooManyFileDescriptors: self = .failed("this process can't open more files")
+        case .tooManyFileDescriptors: self = .failed("rcdoctor has too many open files")
         case .other(let text): self = .failed(text)
         default: self = .failed("\(kind)")
         }

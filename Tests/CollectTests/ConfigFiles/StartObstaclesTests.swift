@@ -23,13 +23,14 @@ import Testing
 
     @Test(
         arguments: [
-            ("port 0", "listens nowhere"), ("bind 0.0.0.0 127.0.0.1", "an address twice"),
-            ("tls-cluster yes", "needs tls-cert-file"), (tls, "tls-ca-cert-file is missing"),
-            (tls + "tls-protocols TLSv1.2,TLSv1.3", "tls-protocols takes"), ("dir pem", "is a file, not a folder"),
-            ("dir mounted", "nodes.conf is a folder"), ("cluster-config-file redis.conf", "are the same file"),
+            ("port 0", "can't listen"), ("bind 0.0.0.0 127.0.0.1", "overlapping addresses"),
+            ("tls-cluster yes", "requires tls-cert-file"), (tls, "tls-ca-cert-file is not set"),
+            (tls + "tls-protocols TLSv1.2,TLSv1.3", "tls-protocols takes"), ("dir pem", "is a file, not a directory"),
+            ("dir mounted", "nodes.conf is a directory"), ("cluster-config-file redis.conf", "are the same file"),
             ("rename-command KEYS \"\"\nrename-command keys \"\"", "already renamed"),
-            ("rename-command KEYS hidden\nrename-command DEBUG hidden", "already taken"),
-            ("rename-command \"CONFIG SET\" \"\"", "whole commands"), ("user a on\nuser a off", "the same user"),
+            ("rename-command KEYS hidden\nrename-command DEBUG hidden", "already in use"),
+            ("rename-command \"CONFIG SET\" \"\"", "can't rename a subcommand"),
+            ("user a on\nuser a off", "already defined"),
             ("user a on hidden", "needs > before it"), ("user a allkeys ~a:*", "resetkeys"),
             ("user a -flushal", "did you mean flushall?"), ("user a (~a:* +get", "not closed"),
         ]

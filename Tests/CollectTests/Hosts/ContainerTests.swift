@@ -99,7 +99,7 @@ import Testing
             #"Error from server (Forbidden): pods is forbidden: User "a" cannot list resource "pods" in API group "" in the namespace "cache""#
         #expect(
             ContainerTool.failureMessage(of: "kubectl", errors: error)
-                == "your Kubernetes user needs the permission to list pods in the namespace cache."
+                == "your Kubernetes user needs permission to list pods in the namespace cache."
         )
     }
 

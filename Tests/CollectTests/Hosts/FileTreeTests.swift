@@ -70,7 +70,7 @@ import Testing
     func refusals() async throws {
         for (command, words) in [
             (["sh", "-c", "echo Permission denied >&2; exit 255"], "Permission denied"),
-            (["sleep", "3600"], "it did not answer in time"), (["no-such-program"], "can't be started"),
+            (["sleep", "3600"], "the remote shell timed out"), (["no-such-program"], "can't be started"),
         ] {
             let silence: Duration = command[0] == "sleep" ? .milliseconds(300) : .seconds(60)
             var said = ""

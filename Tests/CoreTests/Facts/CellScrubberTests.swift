@@ -50,7 +50,7 @@ import Testing
         var scrubber = CellScrubber(scrubber: Scrubber(Pseudonyms()))
         for table in FactCatalogue.collected {
             for column in table.columns
-            where column.type == .text && column.meaning.starts(with: /Address|Host|Its addresses/) {
+            where column.type == .text && column.meaning.starts(with: /Address|Host|Name of the host|Its addresses/) {
                 for text in [host, "\(host):7000"] {
                     let result = scrubber.scrub(text, column: column.name, of: table.name, row: [:])
                     #expect(!result.contains(host), "\(table.name).\(column.name)")

@@ -60,7 +60,7 @@ import Testing
                 return error.description.replacing(file.path, with: "FILE")
             }
         }
-        let advice = "Make a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
+        let advice = "Create a new one: rcdoctor scan HOST:PORT --save FILE.rcd"
         let unnamed = try refusal("UPDATE info SET node = NULL")
         #expect(unnamed == "FILE is damaged: a row of info has no node. \(advice)")
         let older = try refusal("ALTER TABLE info DROP COLUMN field")

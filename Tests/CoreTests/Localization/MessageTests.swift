@@ -7,8 +7,8 @@ import Testing
 @Suite struct MessageTests {
     @Test("a translation has its own order of values, and counts without the English noun")
     func values() {
-        let message: Message = "\(1) of \(1200, "node") answered"
-        #expect(Language.english.localized(message) == "1 of 1,200 nodes answered")
+        let message: Message = "\(1) of \(1200, "node") responded"
+        #expect(Language.english.localized(message) == "1 of 1,200 nodes responded")
         #expect(Language.chinese.localized(message) == "1,200 个节点中 1 个应答")
     }
 

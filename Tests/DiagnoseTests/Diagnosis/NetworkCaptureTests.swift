@@ -47,7 +47,7 @@ import Testing
     @Test(
         "a finding states what happened",
         arguments: [
-            ("one-of-two-clients-loses-packets", "the path between 10.61.0.21 and 10.61.0.11:7000 loses packets"),
+            ("one-of-two-clients-loses-packets", "path between 10.61.0.21 and 10.61.0.11:7000 is losing packets"),
             ("out-of-memory-snap-length-128", "309 OOM errors"),
             ("reconnects-only-during-keys", "10.61.0.21 timed out waiting for 10.61.0.11:7000"),
             ("valkey-9.1-automatic-failover", "elected after its master had failed"),

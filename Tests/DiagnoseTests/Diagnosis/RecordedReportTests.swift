@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(
-        "the report fits 80 columns, commands aside, and its first sentence fits the rest",
+        "the report fits 80 columns, commands aside, and its last screen has a true verdict and the next step",
         arguments: CaseSelection.sample.of(RecordedCase.names)
     )
     func report(_ name: String) async throws {
@@ -44,13 +44,16 @@ import Testing
         }
 
         let (headline, cluster) = (english.headline(.english), examination.diagnosis.cluster)
-        let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up, ")
+        let screen = text.split(separator: "\n", omittingEmptySubsequences: false).suffix(24).joined()
+        #expect(screen.filter { $0 != " " }.contains(headline.filter { $0 != " " }), "\(text)")
+        #expect(screen.contains("Next step:") == !examination.diagnosis.problems.isEmpty, "\(text)")
+        let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up. ")
         if cluster.slotsDown > 0 { #expect(!isHarmless && !text.contains("state: ok"), "\(text)") }
         if examination.diagnosis.unmutedFindings.contains(where: { $0.clientEffect != .unproved }) {
             #expect(!isHarmless, "\(headline)")
         }
-        if name.hasPrefix("healthy-") { #expect(!headline.contains(": "), "\(headline)") }
-        if examination.kind == .files { #expect(headline.hasPrefix("No server was asked"), "\(headline)") }
+        if name.hasPrefix("healthy-") { #expect(!headline.contains("Root cause"), "\(headline)") }
+        if examination.kind == .files { #expect(headline.hasPrefix("Only files were examined"), "\(headline)") }
         if examination.kind == .capture { #expect(headline.contains("his capture"), "\(headline)") }
     }
 

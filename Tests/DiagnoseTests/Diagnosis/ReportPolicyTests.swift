@@ -48,7 +48,7 @@ import Testing
         let mute = RuleMute(rule: "a/b", reason: "r", until: "2026-06-01")
         let found = try diagnosis(["h:1"], policy: ReportPolicy(mutes: [mute], today: today))
         #expect(found.mutedCount == (holds ? 1 : 0))
-        #expect(found.notes == (holds ? [] : ["the mute of a/b ended on 2026-06-01"]))
+        #expect(found.notes == (holds ? [] : ["the mute for a/b expired on 2026-06-01"]))
     }
 
     @Test("a mute is lifted when there are more than were accepted, and all of them count again")
@@ -57,7 +57,7 @@ import Testing
         #expect(try diagnosis(["h:1", "h:2"], policy: policy).mutedCount == 2)
         let found = try diagnosis(["h:1", "h:2", "h:3"], policy: policy)
         #expect(found.mutedCount == 0)
-        #expect(found.notes == ["the mute of a/b is lifted: it was for 2, and now there are 3"])
+        #expect(found.notes == ["the mute for a/b no longer applies: 3 findings exceed its limit of 2"])
     }
 
     @Test("what the baseline has is known, and only what is new counts")
@@ -66,7 +66,7 @@ import Testing
         let policy = ReportPolicy(baseline: (file: "old.rcd", findings: Set(before.findings.map(\.id))))
         let same = try diagnosis(["h:1"], policy: policy)
         #expect(same.problems.isEmpty && same.verdict == .healthy && same.mutedCount == 2)
-        #expect(same.findings.allSatisfy { $0.muteReason == "known since old.rcd" })
+        #expect(same.findings.allSatisfy { $0.muteReason == "already in the baseline old.rcd" })
         let more = try diagnosis(["h:1", "h:2"], policy: policy)
         #expect(more.problems.flatMap(\.findings).map(\.nodes) == [["h:2"]] && more.verdict == .critical)
     }

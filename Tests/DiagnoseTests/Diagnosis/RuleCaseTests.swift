@@ -96,7 +96,7 @@ import Testing
             ("{node:node} complains", "{reason} complains", "b.yaml:26:16: error: 'reason' is not a column"),
             ("loading, starting,", "loading, null,", "b.yaml:21:3: error: no test in which 'starting' fires"),
             ("loading, starting,", "loading, startign,", "the query returns 'startign', which is not a case"),
-            ("null, closed]", "closed]", "b.yaml:9:9: error: a row of 'trouble' is a list of 3 cells"),
+            ("null, closed]", "closed]", "b.yaml:9:9: error: a row of 'trouble' must be a list of 3 cells"),
             ("t.reason AS", "t.reasn AS", "b.yaml:13:46: error: no such column 't.reasn'"),
             ("trouble", "config", "'config' is a fact table"), ("[state,", "[reason,", "appears twice"),
             ("null, closed]", "null, .inf]", "b.yaml:9:25: error: a cell can't be infinite"),

@@ -23,7 +23,12 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         Self("SELECT n.node", "SELEC n.node", "8:3", "near \"SELEC\": syntax error"),
         Self("FROM node AS n", "FROM nodes AS n", "9:8", "no such table 'nodes', did you mean 'node'?"),
         Self("n.state AS state", "n.stat AS state", "8:26", "no such column 'n.stat', did you mean 'state'?"),
-        Self("> :limit", "> :limit; DELETE FROM node", "10:59", "a rule is one query, and a second starts here"),
+        Self(
+            "> :limit",
+            "> :limit; DELETE FROM node",
+            "10:59",
+            "a rule must be a single statement, but a second one starts here"
+        ),
         Self("FROM node AS n", "FROM node AS n NATURAL JOIN info", "9:18", Self.hides("NATURAL")),
         Self("FROM node AS n", "FROM node AS n JOIN info USING (node)", "9:28", Self.hides("USING")),
         Self("> :limit", "> :limt", "10:52", "':limt' is not declared under 'parameters', did you mean ':limit'?"),
@@ -54,8 +59,8 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         ),
         Self("it gets worse", "it kills {seconds:colour}", "12:18", Self.unknownFormatter),
         Self("it gets worse", "'it kills {node'", "12:19", "'{' without '}' in: it kills {node"),
-        Self("{state}", "{state:duration}", "11:27", "':duration' wants a whole number, and 'state' is text"),
-        Self("{state}", "{ms:bytes}", "11:27", "':bytes' wants a whole number, and 'ms' is real"),
+        Self("{state}", "{state:duration}", "11:27", "':duration' requires an integer, but 'state' is text"),
+        Self("{state}", "{ms:bytes}", "11:27", "':bytes' requires an integer, but 'ms' is real"),
         Self("{seconds:duration}", "{seconds:node}", "11:41", "':node' wants a string, and 'seconds' is integer"),
         Self(
             "explain: because",
@@ -78,24 +83,24 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         "unknown formatter in {seconds:colour}; expected one of node, address, slots, duration, bytes, limit, number, time, words, plural(word)"
 
     private static let commands = [
-        Self("[CONFIG, SET,", "[CONFG, SET,", "16:51", "no server knows the command 'CONFG', did you mean 'CONFIG'?"),
+        Self("[CONFIG, SET,", "[CONFG, SET,", "16:51", "unknown command 'CONFG', did you mean 'CONFIG'?"),
         Self(
             "[CONFIG, SET, timeout, \"0\"]",
             "[CONFIG, SAT, timeout]",
             "16:51",
-            "no server knows the command 'CONFIG SAT', did you mean 'CONFIG SET'?"
+            "unknown command 'CONFIG SAT', did you mean 'CONFIG SET'?"
         ),
         Self(
             "[CONFIG, SET, timeout, \"0\"]",
             "[CONFIG, SET, timeout]",
             "16:50",
-            "CONFIG SET takes at least 4 words with its name, not 3"
+            "CONFIG SET takes at least 4 arguments including the command name, not 3"
         ),
         Self(
             "timeout, \"0\"",
             "timeut, \"0\"",
             "16:64",
-            "no server knows the setting 'timeut', did you mean 'timeout'?"
+            "unknown setting 'timeut', did you mean 'timeout'?"
         ),
         Self(
             "[CONFIG, SET, timeout, \"0\"]",
@@ -109,7 +114,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "16:29",
             "CONFIG SET is disruptive, but the declared risk is only safe"
         ),
-        Self("\"0\"] }", "\"0\"], undo: [PIN] }", "16:86", "no server knows the command 'PIN', did you mean 'PING'?"),
+        Self("\"0\"] }", "\"0\"], undo: [PIN] }", "16:86", "unknown command 'PIN', did you mean 'PING'?"),
         Self(
             "on: node, run: [CONFIG, SET, timeout, \"0\"]",
             "procedure: align-password",
@@ -119,7 +124,12 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
     ]
 
     private static let tests = [
-        Self("expect: [{ node: \"h:1\", seconds: 40 }]", "expect: []", "18:3", "no test in which it fires"),
+        Self(
+            "expect: [{ node: \"h:1\", seconds: 40 }]",
+            "expect: []",
+            "18:3",
+            "the rule needs a test in which it fires"
+        ),
         Self(
             "  - { name: well, given: { node: [{ node: \"h:1\", state: answered }] }, expect: [] }",
             "",
@@ -140,15 +150,15 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         Self("uptime_seconds: 40", "uptime_seconds: yes please", "20:45", Self.noNumber),
     ]
 
-    private static let noSilent = "no test in which it is silent"
+    private static let noSilent = "the rule needs a test in which it does not fire"
     private static let noSecond = "'second' is not a column of the result, did you mean 'seconds'?"
     private static let noTable = "there is no fact table 'nods', did you mean 'node'?"
     private static let noColumn = "table 'node' has no column 'stat', did you mean 'state'?"
-    private static let noNumber = "'node.uptime_seconds' is integer, which 'yes please' is not"
+    private static let noNumber = "'node.uptime_seconds' is integer, but the value is 'yes please'"
 
     private static let head = [
         Self("\">=3.0\"", "\"3.0\"", "3:10", "'3.0' is not a range of versions; write \">=3.0\""),
-        Self("key: [node]", "key: [node]\nconfirm: 2m", "5:10", "the second check runs after 1m at most"),
+        Self("key: [node]", "key: [node]\nconfirm: 2m", "5:10", "the delay before the second check must not exceed 1m"),
         Self(
             "key: [node]",
             "key: [node]\nsubjects: { node: nod }",
@@ -159,7 +169,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "key: [node]",
             "key: [node]\nsubjects: { node: from }",
             "5:11",
-            "a pair has one subject of kind 'from' and one of kind 'to'"
+            "a pair must have one subject of kind 'from' and one of kind 'to'"
         ),
         Self("  limit: {", "  Limit: {", "6:3", "'Limit' is not a valid name; write lower_case"),
         Self("default: 30, ", "", "6:10", "the key 'default' is missing"),

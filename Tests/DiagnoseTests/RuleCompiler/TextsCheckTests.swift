@@ -69,8 +69,8 @@ import Testing
     @Test(
         "each mistake is reported at its line",
         arguments: [
-            ("丢失了 {count:number} 个槽", "丢失了槽", "3:12: error: the rule says {count} here"),
-            ("{count:number} 个", "{count:number} {nodes} 个", "3:12: error: {nodes} is not in the rule's own text"),
+            ("丢失了 {count:number} 个槽", "丢失了槽", "3:12: error: the translation lacks the placeholder {count}"),
+            ("{count:number} 个", "{count:number} {nodes} 个", "3:12: error: {nodes} is not in the English text"),
             ("{count:number} 个", "{count:plural(slot)} 个", "plural inflects English words; write {count:number}"),
             ("{seconds:duration}", "{seconds:bytes}", "{seconds} is formatted differently"),
             ("{seconds:duration}", "{seconds:hours}", "unknown formatter"),
@@ -78,7 +78,7 @@ import Testing
             ("half:", "all:", "the rule has no text for 'lost.words.how.all'"),
             ("half:", "all:", "'lost.words.how.half' is not translated"),
             ("late:", "early:", "the rule has no case 'early'"),
-            ("{node:node} 迟到了", "迟到了", "the rule says {node} here"),
+            ("{node:node} 迟到了", "迟到了", "the translation lacks the placeholder {node}"),
             ("lost:", "lots:", "there is no rule 'lots' in this area, did you mean 'lost'?"),
             ("lost:", "lots:", "the rule 'lost' has no texts in this language"),
             ("  title: 丢失了槽\n", "", "'lost.title' is not translated"),

@@ -37,8 +37,8 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
         RuleMistake("impact: it gets worse", "impact: [a, b]", "8:9", "'impact' must be a string"),
         RuleMistake("title: A node is unwell\n", "", "1:1", "the key 'title' is missing"),
         RuleMistake("key: [node]\n", "", "1:1", "the key 'key' is missing"),
-        RuleMistake("key: [node]", "key: [node]\nconfirm: soon", "5:10", "'soon' is not a time; write 500ms, 2s or 1m"),
-        RuleMistake("key: [node]", "key: [node]\nconfirm: 2", "5:10", "'2' is not a time; write 500ms, 2s or 1m"),
+        RuleMistake("key: [node]", "key: [node]\nconfirm: soon", "5:10", "'soon' is not a duration; write 500ms, 2s or 1m"),
+        RuleMistake("key: [node]", "key: [node]\nconfirm: 2", "5:10", "'2' is not a duration; write 500ms, 2s or 1m"),
         RuleMistake(
             "risk: safe",
             "risk: sage",
@@ -59,13 +59,13 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
             "node: [{ node: \"h:1\" }]\n",
             "node: [none]\n",
             "15:14",
-            "a row is a mapping of columns to values"
+            "a row must be a mapping of columns to values"
         ),
         RuleMistake(
             "expect: [{ node: \"h:1\" }]",
             "expect: [{ node: [] }]",
             "16:22",
-            "a cell is a number, a string or null"
+            "a cell must be a number, a string or null"
         ),
         RuleMistake(
             "fix:\n",

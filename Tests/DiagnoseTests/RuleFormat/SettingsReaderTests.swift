@@ -52,12 +52,12 @@ import Testing
             ("mute:", "mutes:", "1:1 unknown key 'mutes', did you mean 'mute'?"),
             ("reason: known, ", "", "2:5 the key 'reason' is missing"),
             ("2026-12-31", "soon", "2:62 'soon' is not a date; write 2026-12-31"),
-            ("count: 2", "count: 0", "2:81 'count' is the number of findings that are accepted"),
+            ("count: 2", "count: 0", "2:81 'count' must be a positive number of findings to accept"),
             (
                 "a/b: notice", "a/b: notise",
                 "3:18 'notise' is not a severity; expected one of notice, warning, error, critical, did you mean 'notice'?"
             ),
-            ("{ limit: 40, name: x }", "40", "4:20 the parameters of a rule are a mapping of names to values"),
+            ("{ limit: 40, name: x }", "40", "4:20 the parameters of a rule must be a mapping of names to values"),
             ("[e/f]", "e/f", "5:9 'ignore' must be a list"),
         ]
     )

@@ -31,20 +31,23 @@ import Testing
             ("ATTACH '/etc/passwd' AS p", "a rule may not attach another database"),
             ("DETACH main", "a rule may not attach another database"),
             ("PRAGMA query_only = OFF", "a rule may not use PRAGMA"),
-            ("SELECT * FROM pragma_database_list", "a rule only reads fact tables"),
+            ("SELECT * FROM pragma_database_list", "a rule must be read-only and use only fact tables"),
             ("SELECT load_extension('/tmp/x.so') AS node FROM node", "a rule may not call load_extension()"),
             ("SELECT randomblob(1000000000) AS node FROM node", "a rule may not call randomblob()"),
             ("SELECT zeroblob(1000000000) AS node FROM node", "a rule may not call zeroblob()"),
-            ("DELETE FROM node RETURNING node", "a rule only reads; this writes to 'node'"),
-            ("UPDATE node SET state = 'x'", "a rule only reads; this writes to 'node'"),
-            ("INSERT INTO node (node) VALUES ('x')", "a rule only reads; this writes to 'node'"),
-            ("DROP TABLE node", "a rule only reads"),
-            ("CREATE TABLE t (x)", "a rule only reads"),
-            ("CREATE TEMP TABLE t (x)", "a rule only reads"),
-            ("BEGIN IMMEDIATE", "a rule has no transactions"),
-            ("SAVEPOINT s", "a rule has no transactions"),
-            ("VACUUM INTO '/tmp/hostile-rule.db'", "a rule only reads"),
-            ("SELECT node FROM node; DROP TABLE node", "a rule is one query, and a second starts here"),
+            ("DELETE FROM node RETURNING node", "a rule must be read-only, but this one writes to 'node'"),
+            ("UPDATE node SET state = 'x'", "a rule must be read-only, but this one writes to 'node'"),
+            ("INSERT INTO node (node) VALUES ('x')", "a rule must be read-only, but this one writes to 'node'"),
+            ("DROP TABLE node", "a rule must be read-only"),
+            ("CREATE TABLE t (x)", "a rule must be read-only"),
+            ("CREATE TEMP TABLE t (x)", "a rule must be read-only"),
+            ("BEGIN IMMEDIATE", "a rule may not use transactions"),
+            ("SAVEPOINT s", "a rule may not use transactions"),
+            ("VACUUM INTO '/tmp/hostile-rule.db'", "a rule must be read-only"),
+            (
+                "SELECT node FROM node; DROP TABLE node",
+                "a rule must be a single statement, but a second one starts here"
+            ),
             ("SELECT sql AS node FROM sqlite_master", "'sqlite_master' is not a fact table"),
             (
                 "WITH RECURSIVE n(node) AS (SELECT 1 UNION ALL SELECT node + 1 FROM n) SELECT node FROM n",
@@ -62,20 +65,20 @@ import Testing
         let tables = ["a", "b", "c", "d", "e", "f"].map { "node AS \($0)" }.joined(separator: ", ")
         let sql =
             "SELECT COUNT(*) AS node FROM \(tables) WHERE a.node || b.node || c.node || d.node || e.node || f.node = 'x'"
-        #expect(try reason(sql) == "a/hostile: it was stopped after 1.0 s")
+        #expect(try reason(sql) == "a/hostile: the query was stopped after 1.0 s")
     }
 
     @Test("more rows than anybody reads break the rule")
     func rows() throws {
         let sql = "SELECT a.node AS node FROM node AS a, node AS b, node AS c"
-        #expect(try reason(sql) == "a/hostile: it returns more than 10000 rows")
+        #expect(try reason(sql) == "a/hostile: the query returns more than 10000 rows")
     }
 
     @Test("rows with a flood of text break the rule")
     func characters() throws {
         let long = String(repeating: "x", count: 20_000)
         let sql = "SELECT replace('\(long)', 'x', a.node) AS node FROM node AS a, node AS b"
-        #expect(try reason(sql) == "a/hostile: its rows hold more than 4000000 characters")
+        #expect(try reason(sql) == "a/hostile: the query result has more than 4000000 characters")
     }
 
     @Test("one text beyond all measure is refused")
@@ -95,8 +98,8 @@ import Testing
         let reason = try reason(sql)
         #expect(
             [
-                "a/hostile: it was stopped when it took more than 128 MB of memory",
-                "a/hostile: it was stopped after 1.0 s",
+                "a/hostile: the query was stopped for using more than 128 MB of memory",
+                "a/hostile: the query was stopped after 1.0 s",
             ]
             .contains(reason)
         )

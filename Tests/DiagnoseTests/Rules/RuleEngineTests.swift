@@ -48,7 +48,7 @@ import Testing
                 CollectionFact(node: "h:2", collector: .config, status: .denied, detail: "NOPERM no CONFIG"),
             ])
         }
-        #expect(reason(status) == "CONFIG GET succeeded on no node: NOPERM no CONFIG")
+        #expect(reason(status) == "CONFIG GET did not succeed on any node: NOPERM no CONFIG")
     }
 
     @Test("without logs, a stock rule still reports what the nodes say, and does not call the rest clean")
@@ -80,7 +80,7 @@ import Testing
         #expect(reason(status) == nil)
     }
 
-    @Test("where no node answered at all, nothing that nodes tell is clean")
+    @Test("where no node responded at all, nothing that nodes tell is clean")
     func nobodyAnswered() throws {
         let refused = CollectionFact(
             node: "h:1",
@@ -91,7 +91,7 @@ import Testing
         for table in ["info", "secret", "member", "slot_gap", "cluster_info", "replica_link"] {
             let rule = SampleRule.rule("a/b", sql: "SELECT * FROM \(table)", key: [])
             let status = try outcome(rule) { try $0.add([refused]) }
-            #expect(reason(status)?.contains("succeeded on no node: connection refused") == true, "\(table)")
+            #expect(reason(status)?.contains("did not succeed on any node: connection refused") == true, "\(table)")
         }
     }
 
@@ -124,7 +124,7 @@ import Testing
         let status = try outcome(SampleRule.rule("a/b", applies: applies)) { store in
             try store.add([NodeFact.sample("h:1", version: applies == ">=7.0" ? 60_216 : 70_206)])
         }
-        #expect(reason(status) == (skipped ? "it applies to servers \(applies), and no node is that new" : nil))
+        #expect(reason(status) == (skipped ? "server version \(applies) is required, and all nodes are older" : nil))
     }
 
     @Test("a rule that fails is broken, and the others go on")

@@ -35,7 +35,7 @@ import Testing
         let nodes = await LiveCollector(access: ClusterAccess()).collect(from: [node.endpoint]).first.nodes
         await node.stop()
         let slowLog = nodes.flatMap(\.detailCollectionFacts).first { $0.collector == DetailQuery.slowlog.collector }
-        #expect(slowLog?.detail == "it stopped answering")
+        #expect(slowLog?.detail == "the node stopped responding")
     }
 
     @Test("a second scan does not wait the whole timeout again for a frozen node")

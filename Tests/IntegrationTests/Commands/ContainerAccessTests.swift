@@ -26,7 +26,7 @@ import Testing
                 !run.text.contains(TestCluster.daemonPassword) && !run.output.contains("CONFIG REWRITE"),
                 "\(run.text)"
             )
-            #expect(run.output.contains("It restarts redis-0"), "\(run.text)")
+            #expect(run.output.contains(/restart\s+would\s+lose\s+all\s+data\s+on\s+redis-0/), "\(run.text)")
             #expect(run.output.contains("on    redis-1") && run.output.contains("redis-1   CONFIG SET"), "\(run.text)")
             let forwarders = (group.folder.read("pods/forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)

@@ -175,7 +175,7 @@ import Testing
             let client = try await Client([Self.script], to: cluster[7])
             let all = try await why(cluster[0], beside: [client], ["--parallel", "4", "--for", "1s"])
             #expect(all.text.hasPrefix(cluster[7].name) && all.gaps.count == 1, "\(all)")
-            #expect(all.gaps.first?.hasPrefix("\(cluster[6].name) did not answer") == true)
+            #expect(all.gaps.first?.hasPrefix("\(cluster[6].name) did not respond") == true)
             let some = try await why(cluster[0], beside: [client], ["--parallel", "1", "--for", "1s"])
             #expect(
                 some.text.hasPrefix(cluster[7].name) && some.gaps.contains { $0.contains("Not measured: the 1 node") },
@@ -190,7 +190,7 @@ import Testing
             try server.execute("SET", "key", "1")
             try server.execute("ACL", "SETUSER", "default", "-client", "-slowlog", "-scan")
             let gaps = try await why(server, beside: [], ["--for", "1s"], about: "memory full").gaps
-            #expect(gaps.first?.contains("refused CLIENT ID, CLIENT LIST, SCAN, SLOWLOG GET") == true, "\(gaps)")
+            #expect(gaps.first?.contains("rejected CLIENT ID, CLIENT LIST, SCAN, SLOWLOG GET") == true, "\(gaps)")
         }
     }
 

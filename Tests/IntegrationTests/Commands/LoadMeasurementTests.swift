@@ -31,7 +31,7 @@ import Testing
             try group[0].ask("EVAL", "redis.call('RPUSH', KEYS[1], string.rep('x', 17e6))", "1", "uploads")
             let job = ["EVAL", "return redis.call('RPUSH', KEYS[1], redis.call('INCR', KEYS[2]))", "2", "mails", "id"]
             let stuck = try await why(["stuck jobs", "--include-user-data"], beside: job, in: group)
-            #expect(stuck.contains("list `mails` in database 0 that nobody consumes"), "\(stuck)")
+            #expect(stuck.contains(/list `mails` in database 0 on \S+ is not being consumed/), "\(stuck)")
         }
     }
 }

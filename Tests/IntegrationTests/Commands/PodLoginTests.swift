@@ -30,7 +30,7 @@ import Testing
             entries["ca.crt"] = files.folder.read("other.crt")
             try kubectl.store("certs", entries: entries)
             let untrusted = try await kubectl.doctor(["scan"])
-            #expect(untrusted.exit != 0 && untrusted.text.contains("trusted"), "\(untrusted.text)")
+            #expect(untrusted.exit != 0 && untrusted.text.contains("does not trust"), "\(untrusted.text)")
         }
     }
 
@@ -108,7 +108,7 @@ import Testing
             let run = try await kubectl.doctor([
                 "fix", "--only", "auth/secret-changed", "--apply", "--yes", "--node-password", old,
             ])
-            #expect(run.exit == 0 && !run.errors.contains("can't log in"), "\(run.text)")
+            #expect(run.exit == 0 && !run.errors.contains("can't authenticate"), "\(run.text)")
             for sentinel in group.sentinels {
                 #expect(sentinel.folder.read("redis.conf")?.contains("auth-pass main \(Self.password)") == true)
             }

@@ -66,7 +66,7 @@ import Testing
                 _ = try await connection.send([RESPCommand("PING")], deadline: .after(.milliseconds(200)))
             }
             #expect(error.kind == .replyTimedOut)
-            #expect(error.description.contains("\(server.endpoint) accepts connections but answered 0 of 1"))
+            #expect(error.description.contains("\(server.endpoint) accepts connections but replied to 0 of 1"))
             #expect((195..<5000).contains(error.milliseconds))
             _ = try await connectionError {
                 _ = try await before.send([RESPCommand("PING")], deadline: .after(.milliseconds(50)))

@@ -31,7 +31,7 @@ extension RealClusters {
                 #expect(evidence.contains { $0.contains("(neighbours)") })
 
                 let fix = try await cluster.apply()
-                #expect(fix.exit == 0 && fix.output.contains("it holds keys in these slots"), "\(fix.text)")
+                #expect(fix.exit == 0 && fix.output.contains("this master holds keys in these slots"), "\(fix.text)")
                 let id = try cluster.id(of: masters[1])
                 for member in cluster.members {
                     let owner = try cluster.view(of: member).nodes.first { $0.slots.contains(border) }
@@ -53,7 +53,7 @@ extension RealClusters {
                 masters[2].freeze()
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 1)
-                #expect(fix.output.contains("\(masters[2].name) can't be queried and may own them"))
+                #expect(fix.output.contains("\(masters[2].name) can't be queried and may own slots"))
                 #expect(try cluster.view(of: masters[0]).nodes.allSatisfy { !$0.slots.contains(0) })
                 masters[2].thaw()
             }

@@ -143,7 +143,10 @@ extension RealClusters {
                 said.append(run.text)
             }
             // It may meet gossip that is still under way, and then says so; that all is well is looked at next.
-            #expect(run.exit == 0 || run.output.contains("guard failed"), "\(said.joined(separator: "\n----\n"))")
+            #expect(
+                run.exit == 0 || run.output.contains("precondition failed"),
+                "\(said.joined(separator: "\n----\n"))"
+            )
         }
 
         private func expectWell(_ cluster: TestCluster, keys: [String], message context: String) async throws {

@@ -41,7 +41,8 @@ extension RealClusters {
                     try await group[0].start()
                 }
                 #expect(
-                    run.exit == 3 && run.output.contains("answers again") && run.output.contains("Nothing was changed"),
+                    run.exit == 3 && run.output.contains(/responding\s+again/)
+                        && run.output.contains("Nothing was changed"),
                     "\(run.text)"
                 )
                 #expect(try group[0].keyCount() == 50 && (isCluster || group[1].info("role") == "slave"))

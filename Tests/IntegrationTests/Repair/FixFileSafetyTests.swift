@@ -41,7 +41,7 @@ extension RealClusters {
                             "XDG_STATE_HOME": cluster.folder.file("\(user)")
                         ]) { $1 }
                     ).end()
-                    #expect(fix.errors.contains("(999:999) can't be kept") != isEdited, "\(fix.text)")
+                    #expect(fix.errors.contains("(999:999) can't be preserved") != isEdited, "\(fix.text)")
                     #expect(try String(contentsOfFile: file, encoding: .utf8).contains("appendonyl") != isEdited)
                     var status = stat()
                     stat(file, &status)

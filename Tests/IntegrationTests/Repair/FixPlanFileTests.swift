@@ -29,7 +29,7 @@ extension RealClusters {
                 try odd.execute("CONFIG", "SET", "cluster-node-timeout", "8000", password: password)
                 let stale = try await cluster.doctor("fix", "--plan", file, "--apply", "--yes", password: password)
                 #expect(stale.exit == 3)
-                #expect(stale.errors.contains("the facts behind this plan have changed"), "\(stale.text)")
+                #expect(stale.errors.contains("the saved plan is out of date"), "\(stale.text)")
                 #expect(try cluster.settings("cluster-node-timeout", password: password)[1] == "8000")
 
                 try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)

@@ -95,7 +95,7 @@ extension RealClusters {
                 try await TestCluster.with(nodes: 3) { two in
                     let scan = try await one.doctor("scan", one.names[0], two.names[0])
                     #expect(scan.exit == 64, "\(scan.text)")
-                    #expect(scan.errors.contains("two clusters that do not know each other"), "\(scan.text)")
+                    #expect(scan.errors.contains("belong to different clusters"), "\(scan.text)")
                 }
             }
         }

@@ -118,7 +118,7 @@ extension RealClusters {
                 #expect(reports.count == 1, "\(reports)")
                 #expect(plans.count == 1 && plans.first?.contains("STABLE") == true, "\(plans)")
                 let both = try await cluster.doctor("fix", cluster.folder.path, cluster.names[0])
-                #expect(both.exit == 64 && both.errors.contains("Run it twice"), "\(both.text)")
+                #expect(both.exit == 64 && both.errors.contains("Run it once for"), "\(both.text)")
             }
         }
 

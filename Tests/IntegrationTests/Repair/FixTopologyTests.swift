@@ -51,7 +51,7 @@ extension RealClusters {
                     }
                 }
                 let unasked = try await cluster.doctor("fix", others[0].name, "--apply", "--yes")
-                #expect(unasked.output.contains("despite its cluster-replica-no-failover"), "\(unasked.text)")
+                #expect(unasked.output.contains(/though\s+it\s+has\s+cluster-replica-no-failover/), "\(unasked.text)")
                 _ = try await cluster.doctor("fix", others[0].name, "--only", "node-identity-lost", "--apply", "--yes")
                 let fix = try await cluster.doctor("fix", others[0].name, "--apply", "--yes")
                 #expect(fix.exit == 0, "\(fix.text)")
@@ -136,11 +136,14 @@ extension RealClusters {
                 let refused = try await cluster.doctor(["fix", start, "--apply", "--yes"])
                 #expect(refused.exit == 3)
                 let word = [shards[0].replicas[0].name, shards[1].replicas[0].name].sorted().joined(separator: ",")
-                let way = "--allow destructive, and in a script --confirm \(word) as well"
+                let way = "--allow destructive. In a script, also add --confirm \(word)"
                 #expect(refused.errors.contains(way), "\(refused.text)")
                 #expect(refused.output.contains("CLUSTER FAILOVER TAKEOVER"))
-                #expect(refused.output.contains("no vote is taken"))
-                #expect(!refused.output.contains("by hand"), "starting a master would wipe its replica")
+                #expect(refused.output.contains("TAKEOVER skips the election"))
+                #expect(
+                    !refused.output.contains(/by hand|[Ss]tart [^a-z]+manually/),
+                    "starting a master would wipe its replica"
+                )
                 let call = [
                     "fix", start, "--apply", "--yes", "--allow", "destructive", "--only",
                     "topology/master-majority-lost",
@@ -149,7 +152,7 @@ extension RealClusters {
                 let unnamed = try await cluster.doctor(call)
                 #expect(unnamed.exit == 3 && unnamed.errors.contains("--confirm \(word) "), "\(unnamed.text)")
                 let other = try await cluster.doctor(call + ["--confirm", start])
-                #expect(other.exit == 3 && other.errors.contains("is confirmed by \(word)"), "\(other.text)")
+                #expect(other.exit == 3 && other.errors.contains("requires --confirm \(word)"), "\(other.text)")
                 for replica in [shards[0].replicas[0], shards[1].replicas[0]] {
                     #expect(try cluster.view(of: replica).myself?.isReplica == true)
                 }

@@ -31,7 +31,7 @@ extension RealClusters {
                 ])
                 let scan = try await group.doctorOnAll("scan", "--format", "json")
                 let first = try JSON(parsing: Data(scan.output.utf8))["findings"]?[0]?["message"]?.string
-                #expect(first?.contains("still has, until it syncs") == true, "\(scan.text)")
+                #expect(first?.contains("still holds the data that was flushed") == true, "\(scan.text)")
                 let refused = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(try refused.exit == 3 && group[1].keyCount() == 102, "\(refused.text)")
 
@@ -73,7 +73,7 @@ extension RealClusters {
                     "--confirm",
                     group.names[0]
                 )
-                #expect(replaced.exit == 0 && replaced.output.contains("its copy is saved"), "\(replaced.text)")
+                #expect(replaced.exit == 0 && replaced.output.contains("backup saved"), "\(replaced.text)")
                 #expect(try group[0].ask("LINDEX", "list", "0").string == "old")
             }
         }
@@ -163,7 +163,7 @@ extension RealClusters {
                 for index in [1, 0] { group[index].kill() }
                 for index in [0, 1] { try await group[index].start() }
                 let undo = try await group.shell("rcdoctor fix --undo --yes")
-                #expect(undo.exit == 3 && undo.errors.contains("was made for other nodes"), "\(undo.text)")
+                #expect(undo.exit == 3 && undo.errors.contains("was not created for the nodes"), "\(undo.text)")
             }
         }
 
@@ -235,7 +235,8 @@ extension RealClusters {
                     group.names[1]
                 )
                 #expect(
-                    try fix.exit == 3 && fix.output.contains("could not be saved") && group[1].keyCount() == 100,
+                    try fix.exit == 3 && fix.output.contains("the backup of \(group.names[1]) failed")
+                        && group[1].keyCount() == 100,
                     "\(fix.text)"
                 )
                 #expect(!fix.output.contains(/\n +redis-cli .*CONFIG SET masterauth/), "\(fix.text)")
@@ -325,7 +326,7 @@ extension RealClusters {
                     return try (0...2).allSatisfy { try group[$0].ask("CLUSTER", "SLOTS").array?.isEmpty == true }
                 }
                 let scan = try await group.doctorOnAll("scan")
-                #expect(scan.exit == 1 && scan.output.contains("none has slots"), "\(scan.text)")
+                #expect(scan.exit == 1 && scan.output.contains("no slots have been assigned"), "\(scan.text)")
             }
         }
     }

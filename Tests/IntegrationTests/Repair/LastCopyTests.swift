@@ -98,7 +98,7 @@ extension RealClusters {
                     try await group[0].start()
                     let fix = try await group.doctorOnAll("fix", "--apply", "--yes", sentinel.endpoint.description)
                     #expect(try group[1].keyCount() == 190, "\(fix.text)")
-                    #expect(fix.output.contains("its copy is saved (190 keys"), "\(fix.text)")
+                    #expect(fix.output.contains("backup saved (190 keys"), "\(fix.text)")
                     // Four fifths of down-after-milliseconds.
                     #expect(fix.output.contains("are paused for at most 24 s") == (priority > 0), "\(fix.text)")
                     #expect(try group[1].info("role") == (priority > 0 ? "master" : "slave"), "\(fix.text)")
@@ -133,7 +133,7 @@ extension RealClusters {
                     "--only",
                     "failover-stuck"
                 )
-                #expect(fix.text.contains("can't be examined") && fix.exit == 3, "\(fix.text)")
+                #expect(fix.text.contains(/contents\s+unknown/) && fix.exit == 3, "\(fix.text)")
                 #expect(try group[replica].info("role") == "slave", "\(fix.text)")
                 group[0].thaw()
                 #expect(try group[0].keyCount() == 50)
@@ -195,7 +195,7 @@ extension RealClusters {
                     try group[1].keyCount() == 0 && group[1].info("master_link_status") == "up"
                 }
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect(fix.output.contains("has not") && (try? group[0].info("aof_enabled")) == "0", "\(fix.text)")
+                #expect(fix.output.contains(/has\s+not/) && (try? group[0].info("aof_enabled")) == "0", "\(fix.text)")
             }
         }
 
@@ -223,7 +223,10 @@ extension RealClusters {
                 try group[2].writeKeys(count: 600, prefix: TestCluster.key(inSlot: 16_000), size: 4_000)
                 try await giveMostSlotsToFirst(group)
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect(fix.output.contains("would evict keys") && !fix.output.contains("MOVE SLOTS"), "\(fix.text)")
+                #expect(
+                    fix.output.contains(/would\s+evict\s+keys/) && !fix.output.contains("MOVE SLOTS"),
+                    "\(fix.text)"
+                )
                 #expect(try group[0].info("maxmemory_policy") == "noeviction")
                 #expect(try [group[0].keyCount(), group[2].keyCount()] == [full, 600])
             }

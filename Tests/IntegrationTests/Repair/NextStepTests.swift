@@ -83,7 +83,10 @@ extension RealClusters {
                 cluster[0].kill()
                 let scan = try await cluster.doctor("scan", cluster.names[1])
                 #expect(scan.output.count { $0 == "\n" } <= 24, "\(scan.text)")
-                #expect(scan.nextStep.hasPrefix("Wait: \(cluster.names[3]) should take over in about"), "\(scan.text)")
+                #expect(
+                    scan.nextStep.hasPrefix("Wait: \(cluster.names[3]) should be promoted in about"),
+                    "\(scan.text)"
+                )
                 #expect(scan.nextStep.contains("Don't start \(cluster.names[0]) before that."))
                 #expect(!scan.output.contains(/--gone|--apply|Start\s/))
 
@@ -125,7 +128,7 @@ extension RealClusters {
         func hungMaster() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in
                 cluster[0].freeze()
-                _ = try await scan(cluster.names[1], in: cluster, until: "Wait: \(cluster.names[3]) should take over")
+                _ = try await scan(cluster.names[1], in: cluster, until: "Wait: \(cluster.names[3]) should be promoted")
                 let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
                 #expect(fix.exit == 1)
                 #expect(fix.nextStep.contains("kill -CONT"), "\(fix.text)")
@@ -151,7 +154,7 @@ extension RealClusters {
                 var fix = try await cluster.shell("rcdoctor fix \(arguments) --apply --yes")
                 #expect(fix.exit == 1)
                 #expect(
-                    fix.nextStep.hasPrefix("Bring 127.0.0.1 back. If it will never return: rcdoctor fix"),
+                    fix.nextStep.hasPrefix("Bring 127.0.0.1 back online. If it is permanently lost: rcdoctor fix"),
                     "\(fix.text)"
                 )
                 if returns {
@@ -345,7 +348,7 @@ extension RealClusters {
                 _ = try await scan(
                     group.sentinels[0].name,
                     in: group,
-                    until: "Wait: \(group.names[1]) should take over"
+                    until: "Wait: \(group.names[1]) should be promoted"
                 )
                 let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
                 #expect(try group[0].info("role") == "slave", "\(fix.text)")

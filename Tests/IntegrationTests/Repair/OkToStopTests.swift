@@ -44,7 +44,7 @@ extension RealClusters {
                 try delay(replicas, behind: master)
                 return replicas
             },
-            State("master of lagging replicas", outcome: .harmful, phrase: "No replica can take over") {
+            State("master of lagging replicas", outcome: .harmful, phrase: "can be promoted.") {
                 _,
                 master,
                 replicas in

@@ -32,7 +32,7 @@ extension RealClusters {
                 for index in [0, 1, replica] { group[index].signal(SIGKILL) }
                 let command = try await printedCommand(group, from: [group.names[2]])
                 for (gone, expectedText) in [
-                    (group.names[2], "it answers"), ("127.0.0.1:1", "is not a member"),
+                    (group.names[2], "it still responds"), ("127.0.0.1:1", "is not a member"),
                     (group.names[0], "can't be reached either"),
                 ] {
                     let run = try await group.shell(

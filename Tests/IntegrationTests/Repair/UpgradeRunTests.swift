@@ -125,7 +125,7 @@ extension RealClusters {
                 let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
                 try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
                 let left = try await group.doctorOnAll("upgrade", "--to", upgrade.new.name)
-                #expect(left.output.contains("All of them already run"), "\(left.text)")
+                #expect(left.output.contains("All nodes already run"), "\(left.text)")
                 try await wait(for: "the replicas to catch up") {
                     try writer.copies().allSatisfy { Set($0).count == 1 }
                 }

@@ -43,7 +43,7 @@ extension RealClusters {
                 #expect(upgrade.steps.allSatisfy { $0.wait.hasPrefix("timeout ") })
 
                 let scan = try await cluster.doctor(["scan", cluster.names[0], "-v"])
-                #expect(scan.text.contains("what the logs show"), "\(scan.text)")
+                #expect(scan.text.contains("log events"), "\(scan.text)")
             }
         }
     }

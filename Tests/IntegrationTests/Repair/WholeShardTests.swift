@@ -59,7 +59,7 @@ extension RealClusters {
                 try group[1].askAll([["ASKING"], ["SET", "{b}moved", "1"]])
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(
-                    try group[1].info("evicted_keys") == "0" && fix.output.contains("refuses MEMORY USAGE"),
+                    try group[1].info("evicted_keys") == "0" && fix.output.contains("rejected MEMORY USAGE"),
                     "\(fix.text)"
                 )
             }

@@ -47,7 +47,7 @@ extension RealClusters {
                     try await makeSlotHot(on: server, with: commands)
                     found = try await messages(of: "clients/hot-key-or-slot", in: cluster)
                 }
-                #expect(found.count == 1 && found[0].hasPrefix("slot \(Self.slot) takes"))
+                #expect(found.count == 1 && found[0].hasPrefix("Slot \(Self.slot) ("))
                 let listed = try time(of: "exec", on: server) + time(of: "bitcount", on: server)
                 #expect(try listed > metric("cpu-usec", on: server) * 3 / 2)
             }
@@ -75,7 +75,7 @@ extension RealClusters {
                 func blamed(after commands: [[String]]) async throws -> [String] {
                     try server.askAll([["COMMANDLOG", "RESET", "large-reply"]] + commands)
                     return try await messages(of: "clients/big-key", in: cluster).compactMap {
-                        $0.firstMatch(of: /a reply of (\w+)/).map { String($0.1) }
+                        $0.firstMatch(of: /a large (\w+) reply/).map { String($0.1) }
                     }
                 }
                 let part = ["GETRANGE", "{a}large", "0", "2000000"]

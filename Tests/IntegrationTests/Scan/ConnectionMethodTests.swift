@@ -16,7 +16,7 @@ extension RealClusters {
                 ]
                 for way in ways {
                     let status = try await cluster.doctor(["status"] + way)
-                    #expect(status.output.hasPrefix("6 of 6 nodes answered"), "\(way): \(status.text)")
+                    #expect(status.output.hasPrefix("6 of 6 nodes responded"), "\(way): \(status.text)")
                     let run = try await cluster.doctor(["scan"] + way + ["--format", "json"])
                     let report = try ScanReport(run)
                     #expect(run.exit == 0, "\(way): \(run.text)")

@@ -41,7 +41,9 @@ extension RealClusters {
                 let refused = try await cluster.doctor("scan", cluster.names[0], "--user", "few", password: "fewpw")
                 #expect(refused.exit == 77)
                 #expect(refused.text.contains("lacks permissions"), "\(refused.text)")
-                #expect(!refused.text.contains("password differs"))
+                #expect(
+                    !refused.text.contains("password differs") && !refused.text.contains("has a different password")
+                )
 
                 // The advised line, as it is printed, makes the scan complete.
                 let argv = try #require(run.text.split(separator: "\n").first { $0.contains("ACL SETUSER NAME ") })

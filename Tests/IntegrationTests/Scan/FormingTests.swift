@@ -56,7 +56,7 @@ extension RealClusters {
                 try cluster.writeKeys(count: 1)
                 let refused = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(refused.exit == 3)
-                #expect(refused.output.contains("holds keys; undoing this would lose them"))
+                #expect(refused.output.contains("undoing this step would lose the keys on"))
                 #expect(try cluster.lostKeys(["key:0"]).isEmpty)
 
                 for master in cluster.members { try master.execute("FLUSHALL") }
@@ -117,7 +117,7 @@ extension RealClusters {
                 try full.execute("CLUSTER", "DELSLOTS", "\(slot)")
                 let run = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"])
                 #expect(run.exit == 1)
-                #expect(run.output.contains("\(full.name) already hold keys"))
+                #expect(run.output.contains("There are already keys on \(full.name)"))
                 #expect(try full.ask("DBSIZE").integer == 1)
                 for member in cluster.members { #expect(try cluster.view(of: member).nodes.count == 1) }
             }

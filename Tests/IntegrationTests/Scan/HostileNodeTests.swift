@@ -7,19 +7,19 @@ import Testing
 @Suite(.scheduled) struct HostileNodeTests {
     static let floods: [(name: String, behaviour: ScriptedBehaviour, expectedText: String)] = [
         ("an endless line", .flood("+", then: "x"), "a line of more than"),
-        ("10 GB announced", .flood("$10737418240\r\n", then: "x"), "a string of more than 16777216 bytes announced"),
-        ("an endless string", .flood("$16000000\r\n", then: "x"), "no line end after the announced length"),
+        ("10 GB announced", .flood("$10737418240\r\n", then: "x"), "declared string length exceeds 16777216 bytes"),
+        ("an endless string", .flood("$16000000\r\n", then: "x"), "missing CRLF after the declared length"),
         ("a million elements in each other", .flood("", then: "*1\r\n"), "nested aggregates"),
-        ("2^31 elements", .flood("*2147483647\r\n", then: ":1\r\n"), "elements announced"),
-        ("OK to everything, forever", .flood("", then: "+OK\r\n"), "not like a server"),
-        ("OK before anybody asks", .floodAtOnce("+OK\r\n"), "not like a server"),
+        ("2^31 elements", .flood("*2147483647\r\n", then: ":1\r\n"), "declared element count exceeds"),
+        ("OK to everything, forever", .flood("", then: "+OK\r\n"), "not like a Redis or Valkey server"),
+        ("OK before anybody asks", .floodAtOnce("+OK\r\n"), "not like a Redis or Valkey server"),
         ("push messages forever", .flood("", then: ">1\r\n$9\r\n123456789\r\n"), "was disconnected"),
         (
             "large push messages", .flood("", then: ">1\r\n$65000\r\n\(String(repeating: "x", count: 65_000))\r\n"),
             "was disconnected"
         ),
         ("MOVED to itself, forever", .send("-MOVED 1 127.0.0.1:1\r\n"), "MOVED 1"),
-        ("one of the large answers after the other", .send(large), "not like a server"),
+        ("one of the large answers after the other", .send(large), "not like a Redis or Valkey server"),
         ("closed at once", .closeAtOnce, "closed the connection"),
         ("no answer", .neverAnswer, "topology/node-unresponsive"),
         ("a byte a second", .drip("$5\r\nhello\r\n", everyMilliseconds: 1_000), "topology/node-unresponsive"),
@@ -67,7 +67,7 @@ import Testing
         let million = Array(repeating: lines[0], count: 400_000).joined(separator: "\n")
         let script = ServerScript(port: 7_000, ["CLUSTER NODES": ServerScript.bulk(million)])
         let scan = try await ScriptedNode.with(script.behaviour) { try await HostileScan.of($0) }
-        #expect(scan.run.exit == 69 && scan.run.errors.contains("16777216 bytes announced"), "\(scan.run.text)")
+        #expect(scan.run.exit == 69 && scan.run.errors.contains("exceeds 16777216 bytes"), "\(scan.run.text)")
     }
 
     @Test("a hundred thousand lines in every other answer", .only(in: .scale))

@@ -20,11 +20,11 @@ extension RealClusters {
                 let spare = try await lab.inject("isolated-node")
                 #expect(spare.isEmpty, "it does not belong to the six")
                 let heal = try await lab.runLab("heal")
-                #expect(heal.output.contains("ended 1 program beside the servers"), "\(heal.text)")
+                #expect(heal.output.contains("stopped 1 background process"), "\(heal.text)")
                 #expect(heal.output.contains("removed"), "\(heal.text)")
                 let healed = try await lab.scan(until: \.findings.isEmpty)
                 #expect(healed.findings.isEmpty, "\(healed.overview)")
-                #expect(try await lab.runLab("heal").output.contains("all six servers run"))
+                #expect(try await lab.runLab("heal").output.contains("all six servers are running"))
             }
         }
 

@@ -83,7 +83,7 @@ extension RealClusters {
                 }
                 let why = try await group.doctorOnAll("why", "data lost", group.names[1], group.names[0], "--no-host")
                 #expect(
-                    why.output.contains("Keys are gone") && why.output.contains("CONFIRMED") == isLost,
+                    why.output.contains("Keys are missing") && why.output.contains("CONFIRMED") == isLost,
                     "\(why.text)"
                 )
             }

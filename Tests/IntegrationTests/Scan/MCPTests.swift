@@ -64,7 +64,7 @@ private struct MCPSession {
         #expect([nil, 3, 4, 5, 6].map(session.code) == [-32700, -32602, -32022, -32601, -32602])
         #expect(session[7]?["result"]?["protocolVersion"]?.string == "2025-06-18")
         #expect(session[8]?["result"] == .object(["tools": list["tools"] ?? .null]))
-        #expect(session.text(9).contains("replica_link: ") && !session.text(9).contains("[Cut"))
+        #expect(session.text(9).contains("replica_link: ") && !session.text(9).contains("[Truncated"))
         #expect(session.isError(11) && session.text(11).contains("at most 200"))
         #expect(session.isError(10) && session.text(10).contains("127.0.0.1:1"))
     }
@@ -108,7 +108,7 @@ extension RealClusters {
                 #expect(session.text(2).contains("rcdoctor fix \(cluster.names[0]) --apply\n"), "\(session.text(2))")
                 #expect(session.text(4).contains("requirepass") && session.text(5).contains("first 100 rows"))
                 #expect(session.text(13).contains("!1 slot unassigned"), "\(session.text(13))")
-                #expect(session.text(6).contains("[Cut: ") && session.text(6).count < 17_000)
+                #expect(session.text(6).contains("[Truncated: ") && session.text(6).count < 17_000)
                 #expect((1...12).filter(session.isError) == [7, 8, 9, 10, 12] && session[11] == nil)
                 #expect(try cluster.members[0].ask("CLUSTER", "INFO").string?.contains("assigned:16383") == true)
                 #expect(!FileManager.default.fileExists(atPath: cluster.folder.file(".local/state/rcdoctor")))

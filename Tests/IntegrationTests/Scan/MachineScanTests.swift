@@ -18,7 +18,7 @@ extension RealClusters {
                 let well = try await hosts.scan()
                 #expect(!well.findings.contains { $0.rule.hasPrefix("host/") || $0.rule.hasPrefix("topology/") })
                 #expect(
-                    !well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.because.contains("that new") }
+                    !well.rules.notEvaluated.contains { $0.rule.hasPrefix("host/") && !$0.because.contains("are older") }
                 )
 
                 for fault in faults { try await hosts.inject(fault.name, on: fault.host) }

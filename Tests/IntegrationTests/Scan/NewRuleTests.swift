@@ -71,8 +71,8 @@ extension RealClusters {
                 let broken = Dictionary((report.rules.broken ?? []).map { ($0.rule, $0.because) }) { first, _ in first }
                 #expect(Set(broken.keys) == Set((texts.keys + ["unreadable"]).map { "bad/\($0)" }), "\(broken)")
                 #expect(broken["bad/attach"]?.contains("a rule may not attach another database") == true)
-                #expect(broken["bad/hangs"]?.contains("it was stopped after 1.0 s") == true)
-                #expect(broken["bad/floods"]?.contains("it returns more than 10000 rows") == true)
+                #expect(broken["bad/hangs"]?.contains("the query was stopped after 1.0 s") == true)
+                #expect(broken["bad/floods"]?.contains("the query returns more than 10000 rows") == true)
                 #expect(report.cluster.reachable == 6 && report.rules.clean > 80)
                 #expect(run.errors.contains("unreadable.yaml:"), "the mistake is reported with its place")
                 let terminalRun = try await cluster.doctor(

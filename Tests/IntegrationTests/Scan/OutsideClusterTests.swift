@@ -77,10 +77,10 @@ extension RealClusters {
                     }
                     let (run, report) = try await scan(sentinel, ["\(sentinel.endpoint)"])
                     #expect(report.serious.contains("persistence/rdb-save-failing"), "\(run.text)")
-                    #expect(!run.text.contains("it is in protected mode"))
+                    #expect(!run.text.contains("is in protected mode"))
                 }
                 let why = try await master.folder.doctor(["why", "Connection reset by peer", "\(master.endpoint)"])
-                let proved = why.output.components(separatedBy: "Open, the likeliest first")[0]
+                let proved = why.output.components(separatedBy: "Possible causes, most likely first")[0]
                 #expect(proved.contains("persistence/rdb-save-failing"), "\(why.text)")
                 let fix = ["fix", "\(master.endpoint)", "--apply", "--yes"]
                 let exits = [try await master.folder.doctor(fix).exit, try await master.folder.doctor(fix).exit]

@@ -55,7 +55,7 @@ extension RealClusters {
                     "--cacert",
                     certificates.otherAuthority
                 )
-                #expect(foreignNode.exit == 69 && foreignNode.errors.contains("not trusted"), "\(foreignNode.text)")
+                #expect(foreignNode.exit == 69 && foreignNode.errors.contains("does not trust"), "\(foreignNode.text)")
                 guard authenticatesClients else { return }
                 let nameless = try await cluster.doctor(["scan", cluster.names[0]] + trust)
                 #expect(nameless.exit == 69 && nameless.errors.contains("--cert and --key"), "\(nameless.text)")

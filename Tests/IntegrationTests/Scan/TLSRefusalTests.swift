@@ -11,7 +11,8 @@ import Testing
             for trust in [[], ["--cacert", certificates.otherAuthority]] {
                 let run = try await scan(node, ["--tls"] + trust)
                 #expect(
-                    run.exit == 69 && run.errors.contains("is signed by “Test authority”, which is not trusted here")
+                    run.exit == 69
+                        && run.errors.contains("is signed by “Test authority”, which rcdoctor does not trust")
                 )
                 #expect(run.errors.contains("--cacert"), "\(run.text)")
             }
@@ -31,7 +32,7 @@ import Testing
         try await with(hosts: "DNS:other.example", days: 2) { node, certificates in
             let run = try await scan(node, ["--tls", "--cacert", certificates.authority, "--sni", "redis.example"])
             #expect(
-                run.exit == 69 && run.errors.contains("its certificate is for other.example, not for"),
+                run.exit == 69 && run.errors.contains("its certificate is valid for other.example, not for"),
                 "\(run.text)"
             )
         }

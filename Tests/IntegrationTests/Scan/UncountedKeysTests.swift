@@ -14,14 +14,14 @@ import Testing
             let scan = try await HostileScan.of(node)
             #expect(scan.run.exit == 1, "\(scan.run.text)")
             #expect(scan.run.output.contains("not examined"), "\(scan.run.text)")
-            #expect(scan.run.output.contains("its keys were not counted"), "\(scan.run.text)")
+            #expect(scan.run.output.contains("Its keys were not counted"), "\(scan.run.text)")
 
             let json = try await HostileScan.of(node, options: ["--format", "json"])
             let report = try ScanReport(json.run)
             let row = try #require(report.collection.first { $0.collector == "CLUSTER COUNTKEYSINSLOT" })
             #expect(row.status == "timed_out" && row.node == node.endpoint.description, "\(row)")
             let unasked = report.rules.notEvaluated.filter { $0.rule == "slots/keys-in-unowned-slot" }
-            #expect(unasked.first?.because.contains("its keys were not counted") == true, "\(unasked)")
+            #expect(unasked.first?.because.contains("Its keys were not counted") == true, "\(unasked)")
 
             let folder = try TemporaryFolder("uncounted")
             defer { folder.remove() }

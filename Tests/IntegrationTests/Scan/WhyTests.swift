@@ -28,10 +28,11 @@ extension RealClusters {
                 #expect(healthy.exit == 2 && !before.values.contains("confirmed"), "\(healthy.text)")
                 #expect(before["seed-down"] == "ruled_out" && before["application-network"] == "open")
                 let scan = try await cluster.doctor("scan", seed, "--no-host")
-                #expect(scan.output.hasSuffix("rcdoctor why \"ITS MESSAGE\" HOST:PORT\n"), "\(scan.text)")
+                #expect(scan.output.hasSuffix("rcdoctor why \"ERROR MESSAGE\" HOST:PORT\n"), "\(scan.text)")
 
                 let rights = try await cluster.doctor("scan", seed, "--as-user", "app", "--library", "glide")
-                #expect(rights.exit == 1 && rights.output.contains("user app may not run PING"), "\(rights.text)")
+                let denial = "User app lacks permission to run PING"
+                #expect(rights.exit == 1 && rights.output.contains(denial), "\(rights.text)")
 
                 // One refusal is far below the threshold of a scan.
                 try cluster.members[0].execute("ACL", "SETUSER", "app", "-cluster|slots")
@@ -124,7 +125,10 @@ extension RealClusters {
                 let scan = try await cluster.doctor("scan", cluster.names[0], "--save", file)
                 #expect(scan.output.contains("network/own-address-unknown"), "\(scan.text)")
                 let why = try await cluster.doctor("why", "Can't communicate with any node in the cluster", file)
-                #expect(why.exit == 1 && why.output.contains("CONFIRMED The slot map has no host"), "\(why.text)")
+                #expect(
+                    why.exit == 1 && why.output.contains("CONFIRMED The address of a node is missing"),
+                    "\(why.text)"
+                )
                 #expect(why.output.contains("CONFIG SET cluster-announce-ip 127.0.0.1"))
             }
         }
@@ -149,8 +153,8 @@ extension RealClusters {
                     #expect(stats.contains("total_connections_received:1\r"), "\(stats)")
 
                     let unknown = try await cluster.doctor("why", "hunter2 has left", "\(server.endpoint)")
-                    #expect(unknown.exit == 2 && unknown.errors.contains("A plain scan follows"), "\(unknown.text)")
-                    #expect(unknown.output.contains("1 of 1 node answered") && !unknown.text.contains("hunter2"))
+                    #expect(unknown.exit == 2 && unknown.errors.contains("Running a scan instead"), "\(unknown.text)")
+                    #expect(unknown.output.contains("1 of 1 node responded") && !unknown.text.contains("hunter2"))
                 }
             }
         }
@@ -163,7 +167,7 @@ extension RealClusters {
             let moved = try await folder.doctor(["why", trace])
             #expect(moved.exit == 2 && moved.output.contains("lettuce: RedisClusterClient"), "\(moved.text)")
             let word = try await folder.doctor(["explain", "masterauth", "--lang", "zh"])
-            #expect(word.exit == 0 && word.output.contains("从节点无法登录主节点"), "\(word.text)")
+            #expect(word.exit == 0 && word.output.contains("从节点无法通过主节点的认证"), "\(word.text)")
             #expect(try await folder.doctor(["explain", "masterauth-mising"]).exit == 64)
         }
     }

@@ -96,7 +96,7 @@ import Testing
         let page = visibleText(try HTMLReport(report).text)
         for word in [
             "Findings", "Nodes", "Slots", "Rules", "Impact", "Evidence", "Search", "Expand all", "Copy", "Shard",
-            "What to do", "examined", "master on", "replica on", "Who sees",
+            "What to do", "examined", "master on", "replica on", "Gossip views",
         ] {
             #expect(!page.contains(word), "\(word)")
         }

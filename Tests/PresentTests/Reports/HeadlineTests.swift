@@ -26,12 +26,12 @@ import Testing
 
     @Test("it names the effect that a rule proves, but none for a warning")
     func effects() throws {
-        #expect(try report([]).headline(.english) == "All slots are served, and no problem was found.")
+        #expect(try report([]).headline(.english) == "All slots are served. No problems found.")
         let full = try report([rule(.critical, effect: .writesFail)])
-        #expect(full.headline(.english) == "Writes to 127.0.0.1:9001 fail: a node is full.")
-        #expect(full.headline(.chinese).hasPrefix("写入 127.0.0.1:9001 失败："))
+        #expect(full.headline(.english) == "Writes to 127.0.0.1:9001 fail. Root cause: A node is full.")
+        #expect(full.headline(.chinese).hasPrefix("写入 127.0.0.1:9001 失败。根本原因："))
         let mild = try report([rule(.warning, effect: .writesFail)])
-        #expect(mild.headline(.english) == "All slots are served, but a node is full (127.0.0.1:9001).")
+        #expect(mild.headline(.english) == "All slots are served. Problem: A node is full (127.0.0.1:9001).")
     }
 
     @Test("slots that are down count, though the nodes say ok and no rule is left to report them")
@@ -46,7 +46,7 @@ import Testing
         let locked = try report([], changing: "UPDATE node SET state = 'no_password' WHERE node <= '127.0.0.1:9003'")
         #expect(locked.headline(.english).hasPrefix("The effect on clients is not known"))
         let text = TerminalReport(locked, style: TerminalStyle(color: false, unicode: true, width: 80)).text
-        #expect(text.contains("6 of 6 nodes answered, 3 with NOAUTH"), "\(text)")
+        #expect(text.contains("6 of 6 nodes responded, 3 with NOAUTH"), "\(text)")
     }
 }
 
@@ -68,6 +68,6 @@ import Testing
     @Test("steps that interrupt clients are shown for one node at a time")
     mutating func disruptive() {
         for index in advice.indices { advice[index][0].risk = .disruptive }
-        #expect(merged.count == 1 && !merged[0].contains("start 2") && merged[0].hasSuffix("(1 left)."))
+        #expect(merged.count == 1 && !merged[0].contains("start 2") && merged[0].hasSuffix("(1 more to repair)."))
     }
 }

@@ -83,7 +83,7 @@ import Testing
 
     @Test("a description never shows the bytes")
     func description() {
-        #expect(RESPError(.lineEndMissing, at: 7).description == "byte 7: no line end after the announced length")
+        #expect(RESPError(.lineEndMissing, at: 7).description == "byte 7: missing CRLF after the declared length")
         #expect(RESPError(.unknownType(0), at: 0).description == "byte 0: the byte 0x00 does not start a RESP value")
     }
 }

@@ -47,8 +47,7 @@ struct ApplyRun {
             Output.result(
                 language.localized(
                     """
-                      Problems that need a destructive step are left out; \(rest.steps.count) of the steps \
-                    remain.\n\n
+                      Skipping the problems that need a destructive step. Steps remaining: \(rest.steps.count).\n\n
                     """
                 )
             )
@@ -99,14 +98,14 @@ struct ApplyRun {
                 replan: confirmation.yes ? replan : nil,
                 report: report
             ) {
-                Output.result(language.localized("\n  What is left, or has come up meanwhile:\n\n"))
+                Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
             }
         }
         confirmed += plan.steps
         let after = try await RepairLoop.awaitElections(after: nil) { [scanner] in try await scanner.examine(seeds) }
         // An operator at a prompt is asked again for each further round.
         if later != nil, !confirmation.yes, let further = replan?(after).remainder(after: confirmed, in: after) {
-            Output.result(language.localized("\n  What is left, or has come up meanwhile:\n\n"))
+            Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
             Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)
             return try await apply(further, in: after, seeds: seeds)
         }
@@ -197,7 +196,7 @@ struct ApplyRun {
         if let option = journals.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             let repeated = examination.command(adding: options.arguments)
-            let text = language.localized("If you accept what the failed step above describes, finish the repair:")
+            let text = language.localized("If you accept the consequences described above, finish the repair:")
             show(NextStep(text, command: "\(resume?.command ?? repeated) \(option)"), labels: labels)
         } else {
             showAdvice(journals.failed, in: examination)
@@ -214,7 +213,7 @@ struct ApplyRun {
         }
         if step.command != nil {
             step.text = language.sentences([
-                language.localized("First correct the error of the failed step above."), step.text,
+                language.localized("First resolve the error that the failed step reported."), step.text,
             ])
         }
         return step
@@ -262,11 +261,17 @@ struct ApplyRun {
             let sentence =
                 missing.map {
                     language.localized(
-                        "The saved copy of \(node) has \($0, "key") that no master has. Unless clients have deleted them:"
+                        """
+                        The backup of \(node) contains \($0, "key") that no master has. Unless clients deleted that \
+                        data on purpose, restore it:
+                        """
                     )
                 }
                 ?? language.localized(
-                    "The saved copy of \(node) may have keys that no master has. To compare, run this where it is stored:"
+                    """
+                    The backup of \(node) may contain keys that no master has. To compare, run this on the host that \
+                    stores the backup:
+                    """
                 )
             let step = NextStep(sentence, command: StepText.restoreCommand(for: copy, target: target))
             if missing != nil { restore = restore ?? step }
@@ -291,7 +296,7 @@ struct ApplyRun {
         {
             reports.customOutput = { _ in
                 let headline = language.localized(
-                    "The servers are healthy now, but some keys are only in a saved copy.\n"
+                    "The servers are healthy now, but some keys exist only in a backup.\n"
                 )
                 return Data((headline + restore.text(style, labels: after.diagnosis.labels)).utf8)
             }
@@ -305,7 +310,8 @@ struct ApplyRun {
         if let left, !left.steps.isEmpty {
             let text = PlanText(left, of: after, style: style, for: .offer, rules: scanner.book.rules)
             Output.result(
-                language.localized("These steps may lose data, so they are yours to decide.") + "\n\(text.steps)\n"
+                language.localized("These steps may lose data, so they require separate confirmation.")
+                    + "\n\(text.steps)\n"
             )
         }
         reports.lastStep = reminder.restore

@@ -28,7 +28,7 @@ struct FileFixRun {
         }
         guard apply, !plan.steps.isEmpty else {
             if !plan.isEmpty { throw ExitCode(ExitStatus.findings.rawValue) }
-            let gap = language.localized("Some files could not be examined; rcdoctor scan lists them.")
+            let gap = language.localized("Some files could not be examined. rcdoctor scan lists them.")
             if !examination.diagnosis.isComplete { Output.error(gap) }
             return
         }
@@ -65,7 +65,7 @@ struct FileFixRun {
             throw ExitCode(ExitStatus.findings.rawValue)
         }
         Output.result(
-            language.localized("\n  No edits are left. The nodes read the files at their next start.\n")
+            language.localized("\n  No edits are left. The changes take effect when the nodes next start.\n")
         )
     }
 
@@ -90,7 +90,7 @@ struct FileFixRun {
             // The edit itself overwrites nothing; the next start may.
             let warning =
                 planned.risk == .destructive
-                ? planned.copies.map { $0 + language.localized(" Copy it first.") }
+                ? planned.copies.map { $0 + language.localized(" Make a backup first.") }
                 : nil
             let lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
             for (label, detail) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {
@@ -101,11 +101,11 @@ struct FileFixRun {
         guard !plan.steps.isEmpty else { return text }
         let files = language.localized("\(Set(plan.steps.map(\.edit?.file)).count, "file")")
         let edits = language.localized("\(plan.steps.count, "edit")")
-        let total = language.localized("\(edits) in \(files), each with a backup beside it")
+        let total = language.localized("\(edits) in \(files). Each file is backed up in its directory.")
         return text + "\n  \(total)\n" + (isOffer ? offer(of: plan, for: targets) : "\n")
     }
 
     private func offer(of plan: RepairPlan, for targets: [String]) -> String {
-        "  \(language.localized("run it:"))  \(plan.applyCommand(for: targets))\n"
+        "  \(language.localized("to apply:"))  \(plan.applyCommand(for: targets))\n"
     }
 }

@@ -17,40 +17,40 @@ import Rules
 struct FixCommand: ReportCommand {
     static let configuration = CommandConfiguration(
         commandName: "fix",
-        abstract: "Show the repair plan for a cluster, or carry it out.",
+        abstract: "Show the repair plan for a cluster, or apply it.",
         discussion: """
-              rcdoctor fix                        the plan for what was shown last
-              rcdoctor fix 10.0.0.11:7000         the plan for this cluster
-              rcdoctor fix --apply                apply it, after confirmation
-              rcdoctor fix ./redis-cluster        edits of config files, with backups
-              rcdoctor fix --ssh                  also starts servers, on their machines
-              rcdoctor fix --only RULE            one rule's part, choices included
-              rcdoctor fix --gone NODE,NODE       restore service without these nodes
+              rcdoctor fix                        dry run for the last scanned target
+              rcdoctor fix 10.0.0.11:7000         dry run for this cluster
+              rcdoctor fix --apply                apply the plan, after confirmation
+              rcdoctor fix ./redis-cluster        plan edits to config files
+              rcdoctor fix --ssh                  also start stopped servers over SSH
+              rcdoctor fix --only RULE            one rule's repair, even if optional
+              rcdoctor fix --gone NODE,NODE       restore service without these lost nodes
               rcdoctor fix --drain HOST           move the master roles off a host
               rcdoctor fix --spread               spread the masters over the hosts
               rcdoctor fix --resume               resume an interrupted repair
               rcdoctor fix --undo                 undo the last repair
-              rcdoctor fix --restore COPY         bring back the keys of a saved copy
-              rcdoctor fix --plan-out plan.json   save the plan, have it reviewed,
-              rcdoctor fix --plan plan.json --apply   and apply exactly that
+              rcdoctor fix --restore BACKUP       restore the keys from a backup
+              rcdoctor fix --plan-out plan.json   save the plan for review
+              rcdoctor fix --plan plan.json --apply   apply exactly the reviewed plan
 
-            Only --apply, --resume, --undo and --restore change anything. Each step
-            is guarded before it runs, checked after it, and written to a journal,
-            from which it can be undone.
+            The default is a dry run. Only --apply, --resume, --undo and --restore make
+            changes. rcdoctor checks the preconditions and the result of each step, and
+            records the step in a journal for --resume and --undo.
 
-            A plan repairs what is broken. What a person may have intended is a
-            choice: it is shown with the command that makes it, --only RULE[=VALUE].
+            If a finding may be intentional, its repair is optional. An optional repair
+            runs only if you select it with --only RULE[=VALUE].
 
-            --yes answers the question for safe and disruptive steps. Steps that may
-            lose data also need --allow destructive and the names of the nodes that
-            they run on. Scripts can use --confirm WORD: yes for a safe plan, the
-            cluster's first address for a disruptive one. A plan that has become
-            riskier is then refused.
+            --yes confirms safe and disruptive steps. For steps that may lose data, you
+            must add --allow destructive and confirm with the addresses of their nodes.
+            Scripts can use --confirm WORD, where WORD is yes for a safe plan and the
+            cluster's first address for a disruptive plan. If the plan has become
+            riskier, WORD no longer matches and nothing is changed.
 
-            Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 nothing
-            to repair in what could be examined. With --apply: 0 fully recovered,
-            1 something is left for you, 3 a step failed or was refused. An open
-            choice gives 1 only if scan does. --drain and --spread repair nothing
+            Exit status: 0 nothing to repair, 1 there is a plan or advice, 2 nothing to
+            repair but the scan was incomplete. With --apply: 0 fully recovered,
+            1 problems remain, 3 a step failed or was refused. An optional repair causes
+            status 1 only if scan would exit with 1. --drain and --spread repair nothing
             else, and exit with 0 once the roles are as requested.
             """
     )
@@ -63,7 +63,7 @@ struct FixCommand: ReportCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "Nodes, a folder of config files, or a snapshot. With --undo or --resume: the journal.",
+            "Nodes, a directory of config files, or a snapshot. With --undo or --resume: the journal.",
             valueName: "target"
         ),
         completion: .file()
@@ -72,7 +72,7 @@ struct FixCommand: ReportCommand {
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Examine this machine if nodes run on it (the default), or leave it out: --no-host."
+        help: "Examine the local host if nodes run on it (default). Disable with --no-host."
     )
     var host = true
 
@@ -82,34 +82,37 @@ struct FixCommand: ReportCommand {
     @Flag(help: "Only show the plan. This is the default.")
     var dryRun = false
 
-    @Flag(help: "Answer yes. Not enough for destructive steps.")
+    @Flag(help: "Skip the confirmation, except for destructive steps.")
     var yes = false
 
     @Option(
         help: ArgumentHelp(
-            "Allow steps that may lose data: destructive.",
+            "Allow steps that may lose data. RISK must be destructive.",
             valueName: "risk"
         ),
         completion: .list(["destructive"])
     )
     var allow: Risk?
 
-    @Option(help: ArgumentHelp("Confirm the plan in a script, see above.", valueName: "word"))
+    @Option(help: ArgumentHelp("Confirm the plan in a script (see above).", valueName: "word"))
     var confirm: String?
 
     @Option(
-        help: ArgumentHelp("Only what this rule found; makes its choices.", valueName: "rule[=value]"),
+        help: ArgumentHelp("Run only this rule's repair, even if it is optional.", valueName: "rule[=value]"),
         completion: Completions.rules
     )
     var only: String?
 
     @Option(
-        help: ArgumentHelp("These nodes (addresses or ids) will not come back with their data.", valueName: "node,…")
+        help: ArgumentHelp(
+            "Treat these nodes (addresses or IDs) and their data as permanently lost.",
+            valueName: "node,…"
+        )
     )
     var gone: String?
 
     @Option(
-        help: ArgumentHelp("With --gone: the replicas that take over, where that is your choice.", valueName: "node,…")
+        help: ArgumentHelp("With --gone: the replicas to promote, if rcdoctor can't choose.", valueName: "node,…")
     )
     var promote: String?
 
@@ -124,7 +127,7 @@ struct FixCommand: ReportCommand {
 
     @Option(
         help: ArgumentHelp(
-            "With --drain or --spread: wait this long for the replicas: 90s, 10m.",
+            "With --drain or --spread: how long to wait for the replicas, such as 90s or 10m.",
             valueName: "duration"
         )
     )
@@ -138,37 +141,39 @@ struct FixCommand: ReportCommand {
 
     @Flag(
         help:
-            "If both sides of an open slot have a key and the values may differ, rename the copy that clients don't read."
+            "If a key may differ between the two nodes of a slot migration, rename the one that clients don't read."
     )
     var keepBoth = false
 
     @Option(
-        help: ArgumentHelp("Bring back the keys and functions of a saved copy.", valueName: "copy"),
+        help: ArgumentHelp("Restore the keys and functions from a backup.", valueName: "backup"),
         completion: .file()
     )
     var restore: String?
 
-    @Option(help: ArgumentHelp("With --restore: the server that loads saved data files.", valueName: "program"))
+    @Option(
+        help: ArgumentHelp("With --restore: the server binary that loads RDB and AOF backups.", valueName: "binary")
+    )
     var server: String?
 
-    @Flag(help: "With --restore: replace keys that have other values now.")
+    @Flag(help: "With --restore: overwrite keys whose values differ from the backup.")
     var replace = false
 
-    @Option(help: ArgumentHelp("With --restore: put such keys beside them, under this prefix.", valueName: "text"))
+    @Option(help: ArgumentHelp("With --restore: restore conflicting keys under this prefix.", valueName: "text"))
     var prefix: String?
 
-    @Option(help: ArgumentHelp("Write the plan to a file. Changes nothing.", valueName: "file"), completion: .file())
+    @Option(help: ArgumentHelp("Write the plan to a file (dry run).", valueName: "file"), completion: .file())
     var planOut: String?
 
     @Option(
-        help: ArgumentHelp("Use this plan, unless the cluster has changed since.", valueName: "file"),
+        help: ArgumentHelp("Use a saved plan. Fails if the cluster has changed.", valueName: "file"),
         completion: .file()
     )
     var plan: String?
 
     /// The modes of the command; each accepts only some of the options.
     private enum Mode: String {
-        case show = "a plan without --apply"
+        case show = "a dry run"
         case apply = "--apply"
         case write = "--plan-out"
         case saved = "--plan"
@@ -223,19 +228,19 @@ struct FixCommand: ReportCommand {
             )
         }
         if mode == .show, try flags.save != nil || !flags.files().isEmpty {
-            throw ValidationError("--save and --report are for the scan after --apply; for one now, use rcdoctor scan")
+            throw ValidationError("--save and --report need --apply. For the current state, use rcdoctor scan")
         }
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
         let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
         if wait != nil, !movesRoles { throw ValidationError("--wait needs --drain or --spread") }
         if goneNodes?.isEmpty == true {
-            throw ValidationError("--gone needs addresses or node ids, separated by commas")
+            throw ValidationError("--gone needs addresses or node IDs, separated by commas")
         }
         if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
-        if prefix?.isEmpty == true { throw ValidationError("--prefix needs a text, such as restored:") }
+        if prefix?.isEmpty == true { throw ValidationError("--prefix needs a value, such as restored:") }
         guard targets.count <= (mode == .saved ? 0 : mode == .resume ? 1 : .max) else {
-            throw ValidationError("\(mode.rawValue) takes its targets from its file; name no nodes")
+            throw ValidationError("\(mode.rawValue) reads the targets from its file. Do not specify nodes.")
         }
     }
 
@@ -266,8 +271,8 @@ struct FixCommand: ReportCommand {
                     .usage,
                     localized:
                         """
-                        fix repairs either files of stopped nodes or a running cluster. Run it twice: \
-                        for \((files.folders + files.files).joined(separator: " ")), and for \
+                        fix can't repair config files and a running cluster in one run. Run it once for \
+                        \((files.folders + files.files).joined(separator: " ")) and once for \
                         \(files.nodes.joined(separator: " ")). Nothing was changed.
                         """
                 )
@@ -287,7 +292,7 @@ struct FixCommand: ReportCommand {
                     .usage,
                     localized:
                         """
-                        \(targets[0]) is a snapshot of a cluster, and only a running one can be \
+                        \(targets[0]) is a snapshot. Only a running cluster can be \
                         repaired: rcdoctor fix HOST:PORT --apply. Nothing was changed.
                         """
                 )
@@ -321,7 +326,7 @@ struct FixCommand: ReportCommand {
                     .fixFailed,
                     localized:
                         """
-                        the facts behind this plan have changed: \(objection). Make a new one with \
+                        the saved plan is out of date: \(objection). Create a new plan with \
                         --plan-out. Nothing was changed.
                         """
                 )
@@ -435,7 +440,7 @@ struct FixCommand: ReportCommand {
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
-        let lead = Language.current.localized("written to \(path); run it:")
+        let lead = Language.current.localized("written to \(path). To apply:")
         let arguments = ["--plan", ShellWord.quoted(path), "--apply"]
         Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
     }
@@ -447,7 +452,7 @@ struct FixCommand: ReportCommand {
         Output.error(
             Language.current.localized(
                 """
-                rcdoctor: an earlier repair of this cluster did not finish; the new plan replaces it.
+                rcdoctor: an earlier repair of this cluster did not finish. The new plan replaces it.
                           To resume it instead: rcdoctor fix --resume \(arguments)
                           To undo it: rcdoctor fix --undo \(arguments)
                 """
@@ -455,7 +460,7 @@ struct FixCommand: ReportCommand {
         )
     }
 
-    private static var rescanPrefix: String { Language.current.localized("examining again: ") }
+    private static var rescanPrefix: String { Language.current.localized("scanning again: ") }
 
     /// Config files, if the targets or the last scan refer to them.
     private func fileTargets() throws -> FileTargets? {
@@ -477,12 +482,15 @@ struct FixCommand: ReportCommand {
         if let scan, !scan.isLive {
             throw CommandError(
                 .usage,
-                localized: "the last scan was of pasted text. Name a running node: rcdoctor fix HOST:PORT"
+                localized: "the last scan read pasted text. Specify a running node: rcdoctor fix HOST:PORT"
             )
         }
         let last = try scan?.title.targets.map { try Target($0).endpoint } ?? []
         guard !last.isEmpty else {
-            throw CommandError(.usage, localized: "there is no last scan. Name a node: rcdoctor fix 127.0.0.1:9001")
+            throw CommandError(
+                .usage,
+                localized: "there is no previous scan. Specify a node: rcdoctor fix 127.0.0.1:9001"
+            )
         }
         Output.progress(Self.rescanPrefix + last.map(\.description).joined(separator: " "))
         return last

@@ -25,14 +25,23 @@ enum JournalFinder {
             throw CommandError(
                 .fixFailed,
                 localized:
-                    "step \(number) of \(journal.path) made the cluster worse, so the repair is not resumed. Make a new plan: \(fix)"
+                    """
+                    step \(number) of \(journal.path) made the cluster worse, so the repair can't be resumed. Create \
+                    a new plan: \(fix)
+                    """
             )
         }
         if state.isUndone {
-            throw CommandError(.fixFailed, localized: "\(journal.path) was undone. Make a new plan: \(fix)")
+            throw CommandError(
+                .fixFailed,
+                localized: "the repair in \(journal.path) was undone. Create a new plan: \(fix)"
+            )
         }
         if state.isFinished {
-            throw CommandError(.fixFailed, localized: "\(journal.path) was completed. There is nothing to resume.")
+            throw CommandError(
+                .fixFailed,
+                localized: "the repair in \(journal.path) was completed. There is nothing to resume."
+            )
         }
         return state
     }
@@ -55,7 +64,7 @@ enum JournalFinder {
                 localized:
                     """
                     there is no journal of an earlier repair in \
-                    \(StateFolder.url()?.path ?? "XDG_STATE_HOME"). Give its path as FILE: rcdoctor fix \
+                    \(StateFolder.url()?.path ?? "XDG_STATE_HOME"). Specify the journal: rcdoctor fix \
                     --resume FILE or --undo FILE
                     """
             )

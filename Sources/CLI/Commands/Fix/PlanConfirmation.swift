@@ -39,8 +39,8 @@ struct PlanConfirmation {
                 .fixFailed,
                 localized:
                     """
-                    this plan has steps that may lose data. To allow them, add --allow destructive, and \
-                    in a script --confirm \(word) as well. Nothing was changed.
+                    this plan has steps that may lose data. To allow them, add --allow destructive. In a script, also \
+                    add --confirm \(word). Nothing was changed.
                     """
             )
         }
@@ -50,7 +50,7 @@ struct PlanConfirmation {
                     .fixFailed,
                     localized:
                         """
-                        --confirm says \(confirm), but this plan is confirmed by \(word). Nothing was \
+                        --confirm \(confirm) does not match this plan, which requires --confirm \(word). Nothing was \
                         changed.
                         """
                 )
@@ -71,10 +71,10 @@ struct PlanConfirmation {
             let hint =
                 word == "yes"
                 ? Language.current.localized("Add --yes.")
-                : Language.current.localized("Add --confirm \(word) once you have read the steps.")
+                : Language.current.localized("Review the steps, then add --confirm \(word).")
             throw CommandError(
                 .fixFailed,
-                localized: "this needs confirmation, but there is no terminal. \(hint) Nothing was changed."
+                localized: "confirmation is required, but there is no terminal. \(hint) Nothing was changed."
             )
         }
         Output.error(question)

@@ -74,7 +74,7 @@ struct PlanText {
 
     static func title(_ name: String, isUnchanged: Bool, style: TerminalStyle) -> String {
         let title = style.localized("Plan for \(name).")
-        let note = isUnchanged ? style.localized("Nothing has been changed.") : ""
+        let note = isUnchanged ? style.localized("Dry run: nothing has been changed.") : ""
         let line = title + (isUnchanged ? style.localized(" ") : "") + note
         guard TerminalText.paragraph(line, indent: 0, width: style.width) != line + "\n" else { return line + "\n" }
         return TerminalText.paragraph(title, indent: 0, width: style.width) + (isUnchanged ? note + "\n" : "")
@@ -103,7 +103,7 @@ struct PlanText {
     var advice: String { Self.advice(plan, for: diagnosis, style: style) }
 
     static func advice(_ plan: RepairPlan, for diagnosis: Diagnosis? = nil, style: TerminalStyle) -> String {
-        var text = style.localized("  not automatic\n")
+        var text = style.localized("  manual steps\n")
         for rule in plan.advice.map(\.rule).withoutDuplicates {
             let advice = plan.advice.filter { $0.rule == rule }.map(\.steps)
             let findings = diagnosis?.findings.filter { $0.rule.id == rule } ?? []
@@ -140,20 +140,23 @@ struct PlanText {
         if let first = passwords.first { lines.append((style.localized("with"), first)) }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
         let saves = step.saves.map {
-            style.localized("rcdoctor first saves the data of \($0.joined(separator: ", ")).")
+            style.localized("rcdoctor first backs up the data of \($0.joined(separator: ", ")).")
         }
         let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
         if !data.isEmpty { lines.append((style.localized("data"), labels.applied(to: data))) }
         for pause in group.pauses {
             let text = style.localized(
-                "Writes to \(labels[pause.node]) are paused for at most \(pause.limitText). The step fails if it needs longer."
+                """
+                Writes to \(labels[pause.node]) are paused for at most \(pause.limitText). The step fails if it takes \
+                longer.
+                """
             )
             lines.append((style.localized("note\(hint: "label")"), text))
         }
         if let undo = step.undo?.argv {
             let byHand =
                 undo.needsPassword
-                ? style.localized(" (by hand: the journal holds no passwords)") : ""
+                ? style.localized(" (run manually, because the journal stores no passwords)") : ""
             lines.append((style.localized("undo"), StepText.shortened(undo) + byHand))
         }
         let pad = String(repeating: " ", count: max(1, 6 - numbers.count))
@@ -198,7 +201,7 @@ struct PlanText {
             case .apply: "\n"
             case .offer: confirmation
             case .snapshot:
-                style.localized("  this is a snapshot; on the cluster itself:  rcdoctor fix HOST:PORT --apply\n")
+                style.localized("  this is a snapshot. To repair the cluster:  rcdoctor fix HOST:PORT --apply\n")
             }
         return "\n  \(total)\n" + run
     }

@@ -16,7 +16,8 @@ struct RepairSession {
         guard let state = StateFolder.url() else {
             throw CommandError(
                 .fixFailed,
-                localized: "neither XDG_STATE_HOME nor HOME is set, so no journal can be kept. Nothing was changed."
+                localized:
+                    "neither XDG_STATE_HOME nor HOME is set, so the journal can't be written. Nothing was changed."
             )
         }
         return state
@@ -35,11 +36,14 @@ struct RepairSession {
         throw CommandError(
             .fixFailed,
             localized:
-                "the servers have changed since this was shown. \(change) Run the command again. Nothing was changed."
+                """
+                the servers have changed since the plan was shown. \(change) Run the command again. Nothing was \
+                changed.
+                """
         )
     }
 
-    /// Runs the work with this machine's lock and the cluster's; releases both afterwards.
+    /// Runs the work with the host lock and the cluster lock; releases both afterwards.
     ///
     /// Ctrl-C cancels the work, which lets the current step finish, so that nothing stays half done.
     func withLocks(for examination: Examination, work: @escaping @Sendable () async throws -> Bool) async throws -> Bool
@@ -87,7 +91,7 @@ extension ClusterIdentity {
             .fixFailed,
             localized:
                 """
-                \(path) was made for other nodes than those that run at \(name) now. Make a new plan: \
+                \(path) was not created for the nodes that now run at \(name). Create a new plan: \
                 \(command). Nothing was changed.
                 """
         )

@@ -42,7 +42,9 @@ struct RestoreRun {
     private func examine(_ named: [Endpoint], for file: CopyFile) async throws -> Examination {
         if file.origin == nil {
             Output.error(
-                language.localized("rcdoctor: \(path) was saved by 1.0.0, without an end mark: it may be cut short.")
+                language.localized(
+                    "rcdoctor: \(path) may be truncated. Backups from rcdoctor 1.0.0 have no end marker to verify."
+                )
             )
         }
         let examining = ExaminationRun(access: access)
@@ -56,7 +58,7 @@ struct RestoreRun {
             .usage,
             localized:
                 """
-                nothing shows which running nodes \(path) came from. Name the target: \(command). \
+                can't determine which running nodes \(path) came from. Specify the target: \(command). \
                 Nothing was changed.
                 """
         )
@@ -69,14 +71,16 @@ struct RestoreRun {
         Output.result(
             language.localized(
                 """
-                Compared with \(name): \(planned.missing) missing, \(planned.equal) equal, \(different) \
-                different, \(planned.expired) expired.\n
+                Keys in the backup, compared with \(name): \(planned.missing) missing, \(planned.equal) equal, \
+                \(different) different, \(planned.expired) expired.\n
                 """
             )
         )
         if planned.expiringSooner > 0 {
             Output.result(
-                language.localized("Equal, but to get back the later expiry of the copy: \(planned.expiringSooner).\n")
+                language.localized(
+                    "The longer TTL of \(planned.expiringSooner, "key") will be restored from the backup.\n"
+                )
             )
         }
         let replaces = conflict == .replace && planned.different > 0
@@ -96,7 +100,7 @@ struct RestoreRun {
         if let later, !restore.hasSameSlotOwners(as: later) {
             throw CommandError(
                 .fixFailed,
-                localized: "other masters serve these keys by now. Run the command again. Nothing was changed."
+                localized: "the keys have moved to other masters. Run the command again. Nothing was changed."
             )
         }
         let folder = try RepairSession.stateFolder().appending(path: "journals")
@@ -126,7 +130,7 @@ struct RestoreRun {
             if done.skipped > 0 {
                 Output.result(
                     language.localized(
-                        "Left as they are, because they have changed since the comparison: \(done.skipped).\n"
+                        "Skipped \(done.skipped, "key") that changed after the comparison.\n"
                     )
                 )
             }
@@ -150,11 +154,11 @@ struct RestoreRun {
             TerminalText.clean(
                 language.localized(
                     """
-                    Not restored, because other values have these names now: \(tally.different). To put them \
-                    beside those:\n
+                    Skipped \(tally.different, "key") whose current value differs from the backup. To restore under a \
+                    prefix:\n
                     """
                 ) + "\(command) --prefix \(conflict == .keep ? "restored:" : "OTHER-PREFIX")\n"
-                    + language.localized("To replace those, which are saved first:\n")
+                    + language.localized("To back up and then overwrite the current values:\n")
                     + "\(command) --replace --allow destructive\n"
             )
         )

@@ -68,10 +68,10 @@ enum StepText {
             let command = restoreCommand(for: copy, target: target)
             return TerminalText.clean(
                 "  \(number)     \(labels[copy.node])   "
-                    + language.localized("its copy is saved (\(size))") + "\n       "
+                    + language.localized("backup saved (\(size))") + "\n       "
                     + (copy.keys == nil
-                        ? language.localized("to bring its keys back, on its machine:")
-                        : language.localized("to bring its keys back:")) + "\n         \(command)\n"
+                        ? language.localized("to restore the keys, run on the node's host:")
+                        : language.localized("to restore the keys:")) + "\n         \(command)\n"
             )
         case .progress(let number, let step, let message):
             return TerminalText.clean("  \(number)     \(labels[step.node])   \(message)\n")

@@ -74,11 +74,11 @@ struct UndoRun {
         guard complete else {
             throw CommandError(
                 .fixFailed,
-                localized: "the undo is incomplete. Deal with the steps marked 'left', then run it again."
+                localized: "the undo is incomplete. Resolve the steps marked 'failed', then run the undo again."
             )
         }
         Output.result(
-            Self.language.localized("\nUndone. The problems that were repaired may be back:")
+            Self.language.localized("\nUndone. The original problems may have returned. To check:")
                 + "  \(access.commandLine.command("scan", arguments: [name]))\n"
         )
     }
@@ -88,7 +88,7 @@ struct UndoRun {
     }
 
     private static func mark(isDone: Bool) -> String {
-        isDone ? language.localized("done") : language.localized("left")
+        isDone ? language.localized("done") : language.localized("failed")
     }
 
     private static func nodes(_ step: UndoStep, labels: NodeLabels) -> String {

@@ -4,7 +4,7 @@ import ArgumentParser
 struct ManualCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "manual",
-        abstract: "Print the manual page, as man(7).",
+        abstract: "Print the manual page in man(7) format.",
         discussion: """
               rcdoctor manual > /usr/local/share/man/man1/rcdoctor.1
             """,

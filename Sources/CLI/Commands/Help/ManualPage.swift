@@ -41,7 +41,7 @@ struct ManualPage {
         let groups = Self.shared.filter { title in arguments.contains { $0.sectionTitle == title } }
         if !groups.isEmpty {
             let names = groups.map { "\($0.uppercased()) OPTIONS" }.joined(separator: ", ")
-            text += ".PP\n" + Roff.filled("It also takes the options under \(names).") + "\n"
+            text += ".PP\n" + Roff.filled("This command also accepts the options under \(names).") + "\n"
         }
         for child in visible(command.subcommands) { text += section(child, path: "\(path) \(child.commandName)") }
         return text
@@ -92,19 +92,19 @@ struct ManualPage {
         .SH "EXIT STATUS"
         .TP
         \\fB0\\fR
-        Nothing at or above \\fB\\-\\-fail\\-on\\fR; after a repair, the cluster is healthy.
+        No findings at or above \\fB\\-\\-fail\\-on\\fR; after a repair, the cluster is healthy.
         .TP
         \\fB1\\fR
-        Findings; or there is a plan, advice or a difference.
+        There are findings, a plan, advice or differences.
         .TP
         \\fB2\\fR
-        Not everything could be examined, and nothing was found.
+        No problems were found, but the scan was incomplete.
         .TP
         \\fB3\\fR
-        A step of a repair failed or was refused.
+        A repair step failed or was refused.
         .TP
         \\fB64\\fR, \\fB66\\fR, \\fB69\\fR, \\fB70\\fR, \\fB77\\fR, \\fB130\\fR
-        A wrong command line; unreadable input; no target reachable;
+        Invalid command line; unreadable input; no target reachable;
         an internal error; a wrong password; interrupted.
         .SH ENVIRONMENT
         .TP
@@ -115,17 +115,17 @@ struct ManualPage {
         Colour and width of the report.
         .TP
         \\fBLC_ALL\\fR, \\fBLC_MESSAGES\\fR, \\fBLC_CTYPE\\fR, \\fBLANG\\fR
-        Its language (English or Chinese) and its characters.
+        Language (English or Chinese) and character set of the report.
         .TP
         \\fBXDG_STATE_HOME\\fR, \\fBXDG_CONFIG_HOME\\fR
-        Where scans are stored, and where settings are looked for.
+        Base directories for stored scans and for settings.
         .SH FILES
         .TP
         \\fI.rcdoctor.yaml\\fR, \\fI$XDG_CONFIG_HOME/rcdoctor/config.yaml\\fR
-        Settings: mutes, severities, parameters, further rules.
+        Settings: muted findings, severities, parameters, additional rules.
         .TP
         \\fI$XDG_STATE_HOME/rcdoctor\\fR
-        Snapshots of the last scans and journals of repairs; no passwords.
+        Recent snapshots and repair journals. They contain no passwords.
         .SH "SEE ALSO"
         .BR redis\\-cli (1),
         .BR valkey\\-cli (1)

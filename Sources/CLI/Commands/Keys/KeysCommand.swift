@@ -17,13 +17,13 @@ struct KeysCommand: ResultCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "keys",
-        abstract: "Show what fills the memory: big keys, prefixes, hot keys.",
+        abstract: "Show big keys, hot keys and memory usage by prefix.",
         discussion: """
               rcdoctor keys 10.0.0.11:7000                  all shards, all databases
               rcdoctor keys 10.0.0.11:7000 --sample 100000  quicker, with estimates
               rcdoctor keys dump.rdb --report html=keys.html
 
-            Reads from replicas that are in sync, and sends no command that blocks.
+            Reads from replicas that are in sync, and sends no blocking commands.
             Ctrl-C shows what was read so far. The result contains key names.
 
             Exit status: 0 complete, 2 something could not be read, 66 unreadable
@@ -34,16 +34,16 @@ struct KeysCommand: ResultCommand {
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
 
-    @Option(help: ArgumentHelp("Length of each list.", valueName: "n"))
+    @Option(help: ArgumentHelp("Number of entries in each list.", valueName: "n"))
     var top = KeyOptions().top
 
     @Option(help: ArgumentHelp("Use at most this share of each server's time.", valueName: "percent"))
     var maxLoad = KeyOptions().maxLoad
 
-    @Option(help: ArgumentHelp("Measure only about this many keys, and estimate the sums.", valueName: "n"))
+    @Option(help: ArgumentHelp("Sample about this many keys and estimate the totals.", valueName: "n"))
     var sample: Int?
 
-    @Flag(help: "Leave out key names, prefixes and hash tags.")
+    @Flag(help: "Omit key names, prefixes and hash tags.")
     var noNames = false
 
     @OptionGroup var output: OutputFlags<Format>
@@ -61,7 +61,7 @@ struct KeysCommand: ResultCommand {
     @OptionGroup var languageFlags: LanguageFlags
 
     @Argument(
-        help: ArgumentHelp("A node; or RDB files, the folder of an AOF, - for standard input.", valueName: "target"),
+        help: ArgumentHelp("A node, RDB files, an AOF directory, or - for standard input.", valueName: "target"),
         completion: .file()
     )
     var targets: [String] = []
@@ -99,7 +99,10 @@ struct KeysCommand: ResultCommand {
             hasFiles ? [] : try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         let seeds = hasFiles || targets.isEmpty ? nodes : try connection.endpoints(targets)
         guard hasFiles || !seeds.isEmpty else {
-            throw CommandError(.usage, "name a node or a file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb")
+            throw CommandError(
+                .usage,
+                "specify a node or file: rcdoctor keys 127.0.0.1:9001, or rcdoctor keys dump.rdb"
+            )
         }
         let line = ProgressLine()
         defer { line.end() }
@@ -109,7 +112,7 @@ struct KeysCommand: ResultCommand {
         if !noNames {
             options.preview = { prefixes, bytes in
                 let parts = prefixes.map {
-                    "\($0.label.description.prefix(24)) ~\($0.totals.bytes.times(100) / max(1, bytes)) %"
+                    "\($0.label.description.prefix(24)) ~\($0.totals.bytes.times(100) / max(1, bytes))%"
                 }
                 shares.withLock { $0 = parts.map { "  " + $0 }.joined() }
             }

@@ -30,9 +30,9 @@ enum KeysRun {
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
             for node in sample.nodes { report.pods[node.name] = access.containers?.container(of: node)?.name }
         } else if files.count < targets.count {
-            throw CommandError(.usage, "\(files[0]) is a file, and other targets are not: name either nodes or files")
+            throw CommandError(.usage, "\(files[0]) is a file, but other targets are not. Specify nodes or files.")
         } else if options.sample != nil {
-            throw CommandError(.usage, "--sample is for running servers: a file has to be read in full anyway")
+            throw CommandError(.usage, "--sample applies only to running servers. Files are always read in full.")
         } else {
             do {
                 report = try DumpCollector.collect(files, options: options)

@@ -5,7 +5,7 @@ import Lab
 struct LabBreak: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "break",
-        abstract: "Inject a fault. rcdoctor lab list names them all.",
+        abstract: "Inject a fault. See rcdoctor lab list for the names.",
         discussion: """
               rcdoctor lab break masterauth-missing
             """
@@ -16,7 +16,7 @@ struct LabBreak: AsyncParsableCommand {
     @Argument(help: "Name of the fault, for example masterauth-missing.", completion: Completions.faults)
     var fault: String
 
-    @Option(help: ArgumentHelp("The host to break, in a lab of hosts (default: 2).", valueName: "number"))
+    @Option(help: ArgumentHelp("The host to break in a multi-host lab (default: 2).", valueName: "number"))
     var host: Int?
 
     func run() async throws {

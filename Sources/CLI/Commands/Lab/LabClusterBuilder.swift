@@ -30,7 +30,9 @@ struct LabClusterBuilder {
         let complete = try await repair.run(plan, from: examination, replan: nil) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
         }
-        guard complete else { throw ClusterCreationError("the cluster was not formed; its journal is \(journal.path)") }
+        guard complete else {
+            throw ClusterCreationError("the cluster was not created. See the journal \(journal.path)")
+        }
         try? FileManager.default.removeItem(at: folder)
     }
 }

@@ -9,15 +9,15 @@ struct LabCommand: AsyncParsableCommand {
               rcdoctor lab up                        start six servers, form a cluster
               rcdoctor lab list                      list the faults to practise on
               rcdoctor lab break masterauth-missing  inject one of them
-              export REDISCLI_AUTH=tutorial          this one sets a password
-              rcdoctor scan 127.0.0.1:9001           find out what is wrong
+              export REDISCLI_AUTH=tutorial          this fault sets a password
+              rcdoctor scan 127.0.0.1:9001           diagnose the fault
               rcdoctor fix --apply                   repair it
               rcdoctor lab down                      stop the servers, remove their files
               rcdoctor lab up --sentinel             a master, two replicas, three Sentinels
 
-            The servers are real: three masters with a replica each on 127.0.0.1:9001 to
-            9006. They listen on this machine only. They need redis-server or valkey-server
-            (apt-get install redis-server).
+            The lab runs three masters with one replica each on 127.0.0.1:9001 to 9006.
+            The servers accept only local connections. The lab requires redis-server or
+            valkey-server (apt-get install redis-server).
             """,
         subcommands: [
             LabUp.self, LabStatus.self, LabList.self, LabBreak.self, LabHeal.self, LabWrite.self, LabVerify.self,

@@ -21,7 +21,7 @@ enum LabConsole {
     private static func message(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
-        return "\(error).\(hint) rcdoctor lab list names all \(known.count)."
+        return "\(error).\(hint) rcdoctor lab list shows all \(known.count) faults."
     }
 
     /// What to type next; the lab's password is not a secret.
@@ -29,11 +29,11 @@ enum LabConsole {
         // A fault may have stopped the first server.
         let living = await lab.status().first { $0.condition == .answers }?.port ?? lab.ports.all[0]
         let login = lab.requiresPassword ? "REDISCLI_AUTH=\(LabPassword.usual.reveal()) " : ""
-        return "look at it with: \(login)rcdoctor scan 127.0.0.1:\(living)"
+        return "to scan the lab: \(login)rcdoctor scan 127.0.0.1:\(living)"
     }
 
     static func hint(_ hosts: LabHosts) -> String {
-        "look at it with: REDISCLI_AUTH=\(LabPassword.usual.reveal()) rcdoctor scan \(hosts.endpoints[0]) --ssh "
+        "to scan the lab: REDISCLI_AUTH=\(LabPassword.usual.reveal()) rcdoctor scan \(hosts.endpoints[0]) --ssh "
             + "--ssh-config \(hosts.sshConfig)"
     }
 

@@ -10,19 +10,19 @@ struct LabDown: AsyncParsableCommand {
 
     @OptionGroup var lab: LabOptions
 
-    @Flag(help: "Keep the folder, so that lab up continues with the same data.")
+    @Flag(help: "Keep the directory, so that lab up continues with the same data.")
     var keep = false
 
     func run() async throws {
         try await LabConsole.run {
             if let hosts = try LabHosts.open(lab.folder) {
                 try await hosts.down()
-                return Output.line("ended \(hosts.endpoints.count) machines, removed \(lab.folder.path)")
+                return Output.line("stopped \(hosts.endpoints.count) hosts, removed \(lab.folder.path)")
             }
             let lab = try lab.open()
             let ended = try await lab.down(keepFolder: keep)
             let servers = ended == 1 ? "1 server" : "\(ended) servers"
-            Output.line("ended \(servers), \(keep ? "kept" : "removed") \(lab.folder.path)")
+            Output.line("stopped \(servers), \(keep ? "kept" : "removed") \(lab.folder.path)")
         }
     }
 }

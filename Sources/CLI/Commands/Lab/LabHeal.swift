@@ -5,9 +5,9 @@ import Lab
 struct LabHeal: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "heal",
-        abstract: "Undo a fault from outside: settings, load, stopped and frozen servers.",
+        abstract: "Undo injected settings and load, and start or unfreeze servers.",
         discussion: """
-            Use rcdoctor fix for anything still wrong inside the cluster.
+            Use rcdoctor fix for any problems that remain in the cluster.
             """
     )
 
@@ -22,7 +22,7 @@ struct LabHeal: AsyncParsableCommand {
             for port in start.resumed { Output.line("127.0.0.1:\(port)  resumed (kill -CONT)") }
             for port in start.started { Output.line("127.0.0.1:\(port)  started") }
             if start.resumed.isEmpty, start.started.isEmpty, lines.isEmpty {
-                Output.line("all six servers run; for the rest: rcdoctor fix")
+                Output.line("all six servers are running. For any remaining problems: rcdoctor fix")
             }
         }
     }

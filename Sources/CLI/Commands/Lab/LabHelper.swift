@@ -6,7 +6,7 @@ import Lab
 struct LabHelper: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "helper",
-        abstract: "Carry out a task of a fault.",
+        abstract: "Run a background task for a fault.",
         shouldDisplay: false
     )
 

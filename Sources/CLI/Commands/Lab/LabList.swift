@@ -10,7 +10,7 @@ struct LabList: AsyncParsableCommand {
 
     func run() async throws {
         Output.line(LabConsole.table(LabFaults.all.map { [$0.name, $0.summary] }))
-        Output.line("\nIn a lab of machines (rcdoctor lab up --hosts 6):\n")
+        Output.line("\nIn a multi-host lab (rcdoctor lab up --hosts 6):\n")
         Output.line(LabConsole.table(HostFault.all.map { [$0.name, $0.summary] }))
     }
 }

@@ -6,8 +6,8 @@ struct LabOptions: ParsableArguments {
     @Option(
         name: .customLong("dir"),
         help: ArgumentHelp(
-            "Folder of the lab (default: $XDG_STATE_HOME/rcdoctor/lab or ~/.local/state/rcdoctor/lab).",
-            valueName: "folder"
+            "Lab directory (default: $XDG_STATE_HOME/rcdoctor/lab or ~/.local/state/rcdoctor/lab).",
+            valueName: "directory"
         ),
         completion: .directory
     )

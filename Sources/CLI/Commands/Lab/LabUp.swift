@@ -8,7 +8,7 @@ struct LabUp: AsyncParsableCommand {
         commandName: "up",
         abstract: "Start a cluster, or a master with replicas.",
         discussion: """
-            A running lab is left alone. If some of its servers are down, these are started.
+            If the lab already exists, only its stopped servers are started.
             """
     )
 
@@ -17,10 +17,10 @@ struct LabUp: AsyncParsableCommand {
     @Option(help: ArgumentHelp("Six client ports (default: 9001-9006).", valueName: "ports"))
     var ports: String?
 
-    @Flag(help: "A master with two replicas instead of a cluster.")
+    @Flag(help: "Start a master with two replicas instead of a cluster.")
     var replicated = false
 
-    @Flag(help: "A master with two replicas, and three Sentinels.")
+    @Flag(help: "Start a master with two replicas, and three Sentinels.")
     var sentinel = false
 
     @Option(
@@ -29,7 +29,7 @@ struct LabUp: AsyncParsableCommand {
     )
     var server: String?
 
-    @Option(help: ArgumentHelp("Instead: this many machines with a server each, as root.", valueName: "number"))
+    @Option(help: ArgumentHelp("Simulate this many hosts, each with a server. Requires root.", valueName: "number"))
     var hosts: Int?
 
     private var kind: LabKind? { sentinel ? .sentinel : replicated ? .replicated : nil }
@@ -52,21 +52,21 @@ struct LabUp: AsyncParsableCommand {
             }
             let isHealthy = isFormed && start.started.isEmpty ? true : try await start.lab.waitUntilHealthy()
             Output.line(summary(start, isFormed: isFormed))
-            if !isHealthy { Output.line("not everything is up; see: rcdoctor lab status") }
+            if !isHealthy { Output.line("the lab is not healthy yet. See: rcdoctor lab status") }
             Output.line(await LabConsole.hint(start.lab))
         }
     }
 
     private func start(_ count: Int) async throws {
-        LabConsole.progress("\(count) machines in \(lab.folder.path)")
+        LabConsole.progress("\(count) hosts in \(lab.folder.path)")
         let hosts = try await LabHosts.start(count, in: lab.folder, server: server)
         LabConsole.progress("forming the cluster")
         try await LabClusterBuilder(nodes: hosts.endpoints, password: LabPassword.usual).form()
         let isHealthy = try await hosts.waitUntilHealthy()
         Output.line(
-            "the lab is up: \(hosts.endpoints[0]) to \(hosts.endpoints[count - 1].host), each a machine with an sshd"
+            "the lab is up: \(hosts.endpoints[0]) to \(hosts.endpoints[count - 1].host), each a host running sshd"
         )
-        if !isHealthy { Output.line("not everything is up after 20 s") }
+        if !isHealthy { Output.line("the lab is not healthy after 20 s") }
         Output.line(LabConsole.hint(hosts))
     }
 
@@ -78,6 +78,6 @@ struct LabUp: AsyncParsableCommand {
         }
         if !isFormed { return "the lab is up: 3 masters, 3 replicas on 127.0.0.1:\(start.lab.ports)" }
         if changed.isEmpty { return "the lab is already running on 127.0.0.1:\(start.lab.ports)" }
-        return "the lab is complete again: started or woke \(changed.map(String.init).joined(separator: ", "))"
+        return "the lab is complete again: started or resumed \(changed.map(String.init).joined(separator: ", "))"
     }
 }

@@ -5,16 +5,16 @@ import Lab
 struct LabVerify: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "verify",
-        abstract: "Read the keys of lab write. Exit status 1 if one is missing."
+        abstract: "Check the keys from lab write. Exit status 1 if any are missing."
     )
 
     @OptionGroup var lab: LabOptions
 
-    @Argument(help: "How many keys, from lab:1 on.")
+    @Argument(help: "Number of keys, starting at lab:1.")
     var count: Int
 
     func validate() throws {
-        guard (1...1_000_000).contains(count) else { throw ValidationError("N is a number from 1 to 1000000.") }
+        guard (1...1_000_000).contains(count) else { throw ValidationError("the count must be from 1 to 1000000.") }
     }
 
     func run() async throws {

@@ -5,16 +5,16 @@ import Lab
 struct LabWrite: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "write",
-        abstract: "Write numbered keys, for lab verify to count later."
+        abstract: "Write numbered keys that lab verify can check later."
     )
 
     @OptionGroup var lab: LabOptions
 
-    @Argument(help: "How many keys, from lab:1 on.")
+    @Argument(help: "Number of keys, starting at lab:1.")
     var count: Int
 
     func validate() throws {
-        guard (1...1_000_000).contains(count) else { throw ValidationError("N is a number from 1 to 1000000.") }
+        guard (1...1_000_000).contains(count) else { throw ValidationError("the count must be from 1 to 1000000.") }
     }
 
     func run() async throws {

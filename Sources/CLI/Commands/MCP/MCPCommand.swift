@@ -4,18 +4,17 @@ import MCP
 struct MCPCommand: AsyncParsableCommand, SourceFlags {
     static let configuration = CommandConfiguration(
         commandName: "mcp",
-        abstract: "Serve read-only tools to an AI assistant, by MCP.",
+        abstract: "Serve read-only tools to an AI assistant over MCP.",
         discussion: """
               rcdoctor mcp 10.0.0.11:7000                   one cluster
-              rcdoctor mcp 10.0.0.11:7000 night.rcd         and a snapshot beside it
+              rcdoctor mcp 10.0.0.11:7000 night.rcd         a cluster and a snapshot
 
-            The assistant starts this command, and talks to it on standard input and
-            output. Each target is a cluster, a snapshot or a folder of its own. The
-            assistant can change nothing, and can name no other address or file.
+            The assistant starts this command and communicates over standard input and
+            output. Each target is a separate cluster, snapshot or directory. The
+            assistant can't make changes or access any other address or file.
 
-            Put the password in REDISCLI_AUTH. Names of keys are shown only with
-            --include-user-data; logs and files of this machine are read only with
-            --host.
+            Put the password in REDISCLI_AUTH. Key names are shown only with
+            --include-user-data. Local logs and files are read only with --host.
             """
     )
 
@@ -36,13 +35,13 @@ struct MCPCommand: AsyncParsableCommand, SourceFlags {
 
     func validate() throws {
         guard targets.isEmpty == containerFlags.isGiven else {
-            throw ValidationError("name what the assistant may examine: either targets, or --kubernetes or --docker")
+            throw ValidationError("specify what the assistant may examine: targets, --kubernetes or --docker")
         }
         guard !connection.askpass, !targets.contains("-") else {
             throw ValidationError("standard input carries the protocol, so neither --askpass nor - can be used")
         }
         guard !privacy.anonymize else {
-            throw ValidationError("--anonymize applies to files. Name a snapshot that scan has anonymized")
+            throw ValidationError("--anonymize applies to files. Specify a snapshot saved with scan --anonymize")
         }
     }
 

@@ -17,7 +17,7 @@ final class MCPTargets: Sendable {
         let name: String
         /// As for `scan`; empty for the containers of a platform.
         let arguments: [String]
-        /// Empty for a file or a folder.
+        /// Empty for a file or a directory.
         let seeds: [Endpoint]
     }
 
@@ -48,7 +48,7 @@ final class MCPTargets: Sendable {
                 guard FileManager.default.isReadableFile(atPath: argument) else {
                     throw CommandError(
                         .unreadableInput,
-                        "cannot read \(argument). Give the full path of a file or folder."
+                        "cannot read \(argument). Specify the full path of a file or directory."
                     )
                 }
                 return Target(name: argument, arguments: [argument], seeds: [])
@@ -79,14 +79,14 @@ final class MCPTargets: Sendable {
     func examine(_ target: Target, book: RuleBook, client: ClientProbe? = nil) async throws -> Examination {
         var sources = try await flags.sources(target.arguments)
         if flags.host != true {
-            // These would read files of this machine, and try its ports and the addresses of earlier scans.
+            // These would read files of this host, and try its ports and the addresses of earlier scans.
             (sources.examinesHost, sources.knownServers, sources.lostNodes) = (false, KnownServers(), LostNodeLocator())
             sources.tools = nil
         }
         if !flags.privacy.includeUserData, try sources.snapshot?.store.containsUserData() == true {
             throw CommandError(
                 .usage,
-                "\(target.name) holds names of keys or clients, so rcdoctor mcp needs --include-user-data."
+                "\(target.name) contains key or client names, so rcdoctor mcp needs --include-user-data."
             )
         }
         sources.client = client

@@ -25,7 +25,7 @@ extension Maintenance {
             )
         )
         return TerminalText.clean(
-            style.localized("No master role is left on \(style.language.names(selection.names)).\n")
+            style.localized("No masters remain on \(style.language.names(selection.names)).\n")
         )
             + next.text(style, labels: examination.diagnosis.labels)
     }

@@ -15,7 +15,7 @@ import Rules
 struct OkToStopCommand: ResultCommand {
     static let configuration = CommandConfiguration(
         commandName: "ok-to-stop",
-        abstract: "Check whether nodes, hosts or pods can be stopped now, together.",
+        abstract: "Check whether nodes, hosts or pods can safely be stopped together.",
         discussion: """
               rcdoctor ok-to-stop 10.0.0.11:7000 10.0.0.12:7001    one node
               rcdoctor ok-to-stop 10.0.0.11:7000 db2 --ssh         all nodes of a host
@@ -24,7 +24,7 @@ struct OkToStopCommand: ResultCommand {
             The answer is yes if all slots stay served without a failover, the
             Sentinel quorum and min-replicas-to-write still hold, no data exists only
             on these nodes, and nothing is known to prevent their restart. If
-            rcdoctor can't tell, the answer is no. Changes nothing. To move the
+            rcdoctor can't tell, the answer is no. The check is read-only. To move the
             master roles away first, use rcdoctor fix --drain.
 
             Exit status: 0 yes, 1 no, 64 a name matches no node,
@@ -36,7 +36,7 @@ struct OkToStopCommand: ResultCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Check again until the answer is yes, for at most this long: 90s, 10m.",
+            "How long to retry until the answer is yes, such as 90s or 10m.",
             valueName: "duration"
         )
     )
@@ -44,13 +44,13 @@ struct OkToStopCommand: ResultCommand {
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Check that the nodes would start again (the default), or don't: --no-restart-check."
+        help: "Check that the nodes can restart (default). Disable with --no-restart-check."
     )
     var restartCheck = true
 
     @Flag(
         inversion: .prefixedNo,
-        help: "Examine this host if nodes run on it (the default), or leave it out: --no-host."
+        help: "Examine the local host if nodes run on it (default). Disable with --no-host."
     )
     var host = true
 
@@ -62,7 +62,7 @@ struct OkToStopCommand: ResultCommand {
 
     @Argument(
         help: ArgumentHelp(
-            "Any node of the cluster, unless an option selects the cluster; then the nodes, hosts or pods to stop.",
+            "Any node of the cluster (omit if an option selects the cluster), followed by what to stop.",
             valueName: "target"
         )
     )
@@ -75,7 +75,7 @@ struct OkToStopCommand: ResultCommand {
         guard !names.isEmpty else {
             throw CommandError(
                 .usage,
-                localized: "name the cluster, then what to stop: rcdoctor ok-to-stop HOST:PORT NODE|HOST|POD"
+                localized: "specify the cluster, then what to stop: rcdoctor ok-to-stop HOST:PORT NODE|HOST|POD"
             )
         }
         var access = try connection.access(target)

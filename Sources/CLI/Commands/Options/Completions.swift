@@ -23,7 +23,7 @@ enum Completions {
         guard arguments.count == 2, arguments[0] == "--generate-completion-script",
             CompletionShell(rawValue: arguments[1]) == .bash
         else { return nil }
-        // bash treats every completion as a file name, and `rules` would become `rules/` beside a folder of that name.
+        // bash treats every completion as a file name, and `rules` would become `rules/` if that directory exists.
         let offer = "# Offer subcommand completions\n"
         return RCDoctor.completionScript(for: .bash)
             .replacing(offer, with: offer + "        compopt +o filenames 2> /dev/null\n")

@@ -68,7 +68,9 @@ extension ConnectionFlags {
         var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
         if tls || parsed?.isTLS == true { options.tls = try tlsContext() }
         if options.tls == nil, cacert ?? cacertdir ?? cert != nil {
-            Output.error("rcdoctor: " + Language.current.localized("the given certificates are used only with --tls."))
+            Output.error(
+                "rcdoctor: " + Language.current.localized("the certificate options are ignored without --tls.")
+            )
         }
         let file = typed == nil ? passwordFile : nil
         let given = try typed ?? file.map { try Self.password(inFile: $0, option: "password-file") }
@@ -90,7 +92,7 @@ extension ConnectionFlags {
         for entry in map where !access.routes.add(entry) {
             throw CommandError(
                 .usage,
-                "--map '\(entry)': write INSIDE=OUTSIDE, both HOST or both HOST:PORT, as in 10.0.0.5:6379=127.0.0.1:7001"
+                "--map '\(entry)': expected HOST=HOST or HOST:PORT=HOST:PORT, such as 10.0.0.5:6379=127.0.0.1:7001"
             )
         }
         for entry in nodePassword {
@@ -139,7 +141,7 @@ extension ConnectionFlags {
         Output.error(
             Language.current.localized(
                 """
-                Warning: a password on the command line can be seen by others on this machine. Set \
+                Warning: a password on the command line is visible to other users of this host. Set \
                 REDISCLI_AUTH instead.
                 """
             )
@@ -168,7 +170,7 @@ extension ConnectionFlags {
     {
         let parts = entry.split(separator: "=", maxSplits: 1)
         guard parts.count == 2, let parsed = parse(parts[0]) else {
-            throw CommandError(.usage, "\(option) expects \(key)=FILE, where FILE holds the password")
+            throw CommandError(.usage, "\(option) expects \(key)=FILE, where FILE contains the password")
         }
         return (parsed, try password(inFile: String(parts[1]), option: option))
     }

@@ -9,7 +9,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(name: .customShort("h"), help: ArgumentHelp("Host of a node.", valueName: "host"))
     var host: String?
 
-    @Option(name: .customShort("p"), help: ArgumentHelp("Port of a node (6379).", valueName: "port"))
+    @Option(name: .customShort("p"), help: ArgumentHelp("Port of a node. Default: 6379.", valueName: "port"))
     var port: Int?
 
     @Option(
@@ -28,7 +28,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(help: ArgumentHelp("User name for AUTH (Redis 6 and later).", valueName: "name"))
     var user: String?
 
-    @Flag(help: "Ask for the password.")
+    @Flag(help: "Prompt for the password.")
     var askpass = false
 
     @Option(help: ArgumentHelp("Read the password from a file.", valueName: "file"), completion: .file())
@@ -49,7 +49,7 @@ struct ConnectionFlags: ParsableArguments {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Password of one node, read from a file. May be repeated.", valueName: "host:port=file")
+        help: ArgumentHelp("Password of one node, read from a file. Repeatable.", valueName: "host:port=file")
     )
     var nodePassword: [String] = []
 
@@ -65,7 +65,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Translate announced addresses: HOST=HOST or HOST:PORT=HOST:PORT. May be repeated.",
+            "Translate announced addresses: HOST=HOST or HOST:PORT=HOST:PORT. Repeatable.",
             valueName: "inside=outside"
         )
     )
@@ -80,13 +80,13 @@ struct ConnectionFlags: ParsableArguments {
     @Option(help: ArgumentHelp("CA certificate.", valueName: "file"), completion: .file())
     var cacert: String?
 
-    @Option(help: ArgumentHelp("Folder of CA certificates.", valueName: "folder"), completion: .directory)
+    @Option(help: ArgumentHelp("Directory of CA certificates.", valueName: "directory"), completion: .directory)
     var cacertdir: String?
 
     @Option(help: ArgumentHelp("Client certificate.", valueName: "file"), completion: .file())
     var cert: String?
 
-    @Option(help: ArgumentHelp("Key of the client certificate.", valueName: "file"), completion: .file())
+    @Option(help: ArgumentHelp("Private key of the client certificate.", valueName: "file"), completion: .file())
     var key: String?
 
     @Flag(help: "Do not verify the server's certificate.")
@@ -102,10 +102,10 @@ struct ConnectionFlags: ParsableArguments {
     @Flag(name: .customShort("6"), help: "IPv6 only.")
     var ipv6 = false
 
-    @Flag(help: "No warning about a password on the command line.")
+    @Flag(help: "Do not warn about a password on the command line.")
     var noAuthWarning = false
 
-    @Option(help: ArgumentHelp("Deadline for each node, in seconds. Default: 3.", valueName: "seconds"))
+    @Option(help: ArgumentHelp("Timeout for each node, in seconds. Default: 3.", valueName: "seconds"))
     var timeout: Double?
 
     @Option(help: ArgumentHelp("Maximum number of concurrent connections.", valueName: "number"))
@@ -113,7 +113,7 @@ struct ConnectionFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Log to standard error what nodes are asked and how they answer: info, debug or trace.",
+            "Log requests and replies to standard error: info, debug or trace.",
             valueName: "level"
         ),
         transform: LogLevel.parse
@@ -122,14 +122,14 @@ struct ConnectionFlags: ParsableArguments {
 
     func validate() throws {
         guard (1...10_000).contains(parallel) else {
-            throw ValidationError("--parallel \(parallel): give a number from 1 to 10000")
+            throw ValidationError("--parallel \(parallel): expected a number from 1 to 10000")
         }
         if let timeout, !(0.1...3600).contains(timeout) {
-            throw ValidationError("--timeout \(timeout): give a time between 0.1 and 3600 seconds")
+            throw ValidationError("--timeout \(timeout): expected a time between 0.1 and 3600 seconds")
         }
         guard !(ipv4 && ipv6) else { throw ValidationError("-4 and -6 can't be combined") }
         guard port.map({ (1...65535).contains($0) }) ?? true else {
-            throw ValidationError("-p \(port ?? 0): a port is a number from 1 to 65535")
+            throw ValidationError("-p \(port ?? 0): expected a port from 1 to 65535")
         }
     }
 }

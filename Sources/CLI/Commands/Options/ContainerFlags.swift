@@ -7,26 +7,29 @@ import ServerConnection
 
 /// Options that find and reach the servers through Kubernetes or Docker.
 struct ContainerFlags: ParsableArguments {
-    @Flag(help: "Find and reach the servers with your kubectl.")
+    @Flag(help: "Discover and connect to the servers with kubectl.")
     var kubernetes = false
 
     @Option(name: [.customShort("n"), .long], help: ArgumentHelp("Namespace of the pods.", valueName: "name"))
     var namespace: String?
 
-    @Option(name: [.customShort("l"), .long], help: ArgumentHelp("Labels of the pods.", valueName: "selector"))
+    @Option(
+        name: [.customShort("l"), .long],
+        help: ArgumentHelp("Label selector for the pods.", valueName: "selector")
+    )
     var selector: String?
 
     @Option(
         defaultAsFlag: "",
         parsing: .next,
         help: ArgumentHelp(
-            "Find and reach the servers with your docker; of one Compose project, if named.",
+            "Discover and connect to the servers with docker, optionally in one Compose project.",
             valueName: "project"
         )
     )
     var docker: String?
 
-    @Option(help: ArgumentHelp("Context of kubectl or docker.", valueName: "name"))
+    @Option(help: ArgumentHelp("The kubectl or docker context.", valueName: "name"))
     var context: String?
 
     var isGiven: Bool { usesKubernetes || docker != nil }
@@ -34,7 +37,7 @@ struct ContainerFlags: ParsableArguments {
     private var usesKubernetes: Bool { kubernetes || Program.isKubectlPlugin && docker == nil }
 
     func validate() throws {
-        guard !kubernetes || docker == nil else { throw ValidationError("give --kubernetes or --docker, not both") }
+        guard !kubernetes || docker == nil else { throw ValidationError("use --kubernetes or --docker, not both") }
         guard usesKubernetes || namespace == nil && selector == nil else {
             throw ValidationError("-n and -l select pods: add --kubernetes")
         }
@@ -95,7 +98,7 @@ struct ContainerFlags: ParsableArguments {
         return set.seeds
     }
 
-    /// Says where the logins are from, and what is missing for them.
+    /// Reports where the credentials come from, and which are missing.
     ///
     /// - Throws: if no server lets us in, and the platform knows of no fault either.
     private static func reportLogins(of set: ContainerSet, arguments: ConnectionArguments) throws {
@@ -106,10 +109,10 @@ struct ContainerFlags: ParsableArguments {
         }
         let language = Language.current
         if let origins = origins(\.certificateOrigin) {
-            Output.error("rcdoctor: " + language.localized("the certificates for TLS are taken from \(origins)"))
+            Output.error("rcdoctor: " + language.localized("using the TLS certificates from \(origins)"))
         }
         if let origins = origins(\.passwordOrigin) {
-            Output.error("rcdoctor: " + language.localized("each server's password is taken from \(origins)"))
+            Output.error("rcdoctor: " + language.localized("using each server's password from \(origins)"))
         }
         let locked = logins.filter { !$0.login.obstacles.isEmpty }
         guard let first = locked.first else { return }
@@ -120,8 +123,11 @@ struct ContainerFlags: ParsableArguments {
         let missing = obstacles.flatMap(\.options).filter { $0 != "--askpass" || !arguments.options.contains($0) }
         let command = [arguments.command("scan")] + missing
         let lines =
-            [language.localized("can't log in to \(names).")] + obstacles.map(\.explanation)
-            + [language.localized("Once you have what is missing, run:"), "  " + command.joined(separator: " ")]
+            [language.localized("can't authenticate to \(names).")] + obstacles.map(\.explanation)
+            + [
+                language.localized("Once you have the missing credentials, run:"),
+                "  " + command.joined(separator: " "),
+            ]
         let message = lines.joined(separator: "\n          ")
         if locked.count == logins.count, logins.allSatisfy(\.container.runsUndisturbed) {
             throw CommandError(first.login.isRefused ? .authentication : .unreachable, message)

@@ -31,7 +31,7 @@ enum FileLimit {
                 .usage,
                 localized:
                     """
-                    The limit of \(limit.rlim_cur) open files leaves no room for connections. Raise it: \
+                    The limit of \(limit.rlim_cur) open files is too low to open connections. Raise it: \
                     ulimit -n \(advised)
                     """
             )

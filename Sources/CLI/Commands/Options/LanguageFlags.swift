@@ -7,7 +7,7 @@ import RuleFormat
 
 /// The language of results, prompts and errors; help and the argument parser's messages are always in English.
 struct LanguageFlags: ParsableArguments {
-    @Option(help: ArgumentHelp("Language of the result: en, zh. Default: that of the locale.", valueName: "language"))
+    @Option(help: ArgumentHelp("Output language: en, zh. Default: from the locale.", valueName: "language"))
     var lang: Language?
 
     var language: Language { lang ?? Language.detect(Environment.variables) }

@@ -12,7 +12,7 @@ enum LogLevel {
 
     static func parse(_ text: String) throws -> Logger.Level {
         guard let level = Logger.Level(rawValue: text) else {
-            throw ValidationError("'\(text)' is not a level. Write info, debug or trace.")
+            throw ValidationError("'\(text)' is not a log level. Use info, debug or trace.")
         }
         return level
     }

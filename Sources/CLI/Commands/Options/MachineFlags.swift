@@ -3,17 +3,17 @@ import ClusterModel
 import MachineAccess
 import Nodes
 
-/// Options for access to the nodes' machines.
+/// Options for access to the nodes' hosts.
 struct MachineFlags: ParsableArguments {
     @Flag(
         help: """
-            Look at each node's machine, too: log, files, limits, kernel. With your own ssh configuration and keys; \
-            installs and changes nothing there.
+            Also examine each node's host (logs, files, limits, kernel), using your SSH configuration and keys. A \
+            scan installs and changes nothing on the hosts.
             """
     )
     var ssh = false
 
-    @Option(help: ArgumentHelp("Log in as this user.", valueName: "user"))
+    @Option(help: ArgumentHelp("SSH user name.", valueName: "user"))
     var sshUser: String?
 
     @Option(help: ArgumentHelp("An alternative ssh config file.", valueName: "file"), completion: .file())
@@ -21,7 +21,7 @@ struct MachineFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Instead of ssh: a program that starts the sh it is given, with {host} and {port} of the node.",
+            "Use this command instead of ssh to run sh on a host. {host} and {port} expand to the node's address.",
             valueName: "command"
         )
     )
@@ -33,17 +33,17 @@ struct MachineFlags: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "The config file of a stopped server, on its host, if rcdoctor does not find it. May be repeated.",
+            "Path of a stopped server's config file on its host, if rcdoctor can't find it. Repeatable.",
             valueName: "host:port=path"
         )
     )
     var serverConfig: [String] = []
 
-    /// Adds machine access, if requested.
+    /// Adds host access, if requested.
     func configure(_ access: inout ClusterAccess) throws {
         if let machines = try transport() {
             guard access.containers == nil else {
-                throw CommandError(.usage, "give only one of --kubernetes, --docker, --ssh and --via")
+                throw CommandError(.usage, "use only one of --kubernetes, --docker, --ssh and --via")
             }
             access.machines = machines
             access.commandLine.shell = machines
@@ -57,7 +57,7 @@ struct MachineFlags: ParsableArguments {
             access.serverConfigs[node.description] = String(parts[1])
             access.commandLine.machineOptions += ["--server-config", ShellWord.quoted(entry)]
         }
-        // A longer node timeout also applies to machines.
+        // A longer node timeout also applies to hosts.
         if let usual = access.machines?.timeout { access.machines?.timeout = max(usual, access.timeout) }
     }
 
@@ -75,18 +75,18 @@ struct MachineFlags: ParsableArguments {
     private func transport() throws -> MachineAccess? {
         if let via {
             guard !ssh, sshUser == nil, sshConfig == nil else {
-                throw CommandError(.usage, "give --ssh or --via, not both")
+                throw CommandError(.usage, "use --ssh or --via, not both")
             }
             guard let arguments = ArgumentSplitter.arguments(in: via), !arguments.isEmpty else {
                 throw CommandError(
                     .usage,
-                    "--via: its quotes don't match. For example: --via 'docker exec -i redis-{port}'"
+                    "--via has unbalanced quotes. A valid example: --via 'docker exec -i redis-{port}'"
                 )
             }
             return MachineAccess(.command(arguments), usesSudo: sudo)
         }
         guard ssh || sshUser != nil || sshConfig != nil else {
-            if sudo { throw CommandError(.usage, "--sudo applies to other machines: add --ssh") }
+            if sudo { throw CommandError(.usage, "--sudo applies to remote hosts: add --ssh") }
             return nil
         }
         return MachineAccess(.ssh(user: sshUser, config: sshConfig), usesSudo: sudo)

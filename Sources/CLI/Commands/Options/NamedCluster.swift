@@ -36,7 +36,7 @@ struct NamedCluster {
             throw CommandError(.usage, "\(path) has no cluster named '\(first)'. Expected one of \(known).")
         }
         guard targets.count == 1 else {
-            throw CommandError(.usage, "\(cluster.name) is a cluster in \(path). Name no other cluster or node.")
+            throw CommandError(.usage, "\(cluster.name) is a cluster in \(path) and must be the only target.")
         }
         return cluster
     }
@@ -68,7 +68,7 @@ struct NamedCluster {
             let directory = URL(fileURLWithPath: file).deletingLastPathComponent().path
             let clusters = try entries.map { try NamedCluster($0, directory: directory) }
             guard !clusters.isEmpty else {
-                throw InputError("write `clusters:` and below it entries with `name` and `nodes`")
+                throw InputError("expected `clusters:` followed by entries with `name` and `nodes`")
             }
             guard Set(clusters.map(\.name)).count == clusters.count else {
                 throw InputError("each cluster needs a unique name")
@@ -84,7 +84,9 @@ struct NamedCluster {
         guard let name = entry["name"] as? String else { throw InputError("each cluster needs a unique name") }
         for (key, value) in entry where key != "nodes" {
             guard Self.keys.contains(key) else {
-                throw InputError("\(name) has '\(key)'. Expected one of \(Self.keys.joined(separator: ", ")).")
+                throw InputError(
+                    "\(name) has the unknown key '\(key)'. Expected one of \(Self.keys.joined(separator: ", "))."
+                )
             }
             guard key == "tls" ? value is Bool : value is String else {
                 throw InputError("`\(key)` of \(name) must be \(key == "tls" ? "true or false" : "a string")")

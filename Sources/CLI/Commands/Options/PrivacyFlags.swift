@@ -2,9 +2,9 @@ import ArgumentParser
 
 /// Which user data a snapshot may contain.
 struct PrivacyFlags: ParsableArguments {
-    @Flag(help: "Store names of keys and clients, too.")
+    @Flag(help: "Also store key names and client names.")
     var includeUserData = false
 
-    @Flag(help: "Replace hosts, addresses, ids, users and paths in all files that are written.")
+    @Flag(help: "Anonymize hosts, addresses, IDs, users and paths in all output files.")
     var anonymize = false
 }

@@ -25,7 +25,7 @@ struct ReportFlags: ParsableArguments {
     var reports: [String] = []
 
     @Option(
-        help: ArgumentHelp("Save a snapshot, for later or elsewhere. It holds no passwords.", valueName: "file.rcd"),
+        help: ArgumentHelp("Save a snapshot, without passwords, for offline analysis.", valueName: "file.rcd"),
         completion: Completions.snapshot
     )
     var save: String?

@@ -10,8 +10,8 @@ struct RuleFlags: ParsableArguments {
         name: .customLong("rules"),
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Add the rules in this folder; they override others of the same id. Repeatable.",
-            valueName: "folder"
+            "Load the rules in this directory. They override rules with the same ID. Repeatable.",
+            valueName: "directory"
         ),
         completion: .directory
     )
@@ -19,14 +19,14 @@ struct RuleFlags: ParsableArguments {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Leave out this rule. Repeatable.", valueName: "rule"),
+        help: ArgumentHelp("Skip this rule. Repeatable.", valueName: "rule"),
         completion: Completions.rules
     )
     var ignore: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "Read settings from this file, not from .rcdoctor.yaml and $XDG_CONFIG_HOME/rcdoctor/config.yaml.",
+            "Read settings from this file instead of .rcdoctor.yaml and $XDG_CONFIG_HOME/rcdoctor/config.yaml.",
             valueName: "file"
         ),
         completion: .file(extensions: ["yaml", "yml"])
@@ -34,7 +34,7 @@ struct RuleFlags: ParsableArguments {
     var config: String?
 
     @Option(
-        help: ArgumentHelp("Count only findings that this snapshot does not have.", valueName: "file.rcd"),
+        help: ArgumentHelp("Count only findings that are new since this snapshot.", valueName: "file.rcd"),
         completion: Completions.snapshot
     )
     var baseline: String?
@@ -65,7 +65,7 @@ extension RuleBook {
 }
 
 extension SymptomBook {
-    /// Loads the symptoms, including those in the folders named by the settings and by `--rules`.
+    /// Loads the symptoms, including those in the directories named by the settings and by `--rules`.
     init(_ flags: RuleFlags) throws {
         let (book, problems) = try Self.read(folders: SettingsFiles(flags.config).read().folders + flags.folders)
         for problem in problems { Output.error(problem.description) }

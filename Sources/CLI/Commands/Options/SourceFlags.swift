@@ -12,21 +12,21 @@ import MachineAccess
 import Nodes
 import RuleFormat
 
-/// What is examined on this machine.
+/// What is examined on this host.
 struct LocalFlags: ParsableArguments {
 
     @Option(
         parsing: .upToNextOption,
-        help: ArgumentHelp("Examine these config files, with what they include.", valueName: "file"),
+        help: ArgumentHelp("Examine these config files and the files they include.", valueName: "file"),
         completion: .file()
     )
     var conf: [String] = []
 
     @Option(
-        help: ArgumentHelp("The server that will read the files, such as redis-7.2.", valueName: "version"),
+        help: ArgumentHelp("Server version to check the files against, such as redis-7.2.", valueName: "version"),
         transform: { text in
             guard let release = ServerRelease(text) else {
-                throw ValidationError("name a server and its version, such as redis-7.2 or valkey-9.1")
+                throw ValidationError("specify a server and its version, such as redis-7.2 or valkey-9.1")
             }
             return release
         }
@@ -36,7 +36,7 @@ struct LocalFlags: ParsableArguments {
     @Flag(
         inversion: .prefixedNo,
         help: ArgumentHelp(
-            "Also check the programs on this machine. --no-host leaves out the machine altogether."
+            "Also check the locally installed binaries. --no-host skips all checks of the local host."
         )
     )
     var host: Bool?
@@ -58,7 +58,7 @@ protocol SourceFlags: Sendable {
 extension SourceFlags {
     var host: Bool? { local.host }
 
-    /// Resolves the targets, which are either snapshots or any mix of nodes, files, folders, archives and `-`.
+    /// Resolves the targets, which are either snapshots or any mix of nodes, files, directories, archives and `-`.
     ///
     /// - Parameter inputs: the files among the targets, if they have been read; a pipe can be read only once.
     func sources(_ targets: [String], inputs: Inputs? = nil) async throws -> Sources {
@@ -113,7 +113,7 @@ extension SourceFlags {
     private func snapshot(_ inputs: Inputs, isAlone: Bool) throws -> Snapshot {
         guard isAlone, let snapshot = try withExtendedLifetime(inputs, { try SavedScan.load(from: inputs.snapshots) })
         else {
-            throw CommandError(.usage, "give snapshots, or nodes and other files, not both: a snapshot is a whole scan")
+            throw CommandError(.usage, "snapshots can't be combined with nodes or other files. Scan them separately.")
         }
         return snapshot
     }
@@ -132,7 +132,7 @@ extension SourceFlags {
             let hasServers = files.inputs.contains { !["unknown", "log"].contains($0.kind) }
             inputs.searchFolders(hasServers: hasServers)
             if hasServers { return files }
-            inputs.refuse(files.inputs, otherwise: "its logs hold no line of Redis or Valkey")
+            inputs.refuse(files.inputs, otherwise: "the logs contain no Redis or Valkey lines")
         } catch {
             inputs.searchFolders(hasServers: false)
             inputs.refuse(error.inputs, otherwise: "\(error)")
@@ -150,19 +150,19 @@ extension SourceFlags {
 
     private static func unrecognizedInputError(_ inputs: Inputs) -> CommandError {
         let hint = [
-            Language.current.localized("scan takes HOST:PORT, config files, compose files, manifests, logs,"),
-            Language.current.localized("captures, and the output of CLUSTER NODES, INFO and the like, such as:"),
+            Language.current.localized("scan accepts HOST:PORT, config files, compose files, manifests, logs,"),
+            Language.current.localized("captures, and the output of commands like CLUSTER NODES. Example:"),
             "  redis-cli -p 7000 cluster nodes | rcdoctor scan -",
         ]
         return CommandError(.unreadableInput, (reasons(inputs) + hint).joined(separator: "\n          "))
     }
 
-    /// The default target: the practice cluster if it runs, else the server of this machine.
+    /// The default target: the practice cluster if it runs, else the server of this host.
     static func defaultTarget() -> Endpoint {
         let lab = try? Lab.open(.standard())
         let running = lab?.endpoints.first { lab?.process($0.port) != nil }
         let endpoint = running ?? Endpoint(host: "127.0.0.1", port: Target.defaultPort)
-        Output.progress("looking at \(endpoint)\(running == nil ? "" : ", the practice lab")")
+        Output.progress("scanning \(endpoint)\(running == nil ? "" : ", the practice lab")")
         return endpoint
     }
 }

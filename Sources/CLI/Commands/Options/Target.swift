@@ -40,7 +40,7 @@ struct Target {
                 .usage,
                 localized:
                     """
-                    '\(text)' is not a range of ports. Write the lower port first, and at most \
+                    '\(text)' is not a valid port range. Put the lower port first, and include at most \
                     \(maxPorts) ports.
                     """
             )
@@ -64,8 +64,7 @@ struct Target {
                     .unreachable,
                     localized:
                         """
-                        there is no \(text). Name a server, or a socket, folder, config file or snapshot \
-                        that exists.
+                        \(text) does not exist. Specify a server, socket, directory, config file or snapshot.
                         """
                 )
             }
@@ -79,14 +78,14 @@ struct Target {
                 .usage,
                 localized:
                     """
-                    '\(text)' is not an address. Write HOST, HOST:PORT, [::1]:9001 or redis://HOST:PORT; \
-                    ports are 1 to 65535.
+                    '\(text)' is not an address. Use HOST, HOST:PORT, [::1]:9001 or redis://HOST:PORT, with a port \
+                    from 1 to 65535.
                     """
             )
         }
     }
 
-    /// `:7000` and `7000`: a port of this machine.
+    /// `:7000` and `7000`: a port of this host.
     private static func local(_ text: String) -> Endpoint? {
         let port = text.hasPrefix(":") ? text.dropFirst() : text[...]
         return Endpoint("127.0.0.1:\(port)")

@@ -9,15 +9,15 @@ struct TrafficFlags: ParsableArguments {
     @Option(
         name: .customLong("pcap"),
         parsing: .singleValue,
-        help: ArgumentHelp("A capture of this cluster's traffic. May be repeated.", valueName: "file")
+        help: ArgumentHelp("A capture of this cluster's traffic. Repeatable.", valueName: "file")
     )
     var files: [String] = []
 
     @Option(
         help: ArgumentHelp(
             """
-            Capture on this machine for this long before querying the nodes (root, or CAP_NET_RAW); with --ssh, on \
-            those of all nodes at the same time.
+            Capture local traffic for this long before the scan (requires root or CAP_NET_RAW). With --ssh, capture \
+            on the hosts of all nodes.
             """,
             valueName: "time"
         )
@@ -25,14 +25,14 @@ struct TrafficFlags: ParsableArguments {
     var capture: TimeSpan?
 
     func check() throws {
-        if !files.isEmpty, capture != nil { throw CommandError(.usage, "give --pcap or --capture, not both") }
+        if !files.isEmpty, capture != nil { throw CommandError(.usage, "use --pcap or --capture, not both") }
     }
 
     /// Captures or reads the traffic; nil if none was requested, or a live capture saw no packets.
     func read(_ seeds: [Endpoint], access: ClusterAccess) async throws -> TrafficSummary? {
         let keepsUserData = access.includesUserData
         if let capture, let machines = access.machines, !seeds.isEmpty {
-            Output.progress("capturing on the machines of all nodes")
+            Output.progress("capturing on the hosts of all nodes")
             let nodes = await LiveCollector(access: access).visit(seeds).first.nodes
             let (recordings, failures) = await MachineCapture(machines, routes: access.routes).run(
                 nodes,

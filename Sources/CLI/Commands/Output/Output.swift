@@ -37,7 +37,7 @@ enum Output {
         failure.store(number, ordering: .relaxed)
         if number == EPIPE {
             if ignoresBrokenPipe.load(ordering: .relaxed) { return }
-            // The socket code disabled SIGPIPE; restore it, so that a closed pipe ends us like any other program.
+            // The socket code disabled SIGPIPE; restore it, so that a closed pipe terminates the process as usual.
             signal(SIGPIPE, SIG_DFL)
             raise(SIGPIPE)
         }

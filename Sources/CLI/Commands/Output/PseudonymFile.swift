@@ -24,7 +24,7 @@ enum PseudonymFile {
             try StateFolder.create(file.deletingLastPathComponent())
             try SafeFile.write(JSONEncoder().encode(result.pseudonyms), to: file.path, mode: 0o600)
         } catch {
-            Output.error("rcdoctor: the pseudonyms are not saved for the next snapshot: \(error)")
+            Output.error("rcdoctor: the pseudonyms could not be saved for the next snapshot: \(error)")
         }
         return result.examination
     }

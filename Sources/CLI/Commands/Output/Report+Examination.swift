@@ -36,7 +36,7 @@ extension Report {
             facts: examination.store,
             capture: try CaptureOverview(examination.store)
         )
-        // Name the targets explicitly: a report may be read later, or on another machine.
+        // Name the targets explicitly: a report may be read later, or on another host.
         repairTargets = examination.targets.map(Shell.path)
         repairOptions = examination.sample.commandLine.allOptions
         nextStep = snapshot == nil ? plan?.next : nil

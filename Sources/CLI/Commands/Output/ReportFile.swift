@@ -40,7 +40,7 @@ enum ReportFile {
         func resolved(_ path: String) -> URL { URL(fileURLWithPath: path).resolvingSymlinksInPath() }
         let values = arguments.dropFirst().compactMap { $0.split(separator: "=").last.map(String.init) }
         guard values.count(where: { resolved($0) == resolved(path) }) > 1 else { return }
-        throw CommandError(.usage, "-o \(path): another argument names the same file. Name another file.")
+        throw CommandError(.usage, "-o \(path): another argument names the same file. Use another path.")
     }
 
     /// Throws if `path` holds server data, configuration or a capture, which a mistyped option must not overwrite.
@@ -48,7 +48,7 @@ enum ReportFile {
         var status = stat()
         guard stat(path, &status) == 0, status.st_mode & S_IFMT == S_IFREG else { return }
         guard !["conf", "acl", "yaml", "yml"].contains(URL(fileURLWithPath: path).pathExtension) else {
-            throw CommandError(.usage, "\(path) is a config file, and is not overwritten. Name another file.")
+            throw CommandError(.usage, "\(path) is a config file and will not be overwritten. Use another path.")
         }
         let head: Data
         do {
@@ -56,13 +56,13 @@ enum ReportFile {
         } catch {
             throw CommandError(
                 .usage,
-                "\(path) can't be read (\(SystemReason.of(error))) and may hold a server's data. Name another file."
+                "\(path) can't be read (\(SystemReason.of(error))) and may contain server data. Use another path."
             )
         }
         guard dataFileSignatures.contains(where: head.starts(with:)) else { return }
         throw CommandError(
             .usage,
-            "\(path) holds a server's data or a capture, and is not overwritten. Name another file."
+            "\(path) contains server data or a capture and will not be overwritten. Use another path."
         )
     }
 }

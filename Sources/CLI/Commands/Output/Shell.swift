@@ -3,7 +3,7 @@ import Foundation
 
 /// Quotes words for pasting into a shell.
 enum Shell {
-    /// A path below the working folder is made relative; anything else stays as it is.
+    /// A path below the working directory is made relative; anything else stays as it is.
     static func path(_ target: String) -> String {
         let here = FileManager.default.currentDirectoryPath
         if target == here { return "." }

@@ -49,9 +49,9 @@ struct SnapshotWriter {
     private func remember(_ store: FactStore) -> String? {
         do {
             if let path = try ScanStore.save(store) { return path }
-            Output.error("rcdoctor: neither XDG_STATE_HOME nor HOME is set, so this scan is not saved for fix.")
+            Output.error("rcdoctor: neither XDG_STATE_HOME nor HOME is set, so this scan was not saved.")
         } catch {
-            Output.error("rcdoctor: this scan is not saved for fix: \(error)")
+            Output.error("rcdoctor: this scan was not saved: \(error)")
         }
         return nil
     }

@@ -16,16 +16,16 @@ struct RulesCheck: ParsableCommand {
               rcdoctor rules check rules/ours/slow-answers.yaml
 
             Checks keys, query, placeholders, commands, causes and tests, and measures the
-            work on a generated cluster. Errors are shown as file:line:column.
+            query cost on a generated cluster. Errors are shown as file:line:column.
 
             Exit status: 0 no errors, 1 errors.
             """
     )
 
-    @Argument(help: ArgumentHelp("A rule file, or a folder of them.", valueName: "path"), completion: .file())
+    @Argument(help: ArgumentHelp("A rule file, or a directory of rules.", valueName: "path"), completion: .file())
     var path = "rules"
 
-    @Option(help: ArgumentHelp("Nodes of the generated cluster; 0 to skip the measurement.", valueName: "nodes"))
+    @Option(help: ArgumentHelp("Size of the generated cluster. 0 skips the measurement.", valueName: "nodes"))
     var nodes = 1000
 
     /// The rules of an area, by their name.

@@ -16,7 +16,7 @@ struct RulesList: ParsableCommand {
     @OptionGroup(title: "Rules") var flags: RuleFlags
     @OptionGroup var languageFlags: LanguageFlags
 
-    @Argument(help: ArgumentHelp("Only rules of this area.", valueName: "area"), completion: Completions.areas)
+    @Argument(help: ArgumentHelp("List only this area.", valueName: "area"), completion: Completions.areas)
     var area: String?
 
     func run() throws {

@@ -8,14 +8,14 @@ struct RulesMutate: ParsableCommand {
         commandName: "mutate",
         abstract: "Find conditions that no test covers.",
         discussion: """
-            Removes each condition of each query in turn. A test must then fail; conditions
-            for which none does are printed.
+            Removes each condition of each query in turn and runs the tests. Prints the
+            conditions whose removal makes no test fail.
 
-            Exit status: 1 if there are more of them than --at-most.
+            Exit status: 1 if the number of such conditions exceeds --at-most.
             """
     )
 
-    @Argument(help: ArgumentHelp("A rule file, or a folder of them.", valueName: "path"), completion: .file())
+    @Argument(help: ArgumentHelp("A rule file, or a directory of rules.", valueName: "path"), completion: .file())
     var path = "rules"
 
     @Option(help: ArgumentHelp("Accept this many uncovered conditions.", valueName: "number"))

@@ -9,7 +9,7 @@ import StockRules
 struct RulesNew: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "new",
-        abstract: "Write a new rule file, complete and ready to be changed.",
+        abstract: "Create a rule file from a working template.",
         discussion: """
               rcdoctor rules new ours/slow-answers
               rcdoctor rules check
@@ -19,14 +19,14 @@ struct RulesNew: ParsableCommand {
     @Argument(help: ArgumentHelp("The new rule, e.g. clients/too-many-idle.", valueName: "area/name"))
     var id: String
 
-    @Option(help: ArgumentHelp("Folder of the rules.", valueName: "folder"), completion: .directory)
+    @Option(help: ArgumentHelp("The rules directory.", valueName: "directory"), completion: .directory)
     var dir = "rules"
 
     func run() throws {
         guard let text = RuleSkeleton.text(for: id) else {
             throw CommandError(
                 .usage,
-                "'\(id)' is not a valid rule id. Write area/name in lower case, digits and hyphens."
+                "'\(id)' is not a valid rule ID. Use area/name, with lowercase letters, digits and hyphens."
             )
         }
         let file = URL(fileURLWithPath: dir).appending(path: "\(id).yaml")
@@ -41,7 +41,7 @@ struct RulesNew: ParsableCommand {
         }
         Output.result("wrote \(file.path)\n")
         if StockRules.all.contains(where: { $0.id == id }) {
-            Output.error("rcdoctor: there is a rule \(id) in this version; with --rules this file takes its place.")
+            Output.error("rcdoctor: \(id) is a built-in rule. With --rules, this file overrides it.")
         }
         Output.result("next: rcdoctor rules check \(file.path)\n      rcdoctor scan HOST:PORT --rules \(dir)\n")
     }

@@ -32,7 +32,7 @@ struct RulesShow: ParsableCommand {
         do {
             sheet = try RuleSignature(rule)
         } catch {
-            throw CommandError(.findings, "the query of \(rule.id) does not prepare: \(error)")
+            throw CommandError(.findings, "the query of \(rule.id) is invalid: \(error)")
         }
         var text = "\(rule.id)\(rule.queryName.map { ", case \($0)" } ?? "")\n  \(rule.title)\n\n"
         text += "severity   \(rule.severity.rawValue)\napplies    \(rule.applies)\n"
@@ -62,13 +62,13 @@ extension RuleBook {
         if named.count == 1 { return named[0] }
         guard named.isEmpty else {
             let ids = named.map(\.id).joined(separator: " or ")
-            throw CommandError(.usage, "there are several rules '\(id)'. Do you mean \(ids)?")
+            throw CommandError(.usage, "several rules are named '\(id)'. Did you mean \(ids)?")
         }
         let byName = Dictionary(grouping: rules) { String($0.id.drop { $0 != "/" }.dropFirst()) }
         let hint =
             didYouMean(id, among: rules.map(\.id))
             ?? didYouMean(id, among: byName.keys).flatMap { byName[$0]?.first?.id }
         throw hint.map { CommandError(.usage, localized: "there is no rule '\(id)'. Did you mean '\($0)'?") }
-            ?? CommandError(.usage, localized: "there is no rule '\(id)'. rcdoctor rules list names them.")
+            ?? CommandError(.usage, localized: "there is no rule '\(id)'. rcdoctor rules list shows all rules.")
     }
 }

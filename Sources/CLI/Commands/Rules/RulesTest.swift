@@ -13,7 +13,7 @@ struct RulesTest: ParsableCommand {
             """
     )
 
-    @Argument(help: ArgumentHelp("A rule file, or a folder of them.", valueName: "path"), completion: .file())
+    @Argument(help: ArgumentHelp("A rule file, or a directory of rules.", valueName: "path"), completion: .file())
     var path = "rules"
 
     func run() throws {

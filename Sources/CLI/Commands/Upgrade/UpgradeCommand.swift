@@ -12,17 +12,17 @@ import RuleLoading
 struct UpgradeCommand: ResultCommand {
     static let configuration = CommandConfiguration(
         commandName: "upgrade",
-        abstract: "Prepare an upgrade: what breaks, how to roll back, the restart order.",
+        abstract: "Plan an upgrade: incompatibilities, restart order and rollback.",
         discussion: """
               rcdoctor upgrade 10.0.0.11:7000 --to valkey-9.1
               rcdoctor upgrade 10.0.0.11:7000 --to redis-8.2.3 --ssh
               rcdoctor upgrade night.rcd --to valkey-9.1      from a snapshot
 
-            Changes nothing: you run the commands. Run it again at any time for the
-            steps that are left. With --ssh it also reads the config files on the
-            other machines.
+            Prints the commands for you to run, and makes no changes. Run it again at
+            any time to see the remaining steps. With --ssh, it also reads the config
+            files on remote hosts.
 
-            Exit status: 0 nothing in the way, 1 something breaks or is broken,
+            Exit status: 0 ready to upgrade, 1 incompatibilities or existing problems,
             66 unreadable file, 69 no target reachable, 77 wrong password.
             """
     )
@@ -34,7 +34,7 @@ struct UpgradeCommand: ResultCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Path of the new server program on the machines, if it does not replace the old one.",
+            "Path of the new server binary on the hosts, if it does not replace the old one.",
             valueName: "path"
         )
     )
@@ -55,7 +55,7 @@ struct UpgradeCommand: ResultCommand {
 
     func run() async throws {
         guard let target = UpgradeTarget(to) else {
-            throw CommandError(.usage, "--to \(to): name server and version, for example valkey-9.1 or redis-8.2.3")
+            throw CommandError(.usage, "--to \(to): expected a server and version, such as valkey-9.1 or redis-8.2.3")
         }
         var sources = try await sources()
         sources.upgrade = target
@@ -82,7 +82,7 @@ struct UpgradeCommand: ResultCommand {
         var access = try connection.access(targets)
         let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
-            throw CommandError(.usage, "name a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
+            throw CommandError(.usage, "specify a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
         }
         var sources = Sources(seeds: seeds, access: access)
         try machineFlags.configure(&sources.access)

@@ -17,7 +17,7 @@ struct UpgradeReport {
         let head = TerminalHead(report: report, style: style, verbose: false).line + "\n"
         guard !plan.from.isEmpty else {
             return head
-                + line(style.localized("All of them already run \(plan.target)."), indent: 2)
+                + line(style.localized("All nodes already run \(plan.target)."), indent: 2)
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
         text += entry(style.localized("first"), text: openProblems)
@@ -30,7 +30,7 @@ struct UpgradeReport {
         if let service = report.diagnosis.cluster.service {
             return text + "\n"
                 + line(
-                    style.localized("\(service) restarts the nodes itself: start the upgrade there."),
+                    style.localized("\(service) manages node restarts. Start the upgrade through that service."),
                     indent: 2
                 )
         }
@@ -50,7 +50,7 @@ struct UpgradeReport {
         guard let worst = problems.first else { return "" }
         let more = problems.count > 1 ? style.language.andMoreLikeIt(problems.count - 1) : ""
         let summary = worst.findings.first?.message ?? worst.rule.title
-        return style.localized("repair what is broken now: \(summary)\(more)")
+        return style.localized("repair the existing problems: \(summary)\(more)")
     }
 
     private var rollback: String {
@@ -58,22 +58,21 @@ struct UpgradeReport {
         switch plan.rollback {
         case .sameOrder:
             return style.localized(
-                "the same steps with the old program. Servers with \(old) read the data of \(plan.target)."
+                "repeat the steps with the old binary. \(old) can read data written by \(plan.target)."
             )
         case .byReplication:
             return style.localized(
                 """
-                servers with \(old) can't read files from \(plan.target), but can sync from new masters while \
-                repl-diskless-sync is yes and nothing new is used, such as expiry of hash fields. Move dump.rdb \
-                and the append-only files of a replica away before you start the old program there; then the \
-                same order.
+                \(old) can't read files from \(plan.target). It can sync from upgraded masters if repl-diskless-sync \
+                is yes and no new feature, such as hash field TTLs, is in use. Repeat the steps with the old binary, \
+                but move each replica's dump.rdb and AOF files away before you start it.
                 """
             )
         case .backupOnly:
             return style.localized(
                 """
-                none after the first failover: servers with \(old) can't load files or replicate from \
-                \(plan.target). Copy dump.rdb of each master after a BGSAVE, before you begin.
+                not possible after the first failover, because \(old) can't load files or replicate from \
+                \(plan.target). Before you begin, run BGSAVE on each master and back up dump.rdb.
                 """
             )
         }
@@ -86,16 +85,16 @@ struct UpgradeReport {
             inContainers
             ? style.localized(
                 """
-                \(restarts, "restart"), \(failovers, "failover"). Replace each container with one of \(plan.target), in \
-                this order (a StatefulSet needs the update strategy OnDelete), and wait until it has synced. A container \
-                loses what is not on a volume. Addresses change, so ask for this plan again before a failover, and run \
-                its script in one of the containers.
+                \(restarts, "restart"), \(failovers, "failover"). Upgrade the containers to \(plan.target) in this \
+                order, and wait for each to sync. A StatefulSet needs the update strategy OnDelete. Data that is not \
+                on a volume is lost. Addresses change, so generate this plan again before each failover, and run the \
+                failover script in one of the containers.
                 """
             )
             : style.localized(
                 """
                 \(restarts, "restart"), \(failovers, "failover"). Install \(plan.target) first. \
-                Run each step on the machine of its node, and stop if a command fails.
+                Run each step on the node's host, and stop if a command fails.
                 """
             )
         var text = line(lead, indent: 2)
@@ -124,12 +123,12 @@ struct UpgradeReport {
         switch reason {
         case .replica(let master): style.localized("replica of \(report.labels[master])")
         case .withoutSlots: style.localized("master without slots")
-        case .takesOver(let master): style.localized("takes over from \(report.labels[master])")
+        case .takesOver(let master): style.localized("is promoted to replace \(report.labels[master])")
         case .replaced:
-            style.localized("one of its replicas takes over, and clients must follow")
-        case .formerMaster: style.localized("now a replica; it syncs in full")
+            style.localized("fails over to a replica; clients must switch to the new master")
+        case .formerMaster: style.localized("now a replica; needs a full sync")
         case .alone:
-            style.localized("no replica can take over: clients wait until it is back")
+            style.localized("has no replica to promote; unavailable during the restart")
         case .sentinel: "Sentinel"
         }
     }

@@ -16,13 +16,13 @@ struct HistoryCommand: ReportCommand {
         commandName: "history",
         abstract: "Show what happened to a cluster while it was watched.",
         discussion: """
-              rcdoctor history                       the cluster watched last
+              rcdoctor history                       the most recently watched cluster
               rcdoctor history 10.0.0.11:7000 --since 2h
-              rcdoctor history --at 03:10            the whole report as of then
+              rcdoctor history --at 03:10            the full report at that time
               rcdoctor history --at 03:10 --save night.rcd
               rcdoctor history --diff 03:00..03:20   what changed
 
-            Reads what rcdoctor watch has written on this machine; no node is asked.
+            Reads what rcdoctor watch recorded on this host. No node is contacted.
             Times are local: 03:10, "2026-12-17 03:10", or how long ago: 2h, 3d.
             """
     )
@@ -62,14 +62,14 @@ struct HistoryCommand: ReportCommand {
         case .json, .jsonl: for event in events { Output.result(try JSONText.line(event)) }
         case .terminal: Output.result(try history.text(range, style: ReportWriter(flags: flags).style))
         default:
-            throw CommandError(.usage, "a list of events has the formats terminal and json; --at TIME has all of them")
+            throw CommandError(.usage, "events support only the formats terminal and json. Others need --at TIME.")
         }
     }
 
-    /// The folder of histories.
+    /// The directory of histories.
     static func folder(create: Bool = false) throws -> HistoryFolder {
         guard let state = StateFolder.url() else {
-            throw CommandError(.usage, "neither XDG_STATE_HOME nor HOME is set, so there is no place for a history")
+            throw CommandError(.usage, "neither XDG_STATE_HOME nor HOME is set, so the history can't be located")
         }
         let folder = state.appending(path: "history")
         if create { try StateFolder.create(folder) }
@@ -114,7 +114,7 @@ struct HistoryCommand: ReportCommand {
     private func compare(_ history: History, text: String) async throws {
         let moments = text.components(separatedBy: "..").compactMap { MomentInTime(argument: $0) }
         guard moments.count == 2 else {
-            throw CommandError(.usage, "--diff '\(text)': write two times, as in 03:00..03:20")
+            throw CommandError(.usage, "--diff '\(text)': expected two times, such as 03:00..03:20")
         }
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         let before = try await examine(history, at: moments[0].date, book: book)
@@ -148,7 +148,7 @@ struct HistoryCommand: ReportCommand {
         if try !history.unwatched(time..<time + 0.001).isEmpty {
             let (asked, found) = (Event.timeOfDay(time), "\(Event.day(kept.time)) \(Event.timeOfDay(kept.time))")
             let message = flags.languageFlags.language.localized(
-                "the cluster was not watched at \(asked). This is the snapshot of \(found)."
+                "the cluster was not watched at \(asked). Showing the snapshot from \(found)."
             )
             Output.error("rcdoctor: \(message)")
         }

@@ -36,7 +36,7 @@ extension PastProblem {
             node: episode.nodes.first,
             count: episode.count,
             last: (episode.closed ?? episode.opened).formatted(.iso8601),
-            text: language.localized("from \(opened) to \(closed): ") + episode.message
+            text: language.localized("Resolved (lasted from \(opened) to \(closed)): ") + episode.message
         )
     }
 

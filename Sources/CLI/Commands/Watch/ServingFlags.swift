@@ -6,7 +6,7 @@ import Foundation
 struct ServingFlags: ParsableArguments {
     @Option(
         help: ArgumentHelp(
-            "Serve the live page, /metrics, /healthz and /api here, for example 127.0.0.1:9188.",
+            "Serve the live page, /metrics, /healthz and /api at this address, for example 127.0.0.1:9188.",
             valueName: "host:port"
         )
     )
@@ -14,7 +14,7 @@ struct ServingFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "File with the token that readers must know; required unless --listen is a loopback address.",
+            "File containing the access token. Required unless --listen is a loopback address.",
             valueName: "file"
         ),
         completion: .file()
@@ -28,7 +28,7 @@ struct ServingFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Run this when something happens, with the events as JSON lines on its standard input.",
+            "Run this command on new events. It receives them as JSON lines on standard input.",
             valueName: "command"
         )
     )
@@ -38,14 +38,14 @@ struct ServingFlags: ParsableArguments {
     func address() throws -> (endpoint: Endpoint, token: String?)? {
         guard let listen else { return nil }
         guard let endpoint = Endpoint(listen.hasPrefix(":") ? "127.0.0.1\(listen)" : listen) else {
-            throw CommandError(.usage, "--listen '\(listen)': write HOST:PORT, for example 127.0.0.1:9188")
+            throw CommandError(.usage, "--listen '\(listen)': expected HOST:PORT, for example 127.0.0.1:9188")
         }
         let token = try tokenFile.map(Self.token)
         let isLoopback = endpoint.host == "localhost" || endpoint.host == "::1" || endpoint.host.hasPrefix("127.")
         guard isLoopback || token != nil else {
             throw CommandError(
                 .usage,
-                "--listen \(listen) can be reached from elsewhere. Give --token-file FILE with a token that readers must know."
+                "--listen \(listen) is reachable from other hosts and requires an access token. Add --token-file FILE."
             )
         }
         return (endpoint, token)
@@ -57,7 +57,7 @@ struct ServingFlags: ParsableArguments {
         guard token.utf8.count >= 16 else {
             throw CommandError(
                 .usage,
-                "--token-file: \(file) holds fewer than 16 characters. Make a token: openssl rand -hex 24"
+                "--token-file: \(file) contains fewer than 16 characters. Generate a token: openssl rand -hex 24"
             )
         }
         return token

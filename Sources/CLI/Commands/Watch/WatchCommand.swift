@@ -16,46 +16,46 @@ import Watch
 struct WatchCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "watch",
-        abstract: "Examine a cluster continuously: what changed, when, and why.",
+        abstract: "Scan a cluster continuously and report problems and changes.",
         discussion: """
               rcdoctor watch 10.0.0.11:7000
               rcdoctor watch 10.0.0.11:7000 --listen 127.0.0.1:9188
               rcdoctor watch 10.0.0.11:7000 --alertmanager http://127.0.0.1:9093
               rcdoctor watch --clusters clusters.yaml --every 30s
-              rcdoctor history            what happened while you were away
+              rcdoctor history            show the recorded events
 
             Prints a line when a problem begins or ends, and when a role, a slot
-            owner, a member or a setting changes; JSON lines when piped. Scans
-            more often while something is wrong. If a node stalls, is busy or
-            grows fast, it measures who causes that.
+            owner, a member or a setting changes. Piped output is JSON lines.
+            Scans run more often while there is a problem. If a node stalls, is busy
+            or grows quickly, rcdoctor measures its load to find the cause.
 
-            With --clusters and no target, all clusters of the list are watched.
+            With --clusters and no target, all clusters in the file are watched.
             -o appends the events to a file.
 
             Ctrl-C or SIGTERM stops it, with exit status 0.
             """
     )
 
-    @Option(help: ArgumentHelp("Time between two scans, for example 10s or 1m.", valueName: "time"))
+    @Option(help: ArgumentHelp("Interval between scans, for example 10s or 1m.", valueName: "time"))
     var every: TimeSpan = TimeSpan(seconds: 10)
 
     @OptionGroup var output: OutputFlags<BasicFormat>
 
-    @Flag(help: "Write no history.")
+    @Flag(help: "Do not record a history.")
     var noHistory = false
 
     @Option(
         help: ArgumentHelp(
-            "When something critical begins, keep this much of the preceding traffic (root, or CAP_NET_RAW).",
+            "When a critical problem begins, save this much of the preceding traffic (requires root or CAP_NET_RAW).",
             valueName: "time"
         )
     )
     var capture: TimeSpan?
 
-    @Flag(help: "Leave out the machine, log files and config files.")
+    @Flag(help: "Do not examine the host, log files and config files.")
     var noHost = false
 
-    @Flag(help: "Name keys and clients in measurements, also in the history.")
+    @Flag(help: "Include key and client names in measurements and in the history.")
     var includeUserData = false
 
     @OptionGroup(title: "Serving") var serving: ServingFlags
@@ -70,7 +70,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     func validate() throws {
         guard let capture else { return }
-        if noHistory { throw ValidationError("--capture keeps packets beside the history: leave out --no-history") }
+        if noHistory { throw ValidationError("--capture stores packets with the history. Remove --no-history") }
         if capture.seconds < every.seconds {
             throw ValidationError(
                 "--capture must be at least as long as --every, or the beginning of a problem would be missing"
@@ -156,7 +156,7 @@ struct WatchCommand: AsyncParsableCommand {
         let name = try NamedCluster.find(targets, in: connection.clusters)?.name
         if let file = connection.clusters, name == nil {
             guard targets.isEmpty, !containerFlags.isGiven else {
-                throw CommandError(.usage, "give --clusters or nodes, not both")
+                throw CommandError(.usage, "use --clusters or nodes, not both")
             }
             let clusters = try NamedCluster.read(file)
             return zip(clusters, try connection.access(toEach: clusters)).map {
@@ -166,7 +166,7 @@ struct WatchCommand: AsyncParsableCommand {
         var access = try connection.access(targets)
         let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
         guard !seeds.isEmpty else {
-            throw CommandError(.usage, "name a node of the cluster: rcdoctor watch 127.0.0.1:9001")
+            throw CommandError(.usage, "specify a node of the cluster: rcdoctor watch 127.0.0.1:9001")
         }
         return [
             WatchedCluster(name: name ?? access.containers?.name ?? seeds[0].description, seeds: seeds, access: access)

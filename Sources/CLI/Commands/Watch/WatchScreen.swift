@@ -57,7 +57,7 @@ struct WatchScreen {
         style.color = false
         let parts = [
             Event.timeOfDay(round.time), cluster,
-            round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.localized("no answer"),
+            round.report.map { style.language.name(of: $0.diagnosis.verdict) } ?? style.localized("no response"),
             summary.map { style.localized("\($0.reachable) of \($0.nodes) nodes") }
                 ?? "",
             round.report?.counts(style) ?? "",

@@ -6,23 +6,23 @@ import Platform
 struct WhyCommand: ReportCommand, SourceFlags {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Find the cause of an error that an application shows.",
+        abstract: "Find the root cause of an application error.",
         discussion: """
               rcdoctor why "CLUSTERDOWN The cluster is down" 10.0.0.11:7000
               kubectl logs shop-7d9 | rcdoctor why - 10.0.0.11:7000
               rcdoctor why "NOPERM" 10.0.0.11:7000 --as-user shop --library redis-py
-              rcdoctor why slow 10.0.0.11:7000 --for 30s    measures, and says who does it
-              rcdoctor why "no failover" night.rcd          any target of scan will do
+              rcdoctor why slow 10.0.0.11:7000 --for 30s    finds the source of the load
+              rcdoctor why "no failover" night.rcd          accepts any scan target
               rcdoctor why "MOVED 4021 10.0.0.12:7000"      only lists the possible causes
 
-            Name the address that the application uses, and run this where it runs if
-            you can. Server logs and replies in the text are examined, as by scan.
-            The rest is not stored, and no address in the text is contacted.
+            Specify the address that the application uses. If possible, run the command
+            on the application's host. Server logs and replies in the text are examined
+            too. The rest of the text is not stored, and no address in it is contacted.
 
-            Without a message, say: slow, no failover, data lost, replica behind,
+            Instead of a message, use: slow, no failover, data lost, replica behind,
             memory full, too many connections, stuck jobs, or missing messages.
 
-            Exit status: 1 a cause is confirmed, 2 none is.
+            Exit status: 1 a cause is confirmed, 2 no cause is confirmed.
             """
     )
 
@@ -55,7 +55,7 @@ struct WhyCommand: ReportCommand, SourceFlags {
 
     func run() async throws {
         guard text != "-" || !targets.contains("-") else {
-            throw CommandError(.usage, "standard input can hold the error or a target, not both. Put one into a file.")
+            throw CommandError(.usage, "standard input can supply the error or a target, not both. Put one in a file.")
         }
         try await WhyRun(self, client: client, flags: flags, ruleFlags: ruleFlags).answer(
             try message(),

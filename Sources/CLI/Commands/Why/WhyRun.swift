@@ -44,7 +44,7 @@ struct WhyRun {
     /// Returns only if the text holds no known error message.
     func answerIfKnown(_ text: String, targets: [String]) async throws {
         guard Complaint(text, book: try SymptomBook(ruleFlags)) != nil else { return }
-        Output.error("rcdoctor: this is an error message, so it goes to rcdoctor why")
+        Output.error("rcdoctor: the input is an error message, so it is passed to rcdoctor why")
         try await answer(text, targets: targets)
     }
 
@@ -53,7 +53,7 @@ struct WhyRun {
         guard [.terminal, .json].contains(flags.format) else {
             throw CommandError(
                 .usage,
-                "why prints terminal or json. For the scan in other formats, add --report FORMAT=FILE"
+                "why supports only terminal and json. For the scan in other formats, add --report FORMAT=FILE"
             )
         }
         let book = try SymptomBook(ruleFlags)
@@ -85,8 +85,8 @@ struct WhyRun {
     }
 
     private func scanInstead(_ sources: Sources?) async throws {
-        let next = sources != nil ? "A plain scan follows." : "Give the whole message, with its stack trace."
-        Output.error("rcdoctor: the text holds no error that rcdoctor knows. \(next)")
+        let next = sources != nil ? "Running a scan instead." : "Pass the complete message with its stack trace."
+        Output.error("rcdoctor: the text contains no error that rcdoctor recognizes. \(next)")
         if let sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
             let sources = try client.adding(to: sources, flags: ruleFlags)

@@ -16,7 +16,7 @@ struct CaptureDump {
             throw CaptureError(
                 .unopenable,
                 description: (error as? SystemError)?.code == EEXIST
-                    ? "\(path) already exists and is not overwritten: name another file"
+                    ? "\(path) already exists. Choose another file name"
                     : "\(path) can't be written: \(error)"
             )
         }

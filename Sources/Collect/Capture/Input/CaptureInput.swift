@@ -31,7 +31,7 @@ struct CaptureInput: ~Copyable {
             if isatty(0) == 1 {
                 throw CaptureError(
                     .unopenable,
-                    description: "standard input is a terminal: tcpdump -w - | rcdoctor pcap -"
+                    description: "standard input is a terminal. Pipe a capture into it: tcpdump -w - | rcdoctor pcap -"
                 )
             }
             let source = ByteSource(descriptor: 0, closes: false, copy: copy)

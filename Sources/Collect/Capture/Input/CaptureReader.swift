@@ -41,7 +41,7 @@ struct CaptureReader: ~Copyable {
             throw CaptureError(
                 self.source.available == 0 ? .empty : .noCapture,
                 description: self.source.available == 0
-                    ? "\(name) is empty. A capture that is being written is flushed with tcpdump -U."
+                    ? "\(name) is empty. If the capture is still running, use tcpdump -U to flush each packet."
                     : "\(name) is not a capture: it has only \(self.source.available) bytes."
             )
         }
@@ -54,7 +54,7 @@ struct CaptureReader: ~Copyable {
             throw CaptureError(.noCapture, description: Self.wrongFormat(name, magic: UInt32(littleEndian: magic)))
         }
         guard self.source.require(24) else {
-            throw CaptureError(.cut, description: "\(name) ends inside its file header.")
+            throw CaptureError(.cut, description: "\(name) is truncated inside its file header.")
         }
         begin(format)
     }
@@ -85,12 +85,13 @@ struct CaptureReader: ~Copyable {
     /// The error for a file that is not a capture.
     private static func wrongFormat(_ name: String, magic: UInt32) -> String {
         switch magic & 0xFFFF {
-        case 0x8B1F: return "\(name) is compressed: gzip -dc FILE | rcdoctor pcap -"
-        case 0xB528 where magic == 0xFD2F_B528: return "\(name) is compressed: zstd -dc FILE | rcdoctor pcap -"
+        case 0x8B1F: return "\(name) is compressed. Decompress it: gzip -dc FILE | rcdoctor pcap -"
+        case 0xB528 where magic == 0xFD2F_B528:
+            return "\(name) is compressed. Decompress it: zstd -dc FILE | rcdoctor pcap -"
         default: break
         }
-        if magic == 0x694C_5153 { return "\(name) is a snapshot, not a capture: rcdoctor scan FILE" }
-        return "\(name) is not a capture: it is neither pcap nor pcapng. Make one with: tcpdump -w FILE"
+        if magic == 0x694C_5153 { return "\(name) is a snapshot, not a capture. Read it with: rcdoctor scan FILE" }
+        return "\(name) is not a capture in pcap or pcapng format. Create one with: tcpdump -w FILE"
     }
 
     @inline(__always)
@@ -132,7 +133,7 @@ struct CaptureReader: ~Copyable {
         } else if let captured, captured > 1 << 18 {
             failure = CaptureError(
                 .damaged,
-                description: "\(name) is damaged after packet \(frame): the next one would be \(captured) bytes long."
+                description: "\(name) is damaged after packet \(frame): invalid packet length \(captured)."
             )
         } else if source.available > 0 {
             failure = .cut(name, after: frame)
@@ -146,8 +147,8 @@ extension CaptureError {
         CaptureError(
             .cut,
             description:
-                "\(name) is truncated inside packet \(frame + 1). Earlier packets were read; stop tcpdump with "
-                + "SIGINT, or write with -U."
+                "\(name) is truncated inside packet \(frame + 1). Earlier packets were read. Stop tcpdump with "
+                + "SIGINT or use -U to avoid this."
         )
     }
 }
@@ -199,9 +200,9 @@ extension CaptureReader {
             let type = source.bytes.loadUnaligned(as: UInt32.self)
             if type == 0x0A0D_0D0A, !readByteOrder() { return false }
             let length = Int(uint32(at: 4))
-            guard length >= 12, length & 3 == 0 else { return reportDamage("a block of \(length) bytes") }
+            guard length >= 12, length & 3 == 0 else { return reportDamage("invalid block length \(length)") }
             guard length <= source.limit else {
-                return reportDamage("a block of \(length) bytes, more than \(source.limit)")
+                return reportDamage("block length \(length) exceeds the limit of \(source.limit) bytes")
             }
             guard source.require(length) else { return end() }
             switch isByteSwapped ? type.byteSwapped : type {
@@ -223,7 +224,7 @@ extension CaptureReader {
         guard source.require(16) else { return end() }
         let magic = source.bytes.loadUnaligned(fromByteOffset: 8, as: UInt32.self)
         guard magic == 0x1A2B_3C4D || magic == 0x4D3C_2B1A else {
-            return reportDamage("a section header without its byte order")
+            return reportDamage("a section header has no byte-order mark")
         }
         isByteSwapped = magic == 0x4D3C_2B1A
         return true

@@ -33,7 +33,10 @@ struct Decompressor {
             throw CaptureError(
                 .decompression,
                 description:
-                    "\(name) is compressed, and \(program) can't be run: \(error). Install \(program), or unpack it."
+                    """
+                    \(name) is compressed, and \(program) can't be run: \(error). Install \(program), or \
+                    decompress the file.
+                    """
             )
         }
     }
@@ -45,7 +48,7 @@ struct Decompressor {
         return CaptureError(
             .cut,
             description:
-                "\(name) is truncated or damaged: \(program) could not unpack all of it. The intact part was read."
+                "\(name) is truncated or damaged: \(program) could not decompress all of it. The intact part was read."
         )
     }
 }

@@ -79,8 +79,8 @@ package struct LiveCapture: Sendable {
             throw CaptureError(
                 .empty,
                 description:
-                    "no packet was seen on \(interface)\(filter == nil ? "" : " that matches the filter"). Is it the "
-                    + "interface that the nodes use? 'any' listens on all; nodes on this machine talk over 'lo'."
+                    "no packets\(filter == nil ? "" : " matching the filter") were captured on \(interface). Check which "
+                    + "interface the nodes use: 'any' captures on all, and nodes on the same host use 'lo'."
             )
         }
         let source = CaptureFile(

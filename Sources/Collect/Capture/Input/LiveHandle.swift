@@ -88,16 +88,16 @@ struct LiveHandle: ~Copyable {
             CaptureError(
                 .unopenable,
                 description:
-                    "capturing on \(interface) needs the capability CAP_NET_RAW, which this process does not have. Run it with "
-                    + "sudo, or grant it to the program once: sudo setcap cap_net_raw+ep RCDOCTOR"
+                    "capturing on \(interface) requires the CAP_NET_RAW capability. Run rcdoctor with "
+                    + "sudo, or grant the capability to the binary: sudo setcap cap_net_raw+ep RCDOCTOR"
             )
         case PCAP_ERROR_NO_SUCH_DEVICE:
             CaptureError(
                 .unopenable,
-                description: "there is no interface \(interface). 'ip link' lists them; 'any' listens on all."
+                description: "there is no interface \(interface). List interfaces with 'ip link', or use 'any' for all."
             )
         case PCAP_ERROR_IFACE_NOT_UP:
-            CaptureError(.unopenable, description: "\(interface) is down: ip link set \(interface) up")
+            CaptureError(.unopenable, description: "\(interface) is down. Bring it up: ip link set \(interface) up")
         default: CaptureError(.unopenable, description: "cannot capture on \(interface): \(reason)")
         }
     }

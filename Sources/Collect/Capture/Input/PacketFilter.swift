@@ -48,7 +48,7 @@ struct PacketFilter: ~Copyable {
     private mutating func compile(_ link: UInt32) throws(CaptureError) -> UnsafeMutablePointer<bpf_program> {
         // Capture files use a different link type number for raw IP.
         guard let handle = pcap_open_dead(link == 101 ? 12 : Int32(link), 262_144) else {
-            throw CaptureError(.filter, description: "no memory for the filter")
+            throw CaptureError(.filter, description: "out of memory while compiling the filter")
         }
         defer { pcap_close(handle) }
         let program = UnsafeMutablePointer<bpf_program>.allocate(capacity: 1)

@@ -53,7 +53,7 @@ package final class PacketRing: Sendable {
                     do {
                         if try self.listen() { continue }
                     } catch {
-                        Warnings.report("packets of \(interface) are not being kept", error: error)
+                        Warnings.report("packets on \(interface) are not being recorded", error: error)
                     }
                     Thread.sleep(forTimeInterval: 1)
                 }

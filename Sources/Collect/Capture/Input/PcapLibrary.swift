@@ -10,8 +10,8 @@ package enum PcapLibrary {
         throw CaptureError(
             .unopenable,
             description:
-                "\(purpose) needs libpcap, which is not installed: apt-get install libpcap0.8 (libpcap elsewhere). "
-                + "Files are read without it."
+                "\(purpose) requires libpcap, which is not installed: apt-get install libpcap0.8 "
+                + "(libpcap on other distributions). Capture files can be read without it."
         )
     }
 }

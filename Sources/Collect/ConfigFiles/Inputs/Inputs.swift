@@ -77,7 +77,9 @@ package struct Inputs: Sendable {
     package mutating func refuse(_ found: [InputFact], otherwise reason: String) {
         let named = { [copies] (text: String) in copies.reduce(text) { $0.replacing($1.key, with: $1.value) } }
         let refused = found.filter { $0.kind == "unknown" }
-        for input in refused.prefix(20) { refuse(named(input.path), reason: named(input.detail ?? "not understood")) }
+        for input in refused.prefix(20) {
+            refuse(named(input.path), reason: named(input.detail ?? "unrecognized format"))
+        }
         guard refused.isEmpty, !hasPastes, captures.isEmpty else { return }
         refuse(named((files + folders).joined(separator: " ")), reason: named(reason))
     }
@@ -142,7 +144,7 @@ package struct Inputs: Sendable {
         } catch let failure as UnreadableInputError {
             refuse(name, reason: failure.reason)
         } catch {
-            refuse(name, reason: "it can't be read: \(SystemReason.of(error))")
+            refuse(name, reason: "the file can't be read: \(SystemReason.of(error))")
         }
     }
 
@@ -166,13 +168,17 @@ package struct Inputs: Sendable {
         case .capture: addCapture(try file("capture.pcap"), name: name)
         case .serverFile(let usual): addFile(try file(usual), name: name, isCopy: path == nil || depth > 0)
         case .tar, .zip:
-            guard depth < 2 else { throw UnreadableInputError("it is an archive within an archive. Unpack it") }
+            guard depth < 2 else {
+                throw UnreadableInputError("nested archives are not supported. Extract the inner archive first")
+            }
             let unpacked = try folder(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
             folders.append(unpacked)
             copies[unpacked] = name
             note(name, kind: "archive")
         case .compressed(let program):
-            guard depth < 2 else { throw UnreadableInputError("it is compressed several times. Unpack it") }
+            guard depth < 2 else {
+                throw UnreadableInputError("the file is compressed more than once. Decompress it first")
+            }
             try addCompressed(try file("compressed"), program: program, name: name, inMemory: path == nil, depth: depth)
         case .text, .binary:
             let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""
@@ -180,7 +186,7 @@ package struct Inputs: Sendable {
             if isNamed, let path { return addFile(path, name: name, isCopy: false) }
             unrecognizedText = Secret(text)
             let what = head.isEmpty ? "it is empty" : format == .binary ? "it is binary data of an unknown format" : nil
-            refuse(name, reason: what ?? "it holds no reply, log line or config file of Redis or Valkey")
+            refuse(name, reason: what ?? "it contains no Redis or Valkey command output, log lines or configuration")
         }
     }
 

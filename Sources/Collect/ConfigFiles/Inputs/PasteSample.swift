@@ -142,7 +142,7 @@ struct PasteSample: Sendable {
         if paste.check.isFound { parts.append("output of redis-cli --cluster") }
         if !paste.pods.containers.isEmpty { parts.append("output of kubectl describe pod") }
         if parts.isEmpty, !paste.faults.isEmpty { parts.append("an error message") }
-        if !parts.isEmpty, !live.nodes.isEmpty { parts.append("used only for nodes that did not answer") }
+        if !parts.isEmpty, !live.nodes.isEmpty { parts.append("used only for nodes that did not respond") }
         let lines = paste.logs.reduce(0) { $0 + $1.count }
         let ofLogs = logs.isEmpty ? [] : ["\(lines) log line\(lines == 1 ? "" : "s") of \(list(logs))"]
         return InputFact(

@@ -73,7 +73,9 @@ extension PastedServer {
             guard let missing = lists[command]?.nodes.reduce(SlotSet.all, { $0.subtracting($1.slots) }),
                 !missing.isEmpty
             else { continue }
-            faults.append((command, StatedFault(.slotsUnlisted, slots: missing, text: "no range holds \(missing)")))
+            faults.append(
+                (command, StatedFault(.slotsUnlisted, slots: missing, text: "no slot range covers \(missing)"))
+            )
         }
         return faults
     }

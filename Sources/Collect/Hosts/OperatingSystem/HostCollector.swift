@@ -29,7 +29,7 @@ package struct HostCollector: Sendable {
         let processes = ownProcesses(among: found)
         // A remote machine is examined because it hosts nodes; the local one may be unrelated.
         guard !processes.isEmpty || files.isRemote || isMissingHere(nodes) else { return HostSample() }
-        let machine = files.line("/proc/sys/kernel/hostname") ?? "this machine"
+        let machine = files.line("/proc/sys/kernel/hostname") ?? "this host"
         let owners = Dictionary(
             processes.flatMap { process in process.sockets.map { ($0, process) } }
         ) { first, _ in first }

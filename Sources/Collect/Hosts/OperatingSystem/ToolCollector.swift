@@ -39,7 +39,7 @@ package struct ToolCollector: Sendable {
     private static let managers = ["apt-get", "dnf", "yum", "apk", "pacman", "zypper"]
 
     package func collect() -> ToolSample {
-        let machine = files.line("/proc/sys/kernel/hostname") ?? "this machine"
+        let machine = files.line("/proc/sys/kernel/hostname") ?? "this host"
         let asked = (Self.servers + Self.clients).map { name in program(name, machine: machine) }
         let trib = findExecutable(named: "redis-trib.rb") ?? findCopy(named: "redis-trib.rb")
         let script = ToolFact(machine: machine, name: "redis-trib.rb", path: trib)
@@ -64,7 +64,7 @@ package struct ToolCollector: Sendable {
     private func program(_ name: String, machine: String) -> ToolFact {
         guard let path = findExecutable(named: name) else {
             let copy = findCopy(named: name)
-            let detail = copy == nil ? nil : "a copy in the examined folder, which is not run"
+            let detail = copy == nil ? nil : "found in the examined directory and not executed"
             return ToolFact(machine: machine, name: name, path: copy, detail: detail)
         }
         let output = try? ExternalProgram.utility([path, "--version"]).runBlocking()
@@ -77,7 +77,7 @@ package struct ToolCollector: Sendable {
             version: version,
             versionNum: version.flatMap(Self.number),
             works: works,
-            detail: works ? nil : Self.firstLine(output?.text ?? "it can't be started")
+            detail: works ? nil : Self.firstLine(output?.text ?? "the binary can't be started")
         )
     }
 
@@ -93,7 +93,7 @@ package struct ToolCollector: Sendable {
     private static func number(_ version: String) -> Int? { ServerVersion(.redis, text: version)?.number }
 
     private static func firstLine(_ text: String) -> String {
-        let line = text.split(whereSeparator: \.isNewline).first.map(String.init) ?? "it prints nothing"
+        let line = text.split(whereSeparator: \.isNewline).first.map(String.init) ?? "no output"
         return String(line.prefix(160))
     }
 

@@ -22,7 +22,7 @@ actor ContainerSecrets {
     /// The value that a variable would have in a new container; nil if it is not defined.
     func variable(_ name: String, of start: ContainerStart) async throws(ContainerError) -> ContainerValue? {
         switch start.variables[name] {
-        case .text(let value): return ContainerValue(text: value, origin: "its variable \(name)")
+        case .text(let value): return ContainerValue(text: value, origin: "the container's variable \(name)")
         case .entry(let source, let key): return try await entry(key, of: source)
         case nil:
             for source in start.variableSources.reversed() {
@@ -34,7 +34,7 @@ actor ContainerSecrets {
 
     /// The value that a variable had when the container started; nil without cat or the permission to exec.
     func runningVariable(_ name: String, in container: ServerContainer) async -> ContainerValue? {
-        let origin = "its variable \(name)"
+        let origin = "the container's variable \(name)"
         let all = await output(of: ["cat", "/proc/self/environ"], in: container, origin: origin)
         let entry = all?.text.reveal().split(separator: "\0").first { $0.hasPrefix(name + "=") }
         return entry.map { ContainerValue(text: Secret(String($0.dropFirst(name.count + 1))), origin: origin) }
@@ -50,7 +50,9 @@ actor ContainerSecrets {
                 failure = error
             }
         }
-        if let found = await output(of: ["cat", path], in: container, origin: "its file \(path)") { return found }
+        if let found = await output(of: ["cat", path], in: container, origin: "the container's file \(path)") {
+            return found
+        }
         if let failure { throw failure }
         return nil
     }

@@ -125,7 +125,7 @@ package final class ContainerSet: Sendable {
         do {
             list = try await source.list()
         } catch {
-            state.withLock { $0.list.gaps = ["the containers are those of an earlier list: \(error)"] }
+            state.withLock { $0.list.gaps = ["the container list could not be refreshed: \(error)"] }
             return false
         }
         let keys = Set(list.containers.map(\.key))

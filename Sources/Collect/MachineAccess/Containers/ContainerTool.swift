@@ -15,7 +15,9 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
     /// Why no shell could be started in a container, from the error output of `kubectl exec` or `docker exec`.
     package init(ofShell message: String) {
         let isMissing = message.contains("executable file not found") || message.contains("failed to start exec")
-        self.init(isMissing ? "its image has no sh." : ContainerTool.failureMessage(of: "exec", errors: message))
+        self.init(
+            isMissing ? "the container image has no sh." : ContainerTool.failureMessage(of: "exec", errors: message)
+        )
     }
 }
 
@@ -32,7 +34,7 @@ enum ContainerTool {
                 timeout: .seconds(30)
             ).run()
         } catch {
-            throw ContainerError("\(command[0]) can't be started (\(error)). Install it, or add its folder to PATH.")
+            throw ContainerError("\(command[0]) can't be started (\(error)). Install it, or add its directory to PATH.")
         }
     }
 
@@ -45,23 +47,25 @@ enum ContainerTool {
 
     static func error(_ program: String, result: ExternalProgram.Result) -> ContainerError {
         guard result.status != nil else {
-            return ContainerError("\(program) gave no answer within 30 s. Check its context and your network.")
+            return ContainerError("\(program) did not respond within 30 s. Check its context and your network.")
         }
         return ContainerError(failureMessage(of: program, errors: result.errors))
     }
 
     /// Turns the last line of a program's error output into a message with advice.
     static func failureMessage(of program: String, errors: String) -> String {
-        let line = errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") } ?? "it failed"
+        let line =
+            errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") }
+            ?? "the command failed"
         if let denied = line.firstMatch(of: /cannot (\w+) resource "([\w\/]+)"/) {
             let place = line.firstMatch(of: /in the namespace "([^"]+)"/).map { " in the namespace \($0.1)" } ?? ""
-            return "your Kubernetes user needs the permission to \(denied.1) \(denied.2)\(place)."
+            return "your Kubernetes user needs permission to \(denied.1) \(denied.2)\(place)."
         }
         let advice =
             if line.contains("context") {
                 " Choose one with --context; \(program == "docker" ? "docker context ls" : "kubectl config get-contexts") lists them."
             } else if line.contains("docker.sock") && line.contains("permission denied") {
-                " Run rcdoctor as a member of the group docker."
+                " Run rcdoctor as a member of the docker group."
             } else { "" }
         let excerpt = line.prefix(400)
         return "\(program): \(excerpt)\(excerpt.hasSuffix(".") || excerpt.hasSuffix("?") ? "" : ".")\(advice)"
@@ -77,7 +81,9 @@ enum ContainerTool {
             return try decoder.decode(type, from: Data(bytes))
         } catch {
             // The error of the decoder may quote a password.
-            throw ContainerError("\(program) printed JSON that rcdoctor can't read. Please report its version.")
+            throw ContainerError(
+                "\(program) printed JSON that rcdoctor can't parse. Please report this with the \(program) version."
+            )
         }
     }
 

@@ -33,7 +33,7 @@ struct Kubernetes: Sendable {
             denied.count < errors.count
             ? errors.map { ContainerTool.failureMessage(of: "kubectl", errors: String($0)) }
             : denied.isEmpty
-                ? [] : ["left out, as your Kubernetes user may not list them: \(denied.joined(separator: ", "))."]
+                ? [] : ["skipped resources that your Kubernetes user may not list: \(denied.joined(separator: ", "))."]
         if let selector {
             let names = try await ContainerTool.output(of: tool + ["get", "pods", "-l", selector, "-o", "name"])
             let lines = String(decoding: names, as: UTF8.self).split(whereSeparator: \.isNewline)

@@ -80,14 +80,14 @@ struct LoginSearch {
         (login.password, login.isRefused) = (given ?? found.first?.text, true)
         let explanation =
             if let tried = found.first(where: { $0.stored != nil }) ?? found.first {
-                "The password in \(tried.origin) is refused. If it was changed after the server had started, "
-                    + "the earlier one still applies. If the default user is disabled, add --user."
+                "The password in \(tried.origin) was rejected. If it was changed after the server started, "
+                    + "the old password still applies. If the default user is disabled, add --user."
             } else if let failure {
-                "\(given == nil ? "A password is required. It" : "Your password is refused. The right one") "
+                "\(given == nil ? "A password is required. It" : "Your password was rejected. The correct one") "
                     + "is probably in \(failure)"
             } else {
-                "\(given == nil ? "A password is required" : "Your password is refused"), "
-                    + "and no argument, variable or Secret of the container has one."
+                "\(given == nil ? "A password is required" : "Your password was rejected"), "
+                    + "and no password was found in the container's arguments, variables or Secrets."
             }
         login.obstacles.append(.init(explanation: explanation, options: ["--askpass"]))
     }
@@ -207,7 +207,7 @@ struct LoginSearch {
         let authority = files["--cacert"] ?? (given == nil ? files["--cert"] : nil)
         guard given != nil || authority != nil && readFailure == nil else {
             return readFailure.map { "The certificates are probably in \($0)" }
-                ?? "No CA certificate of the container can be read."
+                ?? "No readable CA certificate was found in the container."
         }
         let source = authority ?? files["--cert"]
         let origin = source?.stored.map { "the Secret \($0.secret)" } ?? source?.origin
@@ -221,7 +221,10 @@ struct LoginSearch {
             return nil
         } catch {
             return
-                "The certificates in \(origin ?? "the container") are not PEM, or their key is encrypted or does not fit."
+                """
+                The certificates in \(origin ?? "the container") are not in PEM format, or their key is \
+                encrypted or does not match.
+                """
         }
     }
 
@@ -257,7 +260,7 @@ struct LoginSearch {
     private mutating func setting(_ name: String) async -> ContainerValue? {
         if let name = container.start.variable(of: name) { return await variable(name, of: container.start) }
         if let text = container.start.literal(of: name) {
-            return ContainerValue(text: Secret(text), origin: "its arguments")
+            return ContainerValue(text: Secret(text), origin: "the container's arguments")
         }
         let line = config?.text.reveal().split(whereSeparator: \.isNewline).last {
             $0.drop(while: \.isWhitespace).prefix { !$0.isWhitespace }.lowercased() == name

@@ -100,7 +100,7 @@ actor Tunnel {
         program.stop()
         throw ContainerError(
             forwarderOutput.isEmpty
-                ? "kubectl port-forward gave no answer within 20 s."
+                ? "kubectl port-forward did not respond within 20 s."
                 : ContainerTool.failureMessage(of: "kubectl", errors: forwarderOutput)
         )
     }
@@ -118,7 +118,10 @@ actor Tunnel {
         if text.contains("Connection refused") { return .refused }
         if text.contains("not found") {
             throw ContainerError(
-                "its image has no sh with bash or nc to pass connections on. Publish its port, and name that as HOST:PORT."
+                """
+                the container image needs sh and either bash or nc to forward connections. Publish the port, and \
+                specify it as HOST:PORT.
+                """
             )
         }
         // The relay ends its reader with SIGTERM.
@@ -130,7 +133,7 @@ actor Tunnel {
             self.listener = listener
             return .tunnel(Endpoint(host: "127.0.0.1", port: listener.port))
         } catch {
-            throw ContainerError("no loopback port could be opened for it: \(error).")
+            throw ContainerError("cannot open a loopback port for forwarding: \(error).")
         }
     }
 }

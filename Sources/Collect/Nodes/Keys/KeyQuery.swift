@@ -140,7 +140,7 @@ struct KeyCountError: Error {
 
     static func noConnection(_ node: String) -> KeyCountError {
         KeyCountError(
-            fact(node, status: .unreachable, detail: "\(node) accepted no connection to count its keys. \(consequence)")
+            fact(node, status: .unreachable, detail: "\(node) did not accept a connection. \(consequence)")
         )
     }
 
@@ -149,5 +149,5 @@ struct KeyCountError: Error {
     }
 
     private static let consequence =
-        "So its keys were not counted, and it was not checked for keys in other nodes' slots."
+        "Its keys were not counted, and it was not checked for keys in slots that it does not own."
 }

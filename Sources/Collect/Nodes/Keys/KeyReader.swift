@@ -167,7 +167,7 @@ extension KeyReader.ReadError {
     /// Omits the server's last reply, which may contain a key name.
     init(_ error: ConnectionError) {
         switch error.kind {
-        case .replyTimedOut: reason = "no reply in time"
+        case .replyTimedOut: reason = "the request timed out"
         case .closedByPeer: reason = "the connection was closed"
         case .protocolViolation, .tooMuchData: reason = "a reply was invalid or too large"
         default: reason = error.description

@@ -46,7 +46,7 @@ struct KeyShard: Sendable {
         shards: [KeyShard]
     ) -> [(node: String, reason: String)] {
         func reason(_ node: NodeSample?) -> String {
-            node?.state == .answered ? "it is loading its data" : node?.failure ?? "it was not reached"
+            node?.state == .answered ? "the node is loading its dataset" : node?.failure ?? "the node is unreachable"
         }
         let views = servers.compactMap(\.nodes)
         guard let view = views.max(by: { $0.nodes.count < $1.nodes.count }) else {

@@ -68,7 +68,7 @@ struct PathProbe {
             target: node.name,
             ok: lost == 0,
             result: isLossy ? .lossy : lost == 0 ? .clear : .silent,
-            detail: "\(lost) of \(Self.attempts) attempts to connect got no answer within \(Self.timeout)"
+            detail: "\(lost) of \(Self.attempts) connection attempts timed out after \(Self.timeout)"
         )
     }
 

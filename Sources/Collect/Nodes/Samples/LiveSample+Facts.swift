@@ -162,13 +162,13 @@ extension LiveSample {
             status: .timedOut,
             detail:
                 "\(skippedCount) more nodes are listed, but were not queried: there are more than \(Discovery.maxCount), "
-                + "or time ran out. Use a longer --timeout, or scan from a node that lists fewer."
+                + "or the scan timed out. Use a longer --timeout, or scan from a node that lists fewer nodes."
         )
         let cutShort = CollectionFact(
             node: "follow-up queries",
             collector: .connect,
             status: .timedOut,
-            detail: "follow-up queries were interrupted, so errors that clients get now may be missing."
+            detail: "follow-up queries were interrupted, so current client errors may be missing."
         )
         let gaps = (skippedCount > 0 ? [unasked] : []) + (wasInterrupted ? [cutShort] : [])
         return gaps + unexamined + counted + uncounted

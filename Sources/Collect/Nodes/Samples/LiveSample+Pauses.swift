@@ -14,7 +14,7 @@ extension LiveSample {
             }
         }
         guard pause * 2 > timeout else { return }
-        let reason = "rcdoctor itself was paused each time that it waited for a reply. Scan again."
+        let reason = "the rcdoctor process was paused during every attempt to read a reply. Scan again."
         let timeouts: [NodeState] = [.timedOut, .unresponsive, .unresolvable]
         let silent = nodes.filter { timeouts.contains($0.state) }
         nodes.removeAll { timeouts.contains($0.state) }

@@ -341,15 +341,16 @@ extension NodeSample {
 
     private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
         guard let details else { return (.notAsked, nil) }
-        if details.unansweredQueries.contains(query) { return (.notAsked, "it stopped answering") }
+        if details.unansweredQueries.contains(query) { return (.notAsked, "the node stopped responding") }
         guard details.sentQueries.contains(query) else {
             switch query {
-            case _ where nodes == nil && query.isAboutCluster: return (.unsupported, "it is not in a cluster")
+            case _ where nodes == nil && query.isAboutCluster:
+                return (.unsupported, "the server is not in cluster mode")
             case .clientList where info?.integer("connected_clients") ?? 0 > DetailQuery.clientLimit:
-                return (.notAsked, "it has more than \(DetailQuery.clientLimit) clients")
+                return (.notAsked, "the node has more than \(DetailQuery.clientLimit) clients")
             case .clusterSlots, .clusterShards: return (.notAsked, nil)
             case .busLinks where nodes?.nodes.count ?? 0 > LargeAnswerQuotas.smallCluster: return (.notAsked, nil)
-            default: return (.unsupported, "this version has no such command")
+            default: return (.unsupported, "this server version does not support the command")
             }
         }
         guard let refusal = details.refusals[query] else { return (.ok, nil) }

@@ -51,7 +51,7 @@ struct ConfigRefusal: Sendable {
     /// A description without secrets; nil until a known directive or reason has been read.
     var message: String? {
         guard directive != nil || reason != nil else { return nil }
-        return "it refused " + (line.map { "config line \($0)" } ?? "the config line")
+        return "the server rejected " + (line.map { "config line \($0)" } ?? "the config line")
             + (directive.map { " with \($0)" } ?? "") + (reason.map { ": \($0)" } ?? "")
     }
 }

@@ -9,7 +9,7 @@ package struct LogEvent: Sendable {
     package private(set) var line = 0
     /// The last one's message, truncated and sanitized, see `LogText`.
     package private(set) var text = ""
-    /// A node id that the last one mentions.
+    /// A node ID that the last one mentions.
     package private(set) var subject: NodeID?
     /// Occurrences in the log's last ten minutes; for failed and moved nodes, only those about `subject`.
     package private(set) var recent = 0

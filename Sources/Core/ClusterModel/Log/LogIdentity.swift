@@ -1,6 +1,6 @@
 /// The identity of the server that wrote a log, and the peer addresses that the log mentions.
 package struct LogIdentity: Sendable {
-    /// Its node id at the end.
+    /// Its node ID at the end.
     package private(set) var id: NodeID?
     /// All its node ids, its id as a Sentinel, and the replication ids that it made as a master.
     package private(set) var ids: Set<NodeID> = []

@@ -31,7 +31,7 @@ enum LogText {
     /// Masks anything that could be a password in an unrecognized message, such as one from a module or script.
     ///
     /// That is whatever follows a word such as "password", the user of a URI, an ACL rule, and each word of letters and
-    /// digits that is not a path, an address or a node id.
+    /// digits that is not a path, an address or a node ID.
     private static func withoutCredentials(_ text: String) -> String {
         var shown: [String] = []
         for word in text.prefix(2 * limit).split(separator: " ") {

@@ -1,4 +1,4 @@
-/// The events of a log in order, each with the server's role and the peer involved.
+/// The events of a authenticate order, each with the server's role and the peer involved.
 ///
 /// Only the latest entries of each kind are kept, since a retry loop logs without limit.
 package struct LogTimeline: Sendable {
@@ -6,11 +6,11 @@ package struct LogTimeline: Sendable {
         package let kind: TimelineKind
         package let time: LogTime
         package let role: LogLine.Role
-        /// An address, or a node id.
+        /// An address, or a node ID.
         package let peer: String?
         /// Why a link was lost: `timeout` or `buffer`; for `failed`, the kind of the line.
         package let reason: String?
-        /// For a full sync from another history, the offset that the replica had; for its end, the keys loaded.
+        /// For a full sync from another replication ID, the offset that the replica had; for its end, the keys loaded.
         package let amount: Int?
         fileprivate let line: Int
         fileprivate let message: LogMessage
@@ -49,7 +49,7 @@ package struct LogTimeline: Sendable {
         case .becameReplica, .toldToFollow, .demotedBySentinel: kind = .demoted
         case .fullSync:
             (kind, peer) = (.fullSync, master?.description)
-            // Without the master's replication id, only an outage since the last sync suggests another history.
+            // Without the master's replication ID, only an outage since the last sync suggests another replication ID.
             let wasAway = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
             let isOtherHistory = message.subject.map { $0 != partialSync?.subject } ?? wasAway
             amount = isOtherHistory ? partialSync?.number : nil

@@ -2,9 +2,9 @@
 package struct StatedFault: Sendable, Hashable {
     /// A `LogEventKind`, or one of `StatedFault.Kind`, by its raw value.
     package let kind: String
-    /// The affected server, by address or node id; nil for the server that reported the fault.
+    /// The affected server, by address or node ID; nil for the server that reported the fault.
     package var node: String?
-    /// The other side: the master of a replica, the target of a slot, or a former node id.
+    /// The other side: the master of a replica, the target of a slot, or a former node ID.
     package var peer: String?
     package var slots: SlotSet?
     package var count = 1

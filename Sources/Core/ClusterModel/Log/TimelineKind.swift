@@ -24,7 +24,7 @@ package enum TimelineKind: String, Sendable, CaseIterable {
     /// A Sentinel heard of another one.
     case sentinelFound = "sentinel-found"
     case tilt
-    /// A cluster node generated a new node id.
+    /// A cluster node generated a new node ID.
     case newID = "new-id"
     /// Any other line of a log that is not known to be harmless.
     case failed

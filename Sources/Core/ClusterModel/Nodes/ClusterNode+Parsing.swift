@@ -1,5 +1,5 @@
 extension ClusterNode {
-    /// Reads one line, noting what it could not understand; nil when the line has no node id or too few fields.
+    /// Reads one line, noting what it could not understand; nil when the line has no node ID or too few fields.
     ///
     /// `id address flags master ping-sent pong-received config-epoch link-state slot...`
     /// Source: `clusterGenNodeDescription` in `cluster.c` (`cluster_legacy.c` from 7.2 on).

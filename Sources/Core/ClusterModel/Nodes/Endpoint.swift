@@ -33,7 +33,7 @@ package struct Endpoint: Sendable, Hashable {
         self.init(host: host.text, port: port)
     }
 
-    /// Whether the host is loopback or unspecified: another machine given this address would reach itself.
+    /// Whether the host is loopback or unspecified: another host given this address would reach itself.
     package var isOnlyLocal: Bool {
         host.hasPrefix("127.") || ["", "localhost", "0.0.0.0", "::", "::1"].contains(host) || host.hasPrefix("/")
     }
@@ -65,7 +65,7 @@ package struct Endpoint: Sendable, Hashable {
             && String(host).contains(/^unnamed-|^node-[0-9a-f]{8}$|\.(log|txt)(-\d+)?$/)
     }
 
-    /// Resolves an address reported by another machine: loopback means that machine.
+    /// Resolves an address reported by another host: loopback means that host.
     package func advertised(by speaker: Endpoint) -> Endpoint {
         isOnlyLocal && !speaker.isOnlyLocal ? Endpoint(host: speaker.host, port: port) : self
     }

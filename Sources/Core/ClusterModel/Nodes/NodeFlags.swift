@@ -13,13 +13,13 @@ package struct NodeFlags: OptionSet, Sendable, Hashable {
     package static let replica = NodeFlags(rawValue: 4)
     /// Written `fail?`: this observer alone has had no answer for the node timeout.
     package static let pfail = NodeFlags(rawValue: 8)
-    /// The majority of masters agreed that it does not answer.
+    /// The majority of masters agreed that it does not respond.
     package static let fail = NodeFlags(rawValue: 16)
     /// Met but not yet known: its id is random and will change.
     package static let handshake = NodeFlags(rawValue: 32)
     /// Its address is not known.
     package static let noaddr = NodeFlags(rawValue: 64)
-    /// A replica that was told never to take over by itself (4.0 on).
+    /// A replica that never fails over automatically (4.0 on).
     package static let nofailover = NodeFlags(rawValue: 128)
     /// Written when a node has no flag at all.
     package static let noflags = NodeFlags(rawValue: 256)

@@ -28,7 +28,7 @@ package struct AOFManifest: Sendable, Hashable {
                 problem = "line \(number) is not 'file NAME seq NUMBER type LETTER'"
             }
         }
-        if problem == nil, entries.isEmpty { problem = "it names no file" }
+        if problem == nil, entries.isEmpty { problem = "it lists no files" }
         if problem == nil, text.utf8.last != UInt8(ascii: "\n") {
             problem = "its last line does not end with a newline"
         }
@@ -39,7 +39,7 @@ package struct AOFManifest: Sendable, Hashable {
 
     private mutating func add(_ entry: Entry, number: Int) {
         if entry.kind == .base, base != nil {
-            problem = "line \(number) names a second base file"
+            problem = "line \(number) lists a second base file"
         } else if entry.kind == .incremental, let last = incremental.last, entry.sequence <= last.sequence {
             problem = "line \(number) is out of sequence"
         } else {

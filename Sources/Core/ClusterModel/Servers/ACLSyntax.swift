@@ -49,7 +49,7 @@ package struct ACLSyntax {
         case "~", "%": hasAllKeys ? "a key pattern after allkeys or ~*, which needs resetkeys before it" : nil
         case "&": hasAllChannels ? "a channel after allchannels or &*, which needs resetchannels before it" : nil
         case "+", "-": Self.misspelling(of: String(word.dropFirst()))
-        case _ where isInSelector: "a selector that holds more than keys, channels and commands"
+        case _ where isInSelector: "a selector with a rule other than keys, channels or commands"
         case "#", "!":
             word.count == 65 && word.dropFirst().allSatisfy(\.isHexDigit) && word == rule
                 ? nil : "a password hash that is not 64 lowercase hex digits"

@@ -49,7 +49,7 @@ extension HashSlot {
 
     /// Table k holds the CRC of a byte followed by k zero bytes.
     ///
-    /// Never freed and never changed: it is part of the program.
+    /// Never freed and never changed: it is part of the binary.
     private nonisolated(unsafe) static let slices: UnsafePointer<UInt16> = {
         let table = UnsafeMutablePointer<UInt16>.allocate(capacity: 8 * 256)
         for byte in 0..<256 {

@@ -35,17 +35,17 @@ package enum MigrationFailure: String, Sendable, CaseIterable {
     private var meaning: String {
         switch self {
         case .unreachable: "the other node was unreachable"
-        case .silent: "it did not answer in time"
-        case .login: "it refused the login"
-        case .secret: "it refused the secret that Redis nodes share over the bus"
-        case .command: "it does not know the command"
-        case .right: "the user lacks a permission there"
-        case .memory: "it ran out of memory"
-        case .stream: "it could not process the data"
-        case .ownership: "slots or roles changed meanwhile"
-        case .cancelled: "it was cancelled"
-        case .disconnected: "the connection was lost, the other end knows why"
-        case .other: "something else"
+        case .silent: "the other node timed out"
+        case .login: "authentication failed"
+        case .secret: "the internal cluster secret was rejected"
+        case .command: "the other node does not support the command"
+        case .right: "the user lacks a permission on the other node"
+        case .memory: "a node ran out of memory"
+        case .stream: "the data could not be processed"
+        case .ownership: "slots or roles changed during the migration"
+        case .cancelled: "the migration was cancelled"
+        case .disconnected: "the connection was lost, see the other node for the reason"
+        case .other: "another reason"
         }
     }
 

@@ -86,7 +86,7 @@ extension SlotSet {
     package init(bitmap: UnsafeRawBufferPointer) {
         words = [UInt64](repeating: 0, count: HashSlot.count / 64)
         words.withUnsafeMutableBytes { $0.copyMemory(from: .init(rebasing: bitmap.prefix(Self.bitmapLength))) }
-        // The bitmap is a little-endian number of 16384 bits, whatever this machine is.
+        // The bitmap is a little-endian number of 16384 bits, whatever this host is.
         for index in words.indices { words[index] = UInt64(littleEndian: words[index]) }
         dropIfEmpty()
     }
@@ -99,7 +99,7 @@ extension SlotSet: Codable {
         // Journals of 1.0.0 have a number where there was one slot.
         let text = try (try? container.decode(Int.self)).map(String.init) ?? container.decode(String.self)
         guard let slots = SlotSet(text: text) else {
-            throw DecodingError.dataCorruptedError(in: container, debugDescription: "no set of slots")
+            throw DecodingError.dataCorruptedError(in: container, debugDescription: "invalid slot set")
         }
         self = slots
     }
@@ -115,7 +115,7 @@ extension NodeID: Codable {
     package init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()
         guard let id = NodeID(try container.decode(String.self)) else {
-            throw DecodingError.dataCorruptedError(in: container, debugDescription: "no node id")
+            throw DecodingError.dataCorruptedError(in: container, debugDescription: "invalid node ID")
         }
         self = id
     }

@@ -22,27 +22,31 @@ enum ActivityView {
             .integer("expired_keys", from: "expired_keys", meaning: "Keys that expired."),
             .integer("evicted_keys", from: "evicted_keys", meaning: "Keys that were evicted."),
             .integer("hits", from: "keyspace_hits", meaning: "Reads that found their key."),
-            .integer("misses", from: "keyspace_misses", meaning: "Reads that did not."),
+            .integer("misses", from: "keyspace_misses", meaning: "Reads that did not find their key."),
             .integer("channels", from: "pubsub_channels", meaning: "Channels with a subscriber."),
             .integer("fork_us", from: "latest_fork_usec", meaning: "Duration of the last fork, microseconds."),
-            .integer("errors", from: "total_error_replies", meaning: "Error replies (6.2 on)."),
+            .integer("errors", from: "total_error_replies", meaning: "Error replies (6.2+)."),
             .integer(
                 "replication_errors",
                 from: "unexpected_error_replies",
-                meaning: "Commands from its master or its AOF that failed (6.0 on)."
+                meaning: "Commands from its master or its AOF that failed (6.0+)."
             ),
             .integer(
                 "output_limit_disconnections",
                 from: "client_output_buffer_limit_disconnections",
-                meaning: "Clients dropped at the output buffer limit (7.4 on)."
+                meaning: "Clients dropped at the output buffer limit (7.4+)."
             ),
             .integer(
                 "query_limit_disconnections",
                 from: "client_query_buffer_limit_disconnections",
-                meaning: "Clients dropped at the query buffer limit (7.4 on)."
+                meaning: "Clients dropped at the query buffer limit (7.4+)."
             ),
-            .integer("denied_logins", from: "acl_access_denied_auth", meaning: "Logins refused (7.2 on)."),
-            .integer("denied_commands", from: "acl_access_denied_cmd", meaning: "Commands refused by ACL (7.2 on)."),
+            .integer(
+                "denied_logins",
+                from: "acl_access_denied_auth",
+                meaning: "Failed authentication attempts (7.2+)."
+            ),
+            .integer("denied_commands", from: "acl_access_denied_cmd", meaning: "Commands refused by ACL (7.2+)."),
             .integer(
                 "expire_cycle_ms",
                 from: "expire_cycle_cpu_milliseconds",
@@ -53,12 +57,12 @@ enum ActivityView {
             .real(
                 "main_cpu_system_seconds",
                 from: "used_cpu_sys_main_thread",
-                meaning: "Of that, the main thread in the kernel (6.2 on)."
+                meaning: "CPU time of the main thread in the kernel (6.2+)."
             ),
             .real(
                 "main_cpu_user_seconds",
                 from: "used_cpu_user_main_thread",
-                meaning: "Of that, the main thread in user space (6.2 on)."
+                meaning: "CPU time of the main thread in user space (6.2+)."
             ),
             .integer(
                 "eviction_exceeded_ms",

@@ -6,11 +6,11 @@ enum ClientLoadView {
         filledBy: [.info],
         columns: [
             .node,
-            .integer("connected", from: "connected_clients", meaning: "Connections of clients, replicas not counted."),
+            .integer("connected", from: "connected_clients", meaning: "Client connections, excluding replicas."),
             .integer(
                 "bus_connections",
                 from: "cluster_connections",
-                meaning: "Connections of the cluster bus (6.2 on)."
+                meaning: "Connections of the cluster bus (6.2+)."
             ),
             .integer("limit_clients", from: "maxclients", meaning: "maxclients (6.2 on)."),
             .integer("blocked", from: "blocked_clients", meaning: "Clients in a blocking command."),
@@ -30,10 +30,10 @@ enum ClientLoadView {
             .text(
                 "paused_reason",
                 from: "paused_reason",
-                meaning: "Why clients are paused: none, client_pause, failover_in_progress … (Valkey 8.1 on)."
+                meaning: "Why clients are paused: none, client_pause, failover_in_progress … (Valkey 8.1+)."
             ),
             .text("paused_actions", from: "paused_actions", meaning: "What is paused: none, write or all."),
-            .integer("paused_ms", from: "paused_timeout_milliseconds", meaning: "How much longer, milliseconds."),
+            .integer("paused_ms", from: "paused_timeout_milliseconds", meaning: "Remaining pause time, milliseconds."),
         ]
     )
 }

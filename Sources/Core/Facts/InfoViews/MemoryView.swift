@@ -2,7 +2,7 @@
 enum MemoryView {
     static let table = FactTable(
         "memory",
-        meaning: "Memory of a node: what it uses, what for, and what it may use.",
+        meaning: "Memory usage and limits of a node.",
         filledBy: [.info],
         columns: [
             .node,
@@ -22,14 +22,18 @@ enum MemoryView {
             .integer(
                 "fragmentation_bytes",
                 from: "mem_fragmentation_bytes",
-                meaning: "Resident memory less used memory, bytes."
+                meaning: "Resident memory minus used memory, bytes."
             ),
             .real(
                 "allocator_fragmentation",
                 from: "allocator_frag_ratio",
                 meaning: "Fragmentation inside the allocator."
             ),
-            .integer("allocator_fragmentation_bytes", from: "allocator_frag_bytes", meaning: "Bytes lost to it."),
+            .integer(
+                "allocator_fragmentation_bytes",
+                from: "allocator_frag_bytes",
+                meaning: "Bytes lost to allocator fragmentation."
+            ),
             .integer("clients_bytes", from: "mem_clients_normal", meaning: "Buffers of ordinary clients, bytes."),
             .integer(
                 "replica_buffers_bytes",
@@ -55,7 +59,7 @@ enum MemoryView {
             .integer(
                 "host_bytes",
                 from: "total_system_memory",
-                meaning: "Memory of the machine or container as the server sees it, bytes."
+                meaning: "Memory of the host or container as the server sees it, bytes."
             ),
             .integer(
                 "defragmenting",

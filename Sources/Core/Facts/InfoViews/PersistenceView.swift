@@ -2,7 +2,7 @@
 enum PersistenceView {
     static let table = FactTable(
         "persistence",
-        meaning: "What a node writes to disk, and how that went.",
+        meaning: "RDB and AOF status of a node.",
         filledBy: [.info],
         columns: [
             .node,
@@ -12,13 +12,17 @@ enum PersistenceView {
                 from: "loading_eta_seconds",
                 meaning: "Estimated seconds until it is loaded."
             ),
-            .real("loading_percent", from: "loading_loaded_perc", meaning: "How much is loaded."),
+            .real("loading_percent", from: "loading_loaded_perc", meaning: "Percentage loaded."),
             .integer("saving", from: "rdb_bgsave_in_progress", meaning: "1 while an RDB is written."),
-            .integer("saving_seconds", from: "rdb_current_bgsave_time_sec", meaning: "For how long; -1 for none."),
+            .integer(
+                "saving_seconds",
+                from: "rdb_current_bgsave_time_sec",
+                meaning: "Duration of the current save, seconds; -1 for none."
+            ),
             .integer(
                 "saved_at",
                 from: "rdb_last_save_time",
-                meaning: "Unix time of the last good RDB, or of the start."
+                meaning: "Unix time of the last successful save, or of the start."
             ),
             .text("save_status", from: "rdb_last_bgsave_status", meaning: "ok or err."),
             .integer(
@@ -29,7 +33,7 @@ enum PersistenceView {
             .integer(
                 "changes_since_save",
                 from: "rdb_changes_since_last_save",
-                meaning: "Writes since the last good RDB."
+                meaning: "Writes since the last successful save."
             ),
             .integer(
                 "save_copied_bytes",
@@ -39,11 +43,15 @@ enum PersistenceView {
             .integer(
                 "loaded_keys",
                 from: "rdb_last_load_keys_loaded",
-                meaning: "Keys in the last RDB that it loaded (7.0 on)."
+                meaning: "Keys in the last RDB that it loaded (7.0+)."
             ),
             .integer("aof_enabled", from: "aof_enabled", meaning: "1 if an AOF is written."),
             .integer("aof_rewriting", from: "aof_rewrite_in_progress", meaning: "1 while the AOF is rewritten."),
-            .integer("rewriting_seconds", from: "aof_current_rewrite_time_sec", meaning: "For how long; -1 for none."),
+            .integer(
+                "rewriting_seconds",
+                from: "aof_current_rewrite_time_sec",
+                meaning: "Duration of the current save, seconds; -1 for none."
+            ),
             .text("aof_rewrite_status", from: "aof_last_bgrewrite_status", meaning: "ok or err."),
             .text("aof_write_status", from: "aof_last_write_status", meaning: "ok or err."),
             .integer(

@@ -133,7 +133,7 @@ package enum SafeFile {
             if let original {
                 guard fchown(descriptor, original.st_uid, original.st_gid) == 0 else {
                     let owner = "\(original.st_uid):\(original.st_gid)"
-                    throw FileError("the owner and group (\(owner)) can't be kept. Run rcdoctor as root")
+                    throw FileError("the owner and group (\(owner)) can't be preserved. Run rcdoctor as root")
                 }
                 try check(fchmod(descriptor, original.st_mode & 0o777))
             }

@@ -22,11 +22,13 @@ package final class ScratchFolder: Sendable {
             cleaner = ScratchCleaner(of: real)
             return
         }
-        throw UnreadableInputError("there is no folder for temporary files. Set TMPDIR to one that can be written")
+        throw UnreadableInputError("there is no directory for temporary files. Set TMPDIR to a writable directory")
     }
 
     deinit {
-        if !Self.remove(path) { Warnings.report("the temporary folder \(path) can't be removed. Delete it by hand.") }
+        if !Self.remove(path) {
+            Warnings.report("the temporary directory \(path) can't be removed. Delete it manually.")
+        }
         cleaner?.stop()
     }
 
@@ -61,10 +63,15 @@ package final class ScratchFolder: Sendable {
             }
         } catch {
             throw UnreadableInputError(
-                "it can't be copied to \(FilePath.folder(of: path)): \(SystemReason.of(error)). Give it as a file"
+                """
+                the input can't be copied to \(FilePath.folder(of: path)): \(SystemReason.of(error)). Pass it as \
+                a file
+                """
             )
         }
-        guard size <= Self.maxBytes else { throw UnreadableInputError("it has more than 1 GiB. Give it as a file") }
+        guard size <= Self.maxBytes else {
+            throw UnreadableInputError("the input is larger than 1 GiB. Pass it as a file")
+        }
         return file
     }
 
@@ -128,11 +135,15 @@ package final class ScratchFolder: Sendable {
             isWritten = sink($0)
             return isWritten && size <= Self.maxBytes
         }
-        if size > Self.maxBytes { throw UnreadableInputError("it holds more than 1 GiB. Unpack it yourself") }
-        if !isWritten {
-            throw UnreadableInputError("\(FilePath.folder(of: path)) has no room to unpack it. Set TMPDIR")
+        if size > Self.maxBytes {
+            throw UnreadableInputError("the contents are larger than 1 GiB. Extract the file manually")
         }
-        if status != 0 { throw UnreadableInputError("\(program) can't unpack it: it is damaged or encrypted") }
+        if !isWritten {
+            throw UnreadableInputError(
+                "\(FilePath.folder(of: path)) has too little space to extract the file. Set TMPDIR"
+            )
+        }
+        if status != 0 { throw UnreadableInputError("\(program) can't extract the file: it is damaged or encrypted") }
     }
 
     /// Returns the exit status.
@@ -144,13 +155,15 @@ package final class ScratchFolder: Sendable {
         let folders = (Environment.variables["PATH"] ?? "").split(separator: ":") + ["/usr/bin", "/bin"]
         let paths: [String] = folders.map { "\($0)/\(program)" }
         guard let found = paths.first(where: { $0.hasPrefix("/") && access($0, X_OK) == 0 }) else {
-            throw UnreadableInputError("\(program) is needed to unpack it. Install that, or unpack it yourself")
+            throw UnreadableInputError(
+                "\(program) is required to extract the file. Install it, or extract the file manually"
+            )
         }
         do {
             return try ExternalProgram.utility([found] + arguments, output: .outputOnly, timeout: .seconds(120))
                 .runBlocking(sink: sink).status
         } catch {
-            throw UnreadableInputError("\(found) can't be started: \(error). Unpack it yourself")
+            throw UnreadableInputError("\(found) can't be started: \(error). Extract the file manually")
         }
     }
 }

@@ -17,7 +17,7 @@ package enum StateFolder {
     /// The names in a folder; none if it does not exist yet, or, with a warning, if it can't be read.
     package static func names(in folder: URL) -> [String] {
         if access(folder.path, F_OK) != 0, errno == ENOENT || errno == ENOTDIR { return [] }
-        return withWarningOnFailure("the folder \(folder.path) can't be read") {
+        return withWarningOnFailure("the directory \(folder.path) can't be read") {
             try FileManager.default.contentsOfDirectory(atPath: folder.path)
         } ?? []
     }
@@ -49,7 +49,7 @@ package enum StateFolder {
             owner = try SafeFile.createDirectory(folder.path, mode: 0o700)
         } catch {
             throw FileError(
-                "the folder \(folder.path) can't be created: \(error). Set XDG_STATE_HOME to a writable folder."
+                "the directory \(folder.path) can't be created: \(error). Set XDG_STATE_HOME to a writable directory."
             )
         }
         guard owner == .trusted else {

@@ -12,7 +12,9 @@ extension String {
         while case let count = read(descriptor, &buffer, buffer.count), count != 0 {
             guard count > 0 || errno == EINTR else { throw InputError(FileError.system(path, code: errno).description) }
             bytes += buffer.prefix(Swift.max(0, count))
-            guard bytes.count <= 64 << 20 else { throw InputError("cannot read \(path): it has more than 64 MB") }
+            guard bytes.count <= 64 << 20 else {
+                throw InputError("cannot read \(path): the file is larger than 64 MB")
+            }
         }
         let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
         guard let text = String(validating: bytes.trimmingPrefix(byteOrderMark), as: UTF8.self) else {

@@ -9,7 +9,7 @@ extension ConnectionAttemptSource {
                 SELECT coalesce(t.replica, t.client) AS origin, t.node AS target, t.count, \(age) AS age_seconds,
                     CASE t.is_replica WHEN 1 THEN 'replication' ELSE 'client' END AS purpose,
                     CASE t.outcome WHEN 'too_many_clients' THEN 'max_clients' ELSE t.outcome END AS result,
-                    'captured login at ' || t.node AS source, 'first in frame ' || t.first_frame AS text
+                    'captured authentication at ' || t.node AS source, 'first in frame ' || t.first_frame AS text
                 FROM traffic_login AS t JOIN node AS n ON n.node = t.node
                 -- A connection whose start the capture lacks is one more of a replica that is named.
                 WHERE t.replica IS NOT NULL OR t.is_replica = 0 OR NOT EXISTS (

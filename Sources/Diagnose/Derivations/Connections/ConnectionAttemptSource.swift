@@ -44,7 +44,7 @@ struct ConnectionAttemptSource {
             SELECT p.origin, p.node AS target,
                 CASE WHEN p.kind = 'peer-client-port' AND r.node IS NOT NULL THEN 'replication' ELSE 'bus' END AS purpose,
                 1 AS probed, 0 AS age_seconds, CASE p.result WHEN 'open' THEN 'ok' ELSE p.result END AS result,
-                'packets' AS layer, 'connect from the machine of ' || p.origin || ' to ' || p.target AS source,
+                'packets' AS layer, 'connect from the host of ' || p.origin || ' to ' || p.target AS source,
                 coalesce(p.detail, replace(p.result, '_', ' ')) AS text
             FROM probe AS p
             LEFT JOIN replica_link AS r ON r.node = p.origin AND r.master = p.node
@@ -151,7 +151,7 @@ extension ConnectionAttemptSource {
                     CASE coalesce(nullif(l.result, 'unknown'), p.result)
                         WHEN 'works' THEN 'ok' WHEN 'accepted' THEN 'ok' WHEN 'password_needed' THEN 'no_password'
                         ELSE coalesce(nullif(l.result, 'unknown'), p.result) END AS result, 'login' AS layer,
-                    'login to ' || r.master || ' with the credentials of ' || r.node AS source,
+                    'AUTH to ' || r.master || ' with the credentials of ' || r.node AS source,
                     coalesce(p.detail, replace(l.result, '_', ' ')) AS text
                 FROM replica_link AS r
                 LEFT JOIN takeover_login AS l ON l.node = r.node AND l.target = r.master
@@ -245,7 +245,7 @@ extension ConnectionAttemptSource {
                 SELECT l.observer AS origin, l.peer AS target, 'bus' AS purpose, 0 AS age_seconds,
                     CASE WHEN l.made THEN 'ok' ELSE 'timed_out' END AS result, 'packets' AS layer,
                     l.observer || ' CLUSTER LINKS' AS source,
-                    CASE WHEN l.made THEN 'connected' ELSE 'waits for a connection' END AS text
+                    CASE WHEN l.made THEN 'connected' ELSE 'connecting' END AS text
                 FROM bus_silence AS s
                 JOIN bus_link AS l ON l.observer = s.observer AND l.peer = s.node AND l.direction = 'to'
                 WHERE l.made IS NOT NULL

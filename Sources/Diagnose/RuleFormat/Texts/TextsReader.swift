@@ -13,7 +13,7 @@ package enum TextsReader {
             throw InvalidRulesError(problems: context.problems)
         }
         guard let pairs = root.mapping, case .texts(let language) = RuleFileKind(file) else {
-            context.report("expected a mapping of the names of rules to their texts", at: root)
+            context.report("expected a mapping of rule names to texts", at: root)
             throw InvalidRulesError(problems: context.problems)
         }
         var texts: [String: RuleTexts] = [:]

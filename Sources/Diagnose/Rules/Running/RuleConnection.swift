@@ -114,7 +114,7 @@ package final class RuleConnection {
         guard let statement else { throw RuleSQLError(message: "there is no query") }
         let prepared = RuleStatement(statement, connection: self, reads: ruleGuard.reads)
         guard sqlite3_stmt_readonly(statement) != 0, sqlite3_column_count(statement) > 0 else {
-            throw RuleSQLError(message: "a rule only reads")
+            throw RuleSQLError(message: "a rule must be read-only")
         }
         try requireEnd(bytes, rest: rest)
         return prepared
@@ -136,7 +136,10 @@ package final class RuleConnection {
             let isSomething = code != SQLITE_OK || next != nil
             sqlite3_finalize(next)
             if isSomething {
-                throw RuleSQLError(message: "a rule is one query, and a second starts here", offset: place)
+                throw RuleSQLError(
+                    message: "a rule must be a single statement, but a second one starts here",
+                    offset: place
+                )
             }
             guard end > place else { return }
             place = end

@@ -46,9 +46,9 @@ final class RuleGuard {
         guard let deadline else { return true }
         // A busy machine must not break a rule, so CPU time decides; the deadline only saves the system call.
         if ContinuousClock.now > deadline, ThreadClock.seconds - secondsBefore > budget.seconds {
-            stopReason = "it was stopped after \(budget.seconds) s"
+            stopReason = "the query was stopped after \(budget.seconds) s"
         } else if sqlite3_memory_used() - memoryBefore > budget.memory {
-            stopReason = "it was stopped when it took more than \(budget.memory >> 20) MB of memory"
+            stopReason = "the query was stopped for using more than \(budget.memory >> 20) MB of memory"
         }
         return stopReason == nil
     }
@@ -65,11 +65,11 @@ final class RuleGuard {
         case SQLITE_INSERT, SQLITE_UPDATE, SQLITE_DELETE:
             // CREATE, DROP, and table-valued functions write to SQLite's own catalogue first.
             if first.hasPrefix("sqlite_") {
-                return refuse("a rule only reads fact tables")
+                return refuse("a rule must be read-only and use only fact tables")
             }
-            return refuse("a rule only reads; this writes to '\(first)'")
-        case SQLITE_TRANSACTION, SQLITE_SAVEPOINT: return refuse("a rule has no transactions")
-        default: return refuse("a rule only reads")
+            return refuse("a rule must be read-only, but this one writes to '\(first)'")
+        case SQLITE_TRANSACTION, SQLITE_SAVEPOINT: return refuse("a rule may not use transactions")
+        default: return refuse("a rule must be read-only")
         }
     }
 

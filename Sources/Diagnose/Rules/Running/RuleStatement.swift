@@ -65,11 +65,11 @@ package final class RuleStatement {
             guard code == SQLITE_ROW else { throw connection.lastError() }
             if rows.count == budget.rows {
                 if budget.truncatesRows { return rows }
-                throw RuleSQLError(message: "it returns more than \(budget.rows) rows")
+                throw RuleSQLError(message: "the query returns more than \(budget.rows) rows")
             }
             let cells = columns.indices.map { cell(Int32($0), characters: &characters) }
             guard characters <= budget.textBytes else {
-                throw RuleSQLError(message: "its rows hold more than \(budget.textBytes) characters")
+                throw RuleSQLError(message: "the query result has more than \(budget.textBytes) characters")
             }
             rows.append(ResultRow(columns: columns, values: cells))
         }

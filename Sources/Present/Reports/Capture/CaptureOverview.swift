@@ -142,14 +142,14 @@ extension CaptureOverview {
             ("encrypted_frames", language.localized("encrypted")),
             ("other_frames", language.localized("other protocols")),
             ("duplicates", language.localized("duplicates")),
-            ("unknown_frames", language.localized("not understood")),
+            ("unknown_frames", language.localized("unrecognized")),
         ]
         let all = max(1, quality.number("frames"))
         return kinds.filter { quality.number($0.0) > 0 }.map { column, kind in
             let count = quality.number(column)
             let percent = (count * 100 + all / 2) / all
-            // Never round a partial share to 0 % or 100 %.
-            return (kind, percent == 0 ? "<1 %" : percent == 100 && count < all ? ">99 %" : "\(percent) %")
+            // Never round a partial share to 0% or 100%.
+            return (kind, percent == 0 ? "<1%" : percent == 100 && count < all ? ">99%" : "\(percent)%")
         }
     }
 }

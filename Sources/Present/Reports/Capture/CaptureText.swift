@@ -57,7 +57,7 @@ struct CaptureText {
             kinds.append((quality.number("replication_connections")).plural("replica connection"))
         }
         if quality.number("tls_connections") > 0 {
-            kinds.append("\((quality.number("tls_connections")).plural("TLS connection")), not read")
+            kinds.append("\((quality.number("tls_connections")).plural("TLS connection")), not decoded")
         }
         text += line("clients", text: kinds.joined(separator: "; "))
         if !overview.bus.isEmpty {
@@ -87,7 +87,7 @@ struct CaptureText {
         var list = ["frames are numbered in time order, as after mergecap and reordercap"]
         for file in overview.files {
             let name = file.text("file")
-            if file.number("parts") > 1 { list.append("\(name) holds \(file.number("parts")) captures") }
+            if file.number("parts") > 1 { list.append("\(name) contains \(file.number("parts")) captures") }
             if let shift = file.real("clock_shift_s"), abs(shift) >= 0.0005 {
                 list.append("times in \(name) were shifted by " + String(format: "%+.3f s", shift))
             }
@@ -103,7 +103,7 @@ struct CaptureText {
         if quality.number("holes") > 0 {
             let share = Double(missing) / Double(max(1, missing + there)) * 100
             list.append(
-                (share < 0.01 ? "less than 0.01 %" : String(format: "%.2f %%", share)) + " of the bytes missing in "
+                (share < 0.01 ? "less than 0.01%" : String(format: "%.2f%%", share)) + " of the bytes missing in "
                     + (quality.number("holes")).plural("place")
             )
         }
@@ -113,14 +113,14 @@ struct CaptureText {
             if quality.number(column) > 0 { list.append("\((quality.number(column)).plural(word)) \(rest)") }
         }
         note("mid_stream", word: "connection", rest: "whose start is missing")
-        note("one_sided", word: "connection", rest: "with one direction only")
-        note("cut_frames", word: "frame", rest: "cut by the snap length")
+        note("one_sided", word: "connection", rest: "captured in one direction only")
+        note("cut_frames", word: "frame", rest: "truncated by the snap length")
         note("cut_headers", word: "frame", rest: "with truncated or invalid headers")
         note("retransmissions", word: "segment", rest: "retransmitted")
-        note("fragments", word: "IP fragment", rest: "left out")
+        note("fragments", word: "IP fragment", rest: "skipped")
         note("unknown_links", word: "frame", rest: "of an unknown link type")
-        note("time_reversals", word: "frame", rest: "older than the one before")
-        note("bus_damaged", word: "bus message", rest: "cut or damaged")
+        note("time_reversals", word: "frame", rest: "out of time order")
+        note("bus_damaged", word: "bus message", rest: "truncated or corrupt")
         for file in overview.files {
             if file.number("dropped") > 0 {
                 list.append("\((file.number("dropped")).plural("packet")) dropped by the capturing host")
@@ -130,8 +130,8 @@ struct CaptureText {
             }
             if !file.text("problem").isEmpty { list.append(file.text("problem")) }
         }
-        if quality.number("complete") == 0, list.isEmpty { list.append("not everything was counted") }
-        if quality.number("unknown_frames") > 0, list.isEmpty { list.append("not everything was understood") }
+        if quality.number("complete") == 0, list.isEmpty { list.append("the counts are incomplete") }
+        if quality.number("unknown_frames") > 0, list.isEmpty { list.append("some frames were not recognized") }
         return list.isEmpty ? "nothing missing" : list.joined(separator: ", ")
     }
 
@@ -145,7 +145,7 @@ struct CaptureText {
                     peer.number("redirects") > 0 ? "\((peer.number("redirects")).plural("redirection"))" : "",
                 ]
             },
-            head: ["who talked to whom"]
+            head: ["busiest clients"]
         )
     }
 
@@ -187,7 +187,7 @@ struct CaptureText {
                 [
                     "slot \(slot.number("slot"))", slot.text("node"),
                     (slot.number("requests")).plural("request"),
-                    "\(slot.number("requests") * 100 / max(1, total)) %",
+                    "\(slot.number("requests") * 100 / max(1, total))%",
                 ]
             },
             head: ["hottest slots"]
@@ -235,7 +235,7 @@ struct CaptureText {
         rows += overview.redirects.map { redirect in
             [
                 redirect.text("kind").uppercased(), (redirect.number("count")).grouped, redirect.text("node"),
-                "to \(redirect.text("target")), asked by \(redirect.text("client"))", frames(redirect),
+                "to \(redirect.text("target")), for client \(redirect.text("client"))", frames(redirect),
             ]
         }
         rows += overview.failures.map { failure in

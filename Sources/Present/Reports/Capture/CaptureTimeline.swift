@@ -26,7 +26,7 @@ struct CaptureTimeline {
         var frames: [Int64] = []
         for row in rows where !frames.contains(row.frame) { frames.append(row.frame) }
         let filter = "frame.number in {\(frames.map { "\($0)" }.joined(separator: ", "))}"
-        return text + "  look         \(filter)\n"
+        return text + "  Wireshark    \(filter)\n"
     }
 
     private struct Row {
@@ -84,7 +84,7 @@ struct CaptureTimeline {
     private func votes(_ election: CaptureOverview.Line) -> String {
         let masters = election.number("masters")
         let votes = masters > 0 ? "\(election.number("votes")) of \(masters)" : "\(election.number("votes"))"
-        return "\(votes) vote, \(election.text("outcome"))"
+        return "\(votes) voted, \(election.text("outcome"))"
     }
 
     /// The time of day of an RFC 3339 text.

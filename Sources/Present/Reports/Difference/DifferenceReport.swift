@@ -29,20 +29,20 @@ package struct DifferenceReport {
             let also =
                 same == 0
                 ? ""
-                : style.localized(" \(same, "finding") in both.")
+                : style.localized(" \(same, "finding") unchanged.")
             return style.green(style.localized("No differences.")) + also + "\n"
         }
         var text = ""
         for change in difference.changes { text += entry(change) }
         if !difference.changes.isEmpty { text += "\n" }
         text += findings(style.localized("new"), findings: difference.newFindings)
-        text += findings(style.localized("gone"), findings: difference.resolvedFindings)
-        if verbose { text += findings(style.localized("same"), findings: difference.unchangedFindings) }
+        text += findings(style.localized("resolved"), findings: difference.resolvedFindings)
+        if verbose { text += findings(style.localized("unchanged"), findings: difference.unchangedFindings) }
         let (new, gone) = (difference.newFindings.count, difference.resolvedFindings.count)
         let same = difference.unchangedFindings.count
         let counts = [
             style.localized("\(difference.changes.count, "change")"),
-            style.localized("findings: \(new) new, \(gone) gone, \(same) same"),
+            style.localized("findings: \(new) new, \(gone) resolved, \(same) unchanged"),
         ]
         return text + "  " + counts.joined(separator: "   ") + "\n"
     }

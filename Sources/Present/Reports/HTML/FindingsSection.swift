@@ -103,8 +103,8 @@ struct FindingsSection {
             }
             let summary =
                 steps.count == 1
-                ? language.localized("The step that it runs")
-                : language.localized("The \(steps.count) steps that it runs")
+                ? language.localized("Show the step")
+                : language.localized("Show the \(steps.count) steps")
             html = """
                 <h4>\(language.localized("Repair (\(risk))"))</h4>\
                 \(Self.copyable("\(report.repairCommand) --apply", in: language))\

@@ -134,7 +134,7 @@ package struct HTMLReport {
         if let picture {
             links.append(("topology", language.localized("Nodes")))
             if !picture.owners.isEmpty { links.append(("slots", language.localized("Slots"))) }
-            if picture.views != nil { links.append(("views", language.localized("Who sees whom"))) }
+            if picture.views != nil { links.append(("views", language.localized("Gossip views"))) }
         }
         links.append(("rules", language.localized("Rules")))
         let list = links.map { "<a href=\"#\($0.0)\">\($0.1)</a>" }.joined()

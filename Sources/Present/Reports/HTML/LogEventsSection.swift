@@ -10,7 +10,7 @@ struct LogEventsSection {
     var html: String {
         guard let facts = report.facts,
             let events = withWarningOnFailure(
-                "the events of the logs can't be shown",
+                "the log events can't be shown",
                 do: { try RecentLogEvents(facts).events }
             ), !events.isEmpty
         else {
@@ -24,7 +24,7 @@ struct LogEventsSection {
         }
         return """
             <section id="story" aria-labelledby="story-title">
-            <h2 id="story-title">\(report.language.localized("What the logs show"))</h2>
+            <h2 id="story-title">\(report.language.localized("Log events"))</h2>
             <table class="story">\(rows.joined())</table>
             </section>
             """

@@ -34,7 +34,7 @@ struct RulesSection {
             <p>\(language.addingFullStop(to: tally))</p>
             \(table(language.localized("Not evaluated"), columns: [language.localized("rule"), language.localized("reason")], rows: skipped))
             \(table(
-                language.localized("What could not be queried"),
+                language.localized("Failed queries"),
                 columns: [language.localized("node"), language.localized("query"), language.localized("status"), language.localized("detail")],
                 rows: refusals
             ))

@@ -31,10 +31,10 @@ struct ViewSection {
             """
     }
 
-    private var title: String { language.localized("Who sees whom") }
+    private var title: String { language.localized("Gossip views") }
 
     private var agreement: String {
-        language.localized("Every node that answered sees all \(matrix.omittedCount) members as healthy.")
+        language.localized("Every node that responded sees all \(matrix.omittedCount) members as healthy.")
     }
 
     private var leftOut: String {
@@ -46,7 +46,7 @@ struct ViewSection {
     private func observers(_ line: ViewMatrix.Line) -> String {
         let count = line.observers.count
         if matrix.lines.count == 1, count > 1 {
-            return language.localized("all \(count) nodes that answered")
+            return language.localized("all \(count) nodes that responded")
         }
         let names = line.observers.prefix(count > 5 ? 3 : 5).map { HTML.name(labels[$0], limit: 40) }.joined(
             separator: " "

@@ -1,5 +1,5 @@
 'use strict';
-// Filter, copy, open all. Without it everything is readable, only longer.
+// Adds filtering, copy buttons and "Expand all". The report is readable without this script.
 (() => {
   const all = (selector, root) => Array.from(root.querySelectorAll(selector));
 
@@ -72,7 +72,7 @@
     }
   };
 
-  // Brings a report to life, or a part of one that was put into a page later.
+  // Initializes a report, or a fragment that was inserted later.
   window.rcdoctorReport = root => {
     keepWords(root);
     filter(root);

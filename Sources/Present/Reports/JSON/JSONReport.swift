@@ -144,7 +144,7 @@ package enum JSONReport {
         var clean = 0
         var skipped: [JSONValue] = []
         var broken: [JSONValue] = []
-        // Evaluated, but not for all machines.
+        // Evaluated, but not for all hosts.
         let partly = outcomes.compactMap { outcome -> JSONValue? in
             guard let machines = outcome.machines, machines.seen > 0, machines.seen < machines.all else { return nil }
             return [

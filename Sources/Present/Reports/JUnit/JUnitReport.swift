@@ -32,7 +32,7 @@ package struct JUnitReport {
     /// Only the whole scan has a duration; rule times are negligible.
     private func suite(_ area: String, outcomes: [RuleOutcome]) -> String {
         let skipped = outcomes.count { if case .notEvaluated = $0.status { true } else { false } }
-        // The schema wants a date and time without a zone.
+        // The schema requires a date and time without a zone.
         let timestamp = XML.attribute("timestamp", value: report.source.started.filter { $0 != "Z" })
         let host = XML.attribute("hostname", value: report.source.targets.first ?? "")
         return """

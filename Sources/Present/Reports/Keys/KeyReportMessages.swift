@@ -59,8 +59,7 @@ struct KeyReportMessages {
             remarks.append(
                 localized(
                     """
-                    Sums (~) are estimates from a sample of \(measured), which can miss or overrate a few large \
-                    keys.
+                    Totals (~) are estimates from a sample of \(measured). A few large keys can skew them.
                     """
                 )
             )
@@ -70,14 +69,14 @@ struct KeyReportMessages {
             + summary.expiries.map(\.isLowerBound)
         if bounds.contains(true) {
             remarks.append(
-                localized("Figures with >= are lower bounds: there were too many groups to keep them all.")
+                localized("Figures with >= are lower bounds: there were too many groups to track.")
             )
         }
         if report.isOfFiles {
             remarks.append(
                 localized(
                     """
-                    Memory is an estimate of what MEMORY USAGE would say. TTLs count from when the file was \
+                    Memory is an estimate of what MEMORY USAGE would report. TTLs are relative to when the file was \
                     written.
                     """
                 )
@@ -85,7 +84,7 @@ struct KeyReportMessages {
         } else if summary.totals.bytes > 0 {
             remarks.append(
                 localized(
-                    "Memory is what MEMORY USAGE says, which may estimate a collection from five of its elements."
+                    "Memory is reported by MEMORY USAGE, which may estimate a collection from five of its elements."
                 )
             )
         }
@@ -98,58 +97,60 @@ struct KeyReportMessages {
         case .interrupted:
             let expected = report.sources.compactMap(\.expectedKeys).reduce(0.0) { $0 + Double($1) }
             let all = expected > 0 ? KeyTables.number(Int(min(expected, 1e18))) : nil
-            return all.map { localized("Interrupted: the figures cover only the keys read so far, of \($0) in all.") }
+            return all.map { localized("Interrupted: the figures cover only the keys read so far, out of \($0).") }
                 ?? localized("Interrupted: the figures cover only the keys read so far.")
         case .notRead(let reason):
-            return localized("\(name) was not read, so keys that only it holds are missing (\(reason)).")
+            return localized("\(name) was not read, so keys stored only there are missing (\(reason)).")
         case .stopped(let reason):
             var advice = reason.contains("NOPERM") ? Self.permissions(language) : ""
             if reason.contains("CLUSTERDOWN") {
-                advice = localized(" The cluster is down: run rcdoctor scan, or read the dumps.")
+                advice = localized(" The cluster is down: run rcdoctor scan, or read the RDB files.")
             }
-            return localized("\(name) was not read to the end (\(reason)).") + advice
+            return localized("\(name) was only partly read (\(reason)).") + advice
         case .slotStatisticsRefused(let error):
-            return localized("\(name) refuses CLUSTER SLOT-STATS (\(error)), so its busiest slots are missing.")
+            return localized("\(name) rejected CLUSTER SLOT-STATS (\(error)), so its busiest slots are missing.")
         case .slotTimeUnattributed(let microseconds):
             let time = KeyTables.number(microseconds / 1000)
             return localized(
                 """
-                \(name) counts up to \(time) ms of scripts for no slot. Only scripts that begin with #!lua and do \
-                not allow cross-slot keys are counted.
+                \(name) spent up to \(time) ms in scripts that are not attributed to any slot. Only scripts that \
+                begin with #!lua and do not allow cross-slot keys are counted.
                 """
             ) + (report.busySlots.isEmpty ? localized(" The busiest slot is therefore unknown.") : "")
         case .slotTrafficOvercounted(let countedBytes, let sentBytes):
             let (counted, sent) = (KeyTables.bytes(countedBytes), KeyTables.bytes(sentBytes))
             return localized(
                 """
-                \(name) counts \(counted) of output for its slots but has sent \(sent), so their traffic is \
+                \(name) reports \(counted) of output for its slots but sent only \(sent), so the traffic per slot is \
                 unknown. Replies within transactions and scripts are overcounted.
                 """
             )
         case .staleReplica:
             return localized(
-                "\(name): the keys come from a replica that may be out of date, since its master was out of reach."
+                "\(name): the keys come from a replica that may be out of date, because its master was unreachable."
             )
         case .commandRefused(let question, let error):
             let command = question.title
-            return localized("\(name) refuses \(command) (\(error)), so those figures are missing.")
+            return localized("\(name) rejected \(command) (\(error)), so those figures are missing.")
                 + (error == "NOPERM" ? Self.permissions(language) : "")
         case .keysRefused(let keys, let error):
             let cause =
                 error == "MOVED"
-                ? localized("their slots are being moved, or belong to another shard")
-                : localized("this user may not read them")
-            return localized("\(name): \(count(keys)) left out (\(error)): \(cause).")
+                ? localized("their slots are being migrated or belong to another shard")
+                : localized("the ACL user has no read permission")
+            return localized("\(name): \(count(keys)) skipped (\(error)) because \(cause).")
         case .damaged(let error): return damage(error, name: name)
         case .newerFormat(let version, let error):
             return localized(
                 """
-                \(name) has RDB version \(version), which is newer than this rcdoctor. Only the keys before \
+                \(name) has RDB version \(version), which this rcdoctor does not fully support. Only the keys before \
                 byte \(error.offset) are included.
                 """
             )
         case .noReplicaInSync:
-            return localized("\(name) was read itself: none of its replicas was reachable and in sync.")
+            return localized(
+                "Keys were read from the master \(name), because none of its replicas was reachable and in sync."
+            )
         case .elementsOfLargestOnly:
             return localized(
                 """
@@ -160,33 +161,33 @@ struct KeyReportMessages {
         case .elementsNotCounted:
             return localized(
                 """
-                \(name): elements were not counted. Without CLIENT NO-TOUCH (7.2), that would change which keys \
-                it evicts. Its dump has them.
+                \(name): elements were not counted. Without CLIENT NO-TOUCH (7.2), counting would affect which keys \
+                are evicted. Analyze the RDB file to get the counts.
                 """
             )
         case .expiredKeys(let keys):
-            return localized("\(name): \(count(keys)) left out that had expired when it was written.")
+            return localized("\(name): skipped \(count(keys)) that had already expired when the file was written.")
         case .aofBase:
-            return localized("\(name) is the base of an AOF: writes since its last rewrite are not included.")
+            return localized("\(name) is an AOF base file. Writes since the last rewrite are not included.")
         case .laterWrites(let bytes):
             let size = KeyTables.bytes(bytes)
             return localized(
                 """
-                \(name) is the base of an AOF, and the \(size) of writes since then are not included. Name the \
+                \(name) is an AOF base file. The \(size) of later writes are not included. Analyze the running \
                 server, or run BGREWRITEAOF first.
                 """
             )
         case .moreFollows(let offset):
             return localized(
                 """
-                \(name) continues after the end of its RDB at byte \(offset), and that part is not included: \
-                the later writes of an AOF, or another dump. Name the server, or each dump separately.
+                \(name) has more data after its RDB section ends at byte \(offset). That data (later AOF writes or \
+                another RDB file) is not included. Analyze the running server, or each RDB file separately.
                 """
             )
         case .noChecksum:
             return localized("\(name) has no checksum, so damage inside a value would go unnoticed.")
         case .sameData(let other):
-            return localized("\(name) has the same replication id as \(other): keys that both hold count twice.")
+            return localized("\(name) has the same replication ID as \(other). Keys present in both are counted twice.")
         }
     }
 
@@ -204,12 +205,12 @@ struct KeyReportMessages {
                 wrong.
                 """
             )
-        case .truncated: what = localized("it is truncated")
+        case .truncated: what = localized("the file is truncated")
         case .unknownType(let code): what = localized("\(code) is not a known type")
-        case .malformed, .notRDB: what = localized("it is damaged")
-        case .nameTooLong: what = localized("a key name has more than 16 MB")
+        case .malformed, .notRDB: what = localized("the file is damaged")
+        case .nameTooLong: what = localized("a key name is longer than 16 MB")
         case .opaqueModule(let module):
-            what = localized("only its module can read a value of type \(module)")
+            what = localized("a value of type \(module) can only be read by its module")
         }
         return localized(
             "\(name) can't be read beyond byte \(error.offset): \(what). Only the keys before that are included."

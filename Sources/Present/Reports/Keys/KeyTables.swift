@@ -46,10 +46,10 @@ struct KeyTables {
                 : nil,
             isSplit ? sources : nil,
             report.isCluster || report.isOfFiles && isSplit
-                ? groups(localized("Heaviest slots"), labelTitle: localized("slot"), groups: summary.slots[...]) {
+                ? groups(localized("Largest slots"), labelTitle: localized("slot"), groups: summary.slots[...]) {
                     "\($0)"
                 } : nil,
-            groups(localized("Heaviest hash tags"), labelTitle: localized("tag (slot)"), groups: summary.tags[...]) {
+            groups(localized("Largest hash tags"), labelTitle: localized("tag (slot)"), groups: summary.tags[...]) {
                 "{\($0.name)} (\($0.slot))"
             },
             busySlots, expiries,
@@ -61,12 +61,12 @@ struct KeyTables {
     static func bytes(_ count: Int) -> String { Rules.Formatter.bytes(Int64(count)) }
     static func number(_ count: Int) -> String { count.grouped }
 
-    /// Formats a percentage without ever rounding to 0 % or 100 %.
+    /// Formats a percentage without ever rounding to 0% or 100%.
     static func percent(_ part: Int, of whole: Int) -> String {
-        guard part > 0, whole > 0 else { return "0 %" }
-        guard part < whole else { return "100 %" }
+        guard part > 0, whole > 0 else { return "0%" }
+        guard part < whole else { return "100%" }
         let percent = Int((Double(part) / Double(whole) * 100).rounded())
-        return percent == 0 ? "<1 %" : percent == 100 ? ">99 %" : "\(percent) %"
+        return percent == 0 ? "<1%" : percent == 100 ? ">99%" : "\(percent)%"
     }
 
     /// `2026-12-24 18:00`, in UTC.
@@ -81,7 +81,7 @@ struct KeyTables {
 
     private var longestTitle: String {
         report.notes.contains { [.elementsOfLargestOnly, .elementsNotCounted].contains($0.note) }
-            ? localized("Elements, of the keys where they were counted")
+            ? localized("Most elements, among the keys that were counted")
             : ranking(localized("Keys with the most elements"))
     }
 

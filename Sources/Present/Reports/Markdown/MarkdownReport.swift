@@ -37,7 +37,7 @@ package struct MarkdownReport {
 
     private var summary: String {
         let cluster = report.diagnosis.cluster
-        let head = language.localized("| nodes | answered | masters | replicas | slots served | state |")
+        let head = language.localized("| nodes | responded | masters | replicas | slots served | state |")
         return """
             \(head)
             |---|---|---|---|---|---|
@@ -65,7 +65,7 @@ package struct MarkdownReport {
             blocks.append(Markdown.code(steps.joined(separator: "\n")))
         }
         for advice in problem.mergedAdvice(from: report, in: language, keepsAll: true) {
-            blocks.append(language.localized("**By hand:**"))
+            blocks.append(language.localized("**Manual steps:**"))
             blocks.append(Markdown.code(advice.text))
         }
         if !problem.consequences.isEmpty {

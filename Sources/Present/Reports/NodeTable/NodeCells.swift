@@ -114,7 +114,7 @@ struct NodeCells {
         case .up: language.localized("up")
         case .down: language.localized("down")
         case .failed: language.localized("marked as failed")
-        case .suspected: language.localized("suspected")
+        case .suspected: language.localized("possibly failing")
         case .loading: language.localized("loading")
         case .syncing: language.localized("syncing")
         case .lagging: language.localized("lagging")

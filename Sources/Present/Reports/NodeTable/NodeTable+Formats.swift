@@ -19,7 +19,7 @@ extension NodeTable {
         let answered = nodes.count { $0.connection == .answered || $0.state == .loading }
         let masters = nodes.count { $0.role == .master && !$0.wasReplaced }
         var parts = [
-            style.localized("\(answered) of \(nodes.count, "node") answered"),
+            style.localized("\(answered) of \(nodes.count, "node") responded"),
             style.language.servers(masters: masters, replicas: count(.replica), sentinels: count(.sentinel)),
         ]
         if let (unassigned, unavailable, disputed) = slotCounts {

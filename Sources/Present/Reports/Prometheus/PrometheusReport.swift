@@ -30,19 +30,19 @@ package struct PrometheusReport {
         if let started = try? Date(report.source.started, strategy: .iso8601) {
             page.addGauge(
                 "rcdoctor_scan_timestamp_seconds",
-                help: "When the scan began, in seconds since 1970.",
+                help: "Start of the scan, as a Unix timestamp.",
                 samples: [([], started.timeIntervalSince1970.rounded(.down))]
             )
         }
         page.addGauge("rcdoctor_scan_seconds", help: "Duration of the scan.", samples: [([], report.source.seconds)])
         page.addGauge(
             "rcdoctor_cluster_nodes",
-            help: "Nodes that anyone knows.",
+            help: "Known nodes.",
             samples: [([], Double(cluster.nodes))]
         )
         page.addGauge(
             "rcdoctor_cluster_nodes_answered",
-            help: "Nodes that answered.",
+            help: "Nodes that responded.",
             samples: [([], Double(cluster.reachable))]
         )
         page.addGauge("rcdoctor_cluster_masters", help: "Masters with slots.", samples: [([], Double(cluster.masters))])
@@ -56,12 +56,12 @@ package struct PrometheusReport {
         }
         page.addGauge(
             "rcdoctor_cluster_ok",
-            help: "1 if every node that answered calls the cluster ok.",
+            help: "1 if every node that responded reports cluster_state:ok.",
             samples: [([], cluster.reportedState == "ok" ? 1 : 0)]
         )
         page.addGauge(
             "rcdoctor_problems",
-            help: "Problems by severity, consequences not counted.",
+            help: "Problems by severity, excluding consequences.",
             samples: Severity.allCases.map { ([("severity", $0.rawValue)], Double(diagnosis.count($0))) }
         )
         page.addGauge("rcdoctor_finding", help: "Findings of a rule on a node.", samples: findings)

@@ -98,7 +98,7 @@ package enum SARIFReport {
         }
     }
 
-    /// `replication/masterauth-missing` as `ReplicationMasterauthMissing`, which viewers want for names.
+    /// `replication/masterauth-missing` as `ReplicationMasterauthMissing`, which viewers expect for names.
     private static func name(_ id: String) -> String {
         id.split { $0 == "/" || $0 == "-" }.map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
     }

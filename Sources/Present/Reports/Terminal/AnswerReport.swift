@@ -43,8 +43,8 @@ package struct AnswerReport {
             let worst = (answer.load.map(\.worstMilliseconds).max() ?? 0) + 1
             sentence = style.localized(
                 """
-                The servers were not slow in these \(busiest.seconds) s: at most \(busiest.busyPercent) % busy, \
-                and each PING was answered within \(worst) ms.
+                The servers were not slow during the \(busiest.seconds) s measurement. They were at most \
+                \(busiest.busyPercent)% busy and replied to every PING within \(worst) ms.
                 """
             )
         }
@@ -61,12 +61,12 @@ package struct AnswerReport {
     private var observations: String {
         // They would repeat a measured cause.
         guard verbose || answer.causes.allSatisfy({ $0.summary == nil }) else { return "" }
-        return answer.observations.map { entry(style.localized("stands out"), text: $0) }.joined()
+        return answer.observations.map { entry(style.localized("observed"), text: $0) }.joined()
     }
 
     private var gaps: String {
         section(
-            style.localized("What the measurement does not show"),
+            style.localized("Limits of the measurement"),
             blocks: answer.gaps.map { TerminalText.entry("-", text: $0, indent: 2, column: 2, width: style.width) }
         )
     }
@@ -77,7 +77,7 @@ package struct AnswerReport {
         case "eviction": style.localized("eviction")
         case "network": style.localized("network")
         case "waiting": style.localized("waiting")
-        case "rest": style.localized("rest")
+        case "rest": style.localized("other")
         default: part
         }
     }
@@ -86,25 +86,25 @@ package struct AnswerReport {
         guard let first = answer.load.first, verbose || answer.complaint.symptom.measures == .load else { return "" }
         let lines = answer.load.prefix(verbose ? .max : 3).map { node in
             let parts = node.parts.prefix(verbose ? .max : 4).map {
-                "\(name(ofPart: $0.name)) \($0.percent) %"
+                "\(name(ofPart: $0.name)) \($0.percent)%"
             }
             let rate = Int64(node.commandsPerSecond).grouped
             let figures = style.localized(
-                "\(node.busyPercent) % busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms"
+                "\(node.busyPercent)% busy, \(rate) commands/s, slowest PING \(node.worstMilliseconds) ms"
             )
             return entry(
                 clean(labels[node.node]),
                 text: figures + (node.busyPercent < 2 ? "" : "; " + parts.joined(separator: ", "))
             )
         }
-        return section(style.localized("Where the time went, in \(first.seconds) s"), blocks: lines)
+        return section(style.localized("Server load, measured for \(first.seconds) s"), blocks: lines)
     }
 
     private var symptomDetails: String {
         let complaint = answer.complaint
         var text = entry(style.localized("symptom"), text: complaint.symptom.title.text(in: style.language))
         if let library = complaint.library {
-            let untested = style.localized(" (known from its source, never run)")
+            let untested = style.localized(" (advice is based on its source code and is untested)")
             text += entry(
                 style.localized("library"),
                 text: library.title + (library.testedVersion == nil ? untested : "")
@@ -132,7 +132,7 @@ package struct AnswerReport {
         else { return "" }
         let hint = style.localized(" (set REDISCLI_AUTH, or use --askpass)")
         let summary = (detail.contains(first.node) ? "" : "\(first.node): ") + detail
-        return entry(style.localized("not seen"), text: summary + (first.status == .denied ? hint : ""))
+        return entry(style.localized("error"), text: summary + (first.status == .denied ? hint : ""))
     }
 
     /// The problems that have a confirming finding, as its cause or its consequence.
@@ -181,7 +181,10 @@ package struct AnswerReport {
         guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
             problem.worst == .critical
         else { return "" }
-        return section(style.localized("The scan found this, which may be the cause"), blocks: [block(problem)])
+        return section(
+            style.localized("The scan found a critical problem that may be the root cause"),
+            blocks: [block(problem)]
+        )
     }
 
     private var events: String {
@@ -193,7 +196,7 @@ package struct AnswerReport {
                     text: event.text
                 )
             } + (report?.recentProblems ?? []).map { entry(style.localized("watch"), text: $0.text) }
-        return section(style.localized("What just happened"), blocks: lines)
+        return section(style.localized("Recent events"), blocks: lines)
     }
 
     private var ruledOut: String {
@@ -203,7 +206,7 @@ package struct AnswerReport {
             TerminalText.entry(style.cross, text: cause.title, indent: 2, column: 2, width: style.width)
                 + evidence(cause.evidence)
         }
-        return section(style.localized("Ruled out, as seen from here and now"), blocks: blocks)
+        return section(style.localized("Ruled out by this scan"), blocks: blocks)
     }
 
     private var open: String {
@@ -232,10 +235,10 @@ package struct AnswerReport {
         }
         if !brief.isEmpty {
             let note = style.localized(" (-v shows how to check them)")
-            blocks.append(entry(style.localized("also open"), text: brief.joined(separator: ", ") + note))
+            blocks.append(entry(style.localized("others"), text: brief.joined(separator: ", ") + note))
         }
-        if shown.isEmpty { return section(style.localized("Open, without evidence"), blocks: blocks) }
-        return section(style.localized("Open, the likeliest first"), blocks: blocks)
+        if shown.isEmpty { return section(style.localized("Possible causes, without evidence"), blocks: blocks) }
+        return section(style.localized("Possible causes, most likely first"), blocks: blocks)
     }
 
     private var footer: String {

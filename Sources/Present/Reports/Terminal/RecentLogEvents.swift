@@ -7,7 +7,7 @@ import Rules
 /// What the logs of all nodes show of the last few hours, in order.
 ///
 /// A repeated event appears once, at its last occurrence and with a count, so that the list ends with the latest state.
-/// Events that several nodes log in the same second are merged.
+/// Events that several nodes log within the same second are merged.
 struct RecentLogEvents {
     struct Event {
         /// The first of the nodes that logged it, in address order.
@@ -55,7 +55,7 @@ struct RecentLogEvents {
     /// The events formatted for a terminal; empty if there are none.
     func text(_ style: TerminalStyle, labels: NodeLabels) -> String {
         guard !events.isEmpty else { return "" }
-        return "  \(style.localized("what the logs show"))\n"
+        return "  \(style.localized("log events"))\n"
             + events.map { event in
                 let others = event.others > 0 ? style.language.andMoreLikeIt(event.others) : ""
                 let text = "\(labels[event.node])  \(event.text)\(event.countSuffix)\(others)"

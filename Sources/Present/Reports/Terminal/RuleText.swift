@@ -35,20 +35,20 @@ package struct RuleText {
         let repairs = (example?.rule ?? rule).fixes.compactMap(describe)
         text += section(style.localized("What to do"), items: repairs + advice.map { [$0].text })
         text += section(style.localized("Not to be confused with"), items: rule.falsePositives)
-        text += section(style.localized("Its cases"), items: listed(rule.cases.map(\.name)))
+        text += section(style.localized("Cases"), items: listed(rule.cases.map(\.name)))
         text += section(
-            style.localized("It breaks"),
+            style.localized("Affects"),
             items: listed(rule.breaks)
         )
         text += section(
-            style.localized("It can follow from a failure of"),
+            style.localized("Can be caused by a failure of"),
             items: listed(rule.symptomOf)
         )
-        text += section(style.localized("It also explains"), items: rule.explains)
+        text += section(style.localized("Can be the root cause of"), items: rule.explains)
         text += section(style.localized("References"), items: rule.references)
         guard verbose else { return text }
         text += section(
-            style.localized("Parameters, to be set in .rcdoctor.yaml"),
+            style.localized("Parameters (set in .rcdoctor.yaml)"),
             items: rule.allParameters.map { "\($0.name) = \($0.value.literal) \($0.unit): \($0.meaning)" }
         )
         let found = style.localized("The query (rcdoctor facts lists the tables)")

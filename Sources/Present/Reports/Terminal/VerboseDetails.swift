@@ -17,7 +17,7 @@ struct VerboseDetails {
     var text: String { logEvents + unevaluated + clean + slowest }
 
     private var logEvents: String {
-        withWarningOnFailure("the events of the logs can't be shown") {
+        withWarningOnFailure("the log events can't be shown") {
             try report.facts.map { try RecentLogEvents($0) }
         }?
         .text(style, labels: report.labels) ?? ""
@@ -44,7 +44,7 @@ struct VerboseDetails {
         let areas = Dictionary(grouping: ids) { String($0.prefix { $0 != "/" }) }
         return areas.sorted { $0.key < $1.key }.map { area, ids in
             entry(
-                style.localized("clean"),
+                style.localized("passed"),
                 text: "\(area): " + ids.map { $0.dropFirst(area.count + 1) }.joined(separator: ", ")
             )
         }.joined()

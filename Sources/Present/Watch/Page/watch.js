@@ -1,5 +1,5 @@
 'use strict';
-// Text from servers is only ever put in as text; the parts of the report come escaped from the program itself.
+// Server strings are only inserted as text. The report's HTML fragments are already escaped by rcdoctor.
 (() => {
   const at = id => document.getElementById(id);
   const cluster = new URLSearchParams(location.search).get('cluster') || '';
@@ -301,13 +301,13 @@
     for (const [from, to] of gaps()) {
       const [isFirst, isLast] = [from < until() - length + 1, to > until() - 1];
       const words = isLast ? either('Not watched since then.', '此后未监视。')
-        : isFirst ? either('The watch started. The time before was not watched.', '监视开始。此前未监视。')
+        : isFirst ? either('The watch started. There is no earlier data.', '监视开始。此前未监视。')
           : either(`Not watched until ${moment(to)}.`, `未监视，直到 ${moment(to)}。`);
       rows.push([from, quiet(stamp(isLast ? last : isFirst ? to : from), element('span', {}, words))]);
     }
     if (past.events.length === 0) {
       rows.push([Infinity, quiet(past.isKept ? either('No problems or changes while watched.', '监视期间没有问题，也没有变更。')
-        : either('No history is kept, so events are not listed.', '没有保存历史，因此不列出事件。'))]);
+        : either('History is disabled, so events are not listed.', '没有保存历史，因此不列出事件。'))]);
     }
     const items = rows.sort((a, b) => a[0] - b[0]).reverse().map(row => element('li', {}, row[1]));
     // The list keeps its focus while it stays the same.
@@ -343,7 +343,7 @@
     if (scene) showScene(scene);
     const then = moment(seconds((scene ?? current).time));
     const isGap = past && gaps().some(gap => gap[0] < shown && shown < gap[1]);
-    caution(scene && !isGap ? '' : either(`There is no scan of ${moment(shown)}. This is the scan of ${then}.`,
+    caution(scene && !isGap ? '' : either(`There is no scan from ${moment(shown)}. Showing the scan from ${then}.`,
       `${moment(shown)} 时没有扫描。以下是 ${then} 的扫描。`));
   };
 
@@ -404,9 +404,9 @@
     at('pulse').className = isStale ? 'lost' : 'live';
     at('pulse').textContent = isLost ? either('disconnected', '连接已断开')
       : last ? either(`scanned ${age} s ago`, `${age} 秒前扫描`) : either('waiting for the first scan', '等待首次扫描');
-    const reason = isLost ? either('The connection to the watch is lost.', '与监视进程的连接已断开。')
+    const reason = isLost ? either('The connection to rcdoctor watch was lost.', '与监视进程的连接已断开。')
       : either('The next scan is overdue.', '下一次扫描迟迟未到。');
-    caution(isStale && last ? reason + either(` This is the scan of ${moment(last)}.`, `以下是 ${moment(last)} 的扫描。`) : '');
+    caution(isStale && last ? reason + either(` Showing the scan from ${moment(last)}.`, `以下是 ${moment(last)} 的扫描。`) : '');
   };
   setInterval(pulse, 1000);
 

@@ -35,7 +35,7 @@ package struct TLSContext: Sendable {
         do {
             try defaults.apply(to: &configuration)
         } catch {
-            throw .other("a certificate or key is not PEM")
+            throw .other("a certificate or key is not in PEM format")
         }
         let checksHost = options.checksHost(hasPrivateAuthority: options.namesAuthority || defaults.authority != nil)
         configuration.certificateVerification =
@@ -46,7 +46,7 @@ package struct TLSContext: Sendable {
                 let end = authorities.map(\.notValidAfter).max(), end < time(nil)
             {
                 let why =
-                    "this CA expired on \(TLSError.day(end)), so nobody trusts its certificates: renew it, or scan with --insecure"
+                    "the CA certificate expired on \(TLSError.day(end)). Renew it, or scan with --insecure"
                 throw .unusableFile(option: "--cacert", path: path, why: why)
             }
             configuration.trustRoots = .certificates(authorities)
@@ -72,7 +72,11 @@ package struct TLSContext: Sendable {
         } catch {
             let path = options.keyFile ?? options.authorityFolder ?? options.authorityFile ?? ""
             let option = options.keyFile != nil ? "--key" : "--cacertdir"
-            throw .unusableFile(option: option, path: path, why: "it does not match the certificate or can't be read")
+            throw .unusableFile(
+                option: option,
+                path: path,
+                why: "the key does not match the certificate or can't be read"
+            )
         }
     }
 
@@ -91,7 +95,7 @@ package struct TLSContext: Sendable {
         do {
             return try body()
         } catch {
-            throw .unusableFile(option: option, path: path, why: "it does not exist, can't be read or is not PEM")
+            throw .unusableFile(option: option, path: path, why: "the file is missing, unreadable or not in PEM format")
         }
     }
 }

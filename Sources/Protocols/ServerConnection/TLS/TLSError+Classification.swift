@@ -40,7 +40,7 @@ extension TLSError {
         if certificate.notValidBefore > now { return .notYetValid(from: day(certificate.notValidBefore)) }
         if certificate.issuerName == certificate.subjectName { return .unknownAuthority(issuer: "itself") }
         let name = certificate.issuerName.last { $0.type == .commonName } ?? certificate.issuerName.last
-        return .unknownAuthority(issuer: name.map { "“\($0.value)”" } ?? "an issuer without a name")
+        return .unknownAuthority(issuer: name.map { "“\($0.value)”" } ?? "an unnamed issuer")
     }
 
     /// The day in UTC as 2026-01-31.

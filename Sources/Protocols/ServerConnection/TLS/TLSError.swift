@@ -25,22 +25,23 @@ extension TLSError: CustomStringConvertible {
     package var description: String {
         switch self {
         case .unusableFile(let option, let path, let why): "\(option) \(path): \(why)"
-        case .expired(let day): "its certificate expired on \(day): renew it (CONFIG SET tls-cert-file loads it again)"
-        case .notYetValid(let day): "its certificate is not valid before \(day): compare the clocks"
+        case .expired(let day):
+            "its certificate expired on \(day). Renew it, then reload it with CONFIG SET tls-cert-file"
+        case .notYetValid(let day): "its certificate is not valid before \(day). Check the clocks of both hosts"
         case .unknownAuthority(let issuer):
-            "its certificate is signed by \(issuer), which is not trusted here: "
-                + "pass the CA certificate with --cacert"
+            "its certificate is signed by \(issuer), which rcdoctor does not trust. "
+                + "Pass the CA certificate with --cacert"
         case .wrongHost(let expected, let names):
-            "its certificate is for \(names.isEmpty ? "no host at all" : names.joined(separator: ", ")), "
-                + "not for \(expected): connect by that name or give it with --sni"
-        case .notTLS: "it answered, but not in TLS: this is a plain port, leave --tls out or use the tls-port"
+            "its certificate is valid for \(names.isEmpty ? "no host" : names.joined(separator: ", ")), "
+                + "not for \(expected). Connect with a name from the certificate, or pass one with --sni"
+        case .notTLS: "the port does not use TLS. Omit --tls, or connect to the tls-port"
         case .clientCertificateRequired:
-            "it requires a client certificate: use --cert and --key (or set tls-auth-clients no there)"
+            "the server requires a client certificate. Use --cert and --key, or set tls-auth-clients no"
         case .clientCertificateRefused(let alert):
-            "it refused our certificate (\(alert)): use one that its tls-ca-cert-file trusts"
-        case .noCommonVersion: "no TLS version in common: compare tls-protocols there"
+            "the server rejected the client certificate (\(alert)). Use one signed by a CA in its tls-ca-cert-file"
+        case .noCommonVersion: "no TLS version in common. Check tls-protocols on the server"
         case .closedDuringHandshake:
-            "it closed the connection during the handshake: the port may be a plain one, or too many clients connected"
+            "the server closed the connection. The port may not use TLS, or too many clients are connected"
         case .other(let text): "the handshake failed: \(text)"
         }
     }

@@ -77,11 +77,11 @@ package struct CopyFile: Sendable {
 
         init(path: String) throws {
             guard let file = FileHandle(forReadingAtPath: path) else {
-                throw JournalError("\(path) can't be read. Give the path that rcdoctor fix printed.")
+                throw JournalError("\(path) can't be read. Specify the path that rcdoctor fix printed.")
             }
             self.file = file
             corruptionError = JournalError(
-                "\(path) is not a complete copy that rcdoctor fix has saved. If it was copied here, copy it again."
+                "\(path) is not a complete backup from rcdoctor fix. If you copied the file here, copy it again."
             )
         }
 

@@ -172,7 +172,9 @@ package struct CopyRestore: Sendable {
         var (count, expired) = (0, 0)
         var reader = try CopyFile.Reader(path: file.path)
         while case let keys = try reader.nextKeys(), !keys.isEmpty {
-            if Task.isCancelled { throw RepairError("interrupted; run it again for the remaining keys") }
+            if Task.isCancelled {
+                throw RepairError("interrupted; run the command again to restore the remaining keys")
+            }
             let now = Self.now
             let unexpired = Batch(
                 uniqueKeysWithValues: zip(count..., keys).filter { $1.expiry == 0 || $1.expiry > now }
@@ -193,7 +195,7 @@ package struct CopyRestore: Sendable {
     private func place(of key: CopyFile.Key) throws -> Place {
         let slot = HashSlot.of(key: key.name)
         guard let owner = masters.first(where: { $0.value.contains(slot) }) else {
-            throw RepairError("no single master serves some of these keys. Repair that first")
+            throw RepairError("some of these keys are in slots that have no single owner. Repair the cluster first")
         }
         return Place(node: owner.key, database: key.database)
     }
@@ -209,7 +211,7 @@ package struct CopyRestore: Sendable {
         )
         for (command, reply) in zip(commands, replies) {
             guard let error = reply.error ?? reply.array?.first?.error, error.code != "BUSYKEY" else { continue }
-            throw RepairError("\(place.node) refuses \(command.name): \(error)")
+            throw RepairError("\(place.node) rejected \(command.name): \(error)")
         }
         return replies
     }
@@ -314,8 +316,8 @@ extension CopyFile {
     /// Calls `body` with the copy at a path.
     ///
     /// - Parameters:
-    ///   - path: a file of keys, or a folder with the data files of a stopped node.
-    ///   - program: the server that loads such a folder, on a Unix socket, so that its keys can be read.
+    ///   - path: a file of keys, or a directory with the data files of a stopped node.
+    ///   - program: the server that loads such a directory, on a Unix socket, so that its keys can be read.
     package static func with(path: String, program: String, body: (CopyFile) async throws -> Void) async throws {
         guard FileManager.default.fileExists(atPath: path + "/redis.conf") else {
             return try await body(CopyFile(path: path))
@@ -324,7 +326,7 @@ extension CopyFile {
         do {
             folder = try await RepairShell().run(.load(path, with: program), within: .seconds(600))
         } catch {
-            throw JournalError("\(program) does not load \(path): \(error)")
+            throw JournalError("\(program) failed to load \(path): \(error)")
         }
         defer { try? FileManager.default.removeItem(atPath: folder) }
         let socket = folder + "/socket"

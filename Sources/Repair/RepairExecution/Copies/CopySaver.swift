@@ -8,12 +8,12 @@ import Rules
 /// A copy of data that was saved before a step could overwrite it.
 package struct SavedCopy: Sendable {
     package let node: String
-    /// A file of this machine, or, for a stopped node, a folder on its machine.
+    /// A file of this host, or, for a stopped node, a directory on its host.
     package let path: String
     package let bytes: Int
     /// The number of keys; nil for the data files of a stopped node.
     package let keys: Int?
-    /// The server program that can load the data files; nil for the copy of a running node.
+    /// The server binary that can load the data files; nil for the copy of a running node.
     package let program: String?
 }
 
@@ -42,8 +42,8 @@ struct CopySaver {
             free < estimate.plus(Self.reservedBytes)
         {
             throw RepairError(
-                "it needs about \(Formatter.bytes(Int64(estimate))), and \(folder.path) has \(Formatter.bytes(Int64(free))) "
-                    + "free. Set XDG_STATE_HOME to a folder with more room"
+                "the backup needs about \(Formatter.bytes(Int64(estimate))), but \(folder.path) has only "
+                    + "\(Formatter.bytes(Int64(free))) free. Set XDG_STATE_HOME to a directory with more space"
             )
         }
         let file: FileHandle
@@ -70,7 +70,7 @@ struct CopySaver {
         let libraries = try await connections.sendAll(before + [list] + after, to: node, lane: .backup)[before.count]
         // Servers before 7.0 have no functions.
         if let error = libraries.error, !error.text.contains("unknown command") {
-            throw RepairError("\(node) does not show its functions: \(error.code)")
+            throw RepairError("cannot read the functions of \(node): \(error.code)")
         }
         let codes = (libraries.array ?? []).compactMap { $0["library_code"]?.string }
         try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .text($0)) }))
@@ -88,7 +88,7 @@ struct CopySaver {
                 )
                 let replies = Array(all.dropFirst(before.count).prefix(commands.count))
                 guard let error = replies.lazy.compactMap(\.error).first else { return replies }
-                throw RepairError("\(node) does not show its keys: \(error.code)")
+                throw RepairError("cannot read the keys of \(node): \(error.code)")
             }
             var cursor = "0"
             repeat {
@@ -97,7 +97,7 @@ struct CopySaver {
                     .array
                 guard let page, page.count == 2, let next = page[0].string,
                     let keys = page[1].array?.compactMap(\.bytes)
-                else { throw RepairError("\(node) does not list its keys") }
+                else { throw RepairError("cannot list the keys of \(node)") }
                 cursor = next
                 // Big keys are dumped one at a time, because the size of a batch's replies is limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
@@ -142,10 +142,10 @@ struct CopySaver {
             do {
                 hidden = try await connections.hiddenKeyCount(at: node, lane: .backup)
             } catch {
-                Warnings.report("the copy of \(node) may lack keys of slots that it does not own", error: error)
+                Warnings.report("the backup of \(node) may lack keys in slots that the node does not own", error: error)
             }
             if hidden > 0 {
-                throw RepairError("\(node) hides \(hidden) keys of slots that it does not own")
+                throw RepairError("\(node) has \(hidden) unreadable keys in slots that it does not own")
             }
         }
         for name in settings {

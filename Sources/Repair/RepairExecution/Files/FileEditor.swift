@@ -10,7 +10,7 @@ enum FileEditor {
         case .rename(let line, let from, let to):
             guard let data = renamed(old, line: line, from: from, to: to) else {
                 throw JournalError(
-                    "\(step.file):\(line) is no longer the directive \(from). Nothing was changed there."
+                    "\(step.file):\(line) no longer contains the directive \(from). The file was not changed."
                 )
             }
             return data

@@ -41,10 +41,11 @@ package struct FileUndo: Sendable {
     private func restoreBackup(_ restore: FileRestore) -> String? {
         if access(restore.backup, F_OK) != 0, errno == ENOENT {
             // Interrupted before the backup was written: then the file was not touched either.
-            return restore.stamp == nil ? nil : "\(restore.backup) is gone"
+            return restore.stamp == nil ? nil : "the backup \(restore.backup) is missing"
         }
         if let stamp = restore.stamp, FileRestore.stamp(of: restore.file) != stamp {
-            return "\(restore.file) has since changed; compare it with \(restore.backup) and decide"
+            return "\(restore.file) has changed since the repair. Compare it with \(restore.backup) and restore it "
+                + "manually"
         }
         do {
             try SafeFile.write(SafeFile.read(restore.backup), to: restore.file)

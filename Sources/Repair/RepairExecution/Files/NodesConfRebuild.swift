@@ -20,8 +20,8 @@ struct NodesConfRebuild {
         let candidates = peer.nodes.filter { $0.port == port && !$0.isMyself }
         guard candidates.count == 1, let own = candidates.first else {
             throw JournalError(
-                "\(peerFile) knows \(candidates.count) nodes at port \(port), so it is unclear whose file to rebuild. "
-                    + "Nothing was changed."
+                "\(peerFile) lists \(candidates.count) nodes with port \(port), so rcdoctor can't identify the "
+                    + "node to rebuild the file for. Nothing was changed."
             )
         }
         let epoch = peer.currentEpoch ?? 0

@@ -84,8 +84,9 @@ package struct Journal: Sendable {
             try appendLine(entry)
         } catch {
             throw JournalError(
-                "the journal \(path) can't be written: \(SystemReason.of(error)). What it lists was done, perhaps its last "
-                    + "step, too, and nothing else; undo it with rcdoctor fix --undo \(ShellWord.quoted(path))"
+                "the journal \(path) can't be written: \(SystemReason.of(error)). Only the steps in the journal "
+                    + "have run, and the last one may be incomplete. You can undo them with rcdoctor fix --undo "
+                    + "\(ShellWord.quoted(path))"
             )
         }
     }
@@ -144,7 +145,7 @@ package struct Journal: Sendable {
         }
         // Treating it as a repair without steps would make `--undo` choose the repair before it.
         guard !entries.isEmpty else {
-            throw JournalError("the journal \(path) has no entries. Delete it, or name the journal of another repair.")
+            throw JournalError("the journal \(path) has no entries. Delete it, or specify another journal.")
         }
         return entries
     }

@@ -12,7 +12,7 @@ package struct JournalEntry: Codable, Sendable {
         case started
         /// Written before the command is sent: after a crash this step may or may not have happened.
         case begin
-        /// The command was carried out.
+        /// The command was executed.
         case done
         /// The step's checks have passed.
         case verified
@@ -39,7 +39,7 @@ package struct JournalEntry: Codable, Sendable {
     /// The undo command; a password is named, never written.
     package var undo: [CommandWord]?
     package var undoMove: SlotMove?
-    /// The undo action on the machine of `node`.
+    /// The undo action on the host of `node`.
     package var undoMachine: MachineWork?
     /// The nodes that receive the undo command, if not `node`.
     package var undoNodes: [String]?

@@ -5,7 +5,7 @@ package struct JournalState: Sendable {
     package enum Step: Sendable, Hashable {
         /// Started, outcome unknown: it may have happened.
         case begun
-        /// Carried out, but its checks have failed or were interrupted.
+        /// Executed, but its checks have failed or were interrupted.
         case unverified
         case verified
         case failed
@@ -40,12 +40,14 @@ package struct JournalState: Sendable {
     package init(_ journal: Journal) throws {
         let entries = try journal.entries()
         guard let first = entries.first, first.event == .started, let targets = first.targets else {
-            throw JournalError("\(journal.path) is not an rcdoctor journal. Give the path that rcdoctor fix printed.")
+            throw JournalError(
+                "\(journal.path) is not an rcdoctor journal. Specify the path that rcdoctor fix printed."
+            )
         }
         // Steps of later rounds continue the numbering.
         guard let last = entries.lastIndex(where: { $0.event == .planned }), var plan = entries[last].plan else {
             throw JournalError(
-                "\(journal.path) has no plan, so there is nothing to resume. Run rcdoctor fix for a new one."
+                "\(journal.path) has no plan, so there is nothing to resume. Run rcdoctor fix to create a new plan."
             )
         }
         plan.steps = entries.compactMap(\.plan).flatMap(\.steps)

@@ -3,7 +3,7 @@ package import Foundation
 import Platform
 package import RepairPlanning
 
-/// A plan in a file, to be reviewed, approved, and carried out later if nothing has changed.
+/// A plan in a file, to be reviewed, approved, and executed later if nothing has changed.
 ///
 /// JSON; passwords are named, never written.
 package struct SavedPlan: Codable, Sendable {
@@ -27,17 +27,17 @@ package struct SavedPlan: Codable, Sendable {
     /// - Throws: `JournalError` if the file can't be read, is not a plan, or has another schema version.
     package init(path: String) throws {
         guard let data = FileManager.default.contents(atPath: path) else {
-            throw JournalError("cannot read the plan \(path). Give the file that --plan-out wrote.")
+            throw JournalError("cannot read the plan \(path). Specify a file written by --plan-out.")
         }
         do {
             self = try JSONDecoder().decode(SavedPlan.self, from: data)
         } catch {
             throw JournalError(
-                "\(path) is not a plan from rcdoctor fix --plan-out of this version. Nothing was changed."
+                "\(path) is not a plan from this version of rcdoctor fix --plan-out. Nothing was changed."
             )
         }
         guard schema == 2 else {
-            throw JournalError("\(path) was written by another version, \(tool). Make the plan again with --plan-out.")
+            throw JournalError("\(path) was written by another version (\(tool)). Recreate the plan with --plan-out.")
         }
     }
 
@@ -70,12 +70,13 @@ package struct SavedPlan: Codable, Sendable {
             let (saved, now) = pair
             if saved.isSameWork(as: now) {
                 return
-                    "step \(number + 1), \(saved.run.shown) on \(saved.node), would need different guards or checks now"
+                    "the preconditions or checks of step \(number + 1) (\(saved.run.shown) on \(saved.node)) "
+                    + "have changed"
             }
-            return "step \(number + 1) was \(saved.run.shown) on \(saved.node), and would be \(now.run.shown) on "
-                + "\(now.node) today"
+            return "step \(number + 1) was \(saved.run.shown) on \(saved.node), but would now be \(now.run.shown) "
+                + "on \(now.node)"
         }
-        return "it has \(plan.steps.count) steps, now it would have \(today.steps.count)"
+        return "the number of steps has changed from \(plan.steps.count) to \(today.steps.count)"
     }
 
     private static func normalized(_ step: RepairStep) -> RepairStep {

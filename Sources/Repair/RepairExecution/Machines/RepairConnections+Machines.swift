@@ -8,7 +8,7 @@ import Platform
 import RESP
 import RepairPlanning
 
-/// Work on the machines of nodes.
+/// Work on the hosts of nodes.
 extension RepairConnections {
     /// How long to wait for a server; one that is still loading its data by then counts as started.
     private static let startupTimeout: Duration = .seconds(60)
@@ -25,18 +25,20 @@ extension RepairConnections {
             guard let old = try await shell.contents(ofOptional: backup) else { return }
             let (current, edited) = (try await shell.contents(of: step.file), try await shell.edited(old, by: step))
             guard current == edited || current == old else {
-                throw RepairError("\(step.file) has since changed; compare it with \(backup) and decide")
+                throw RepairError(
+                    "\(step.file) has changed since the repair. Compare it with \(backup) and restore it manually"
+                )
             }
             try await shell.run(.restore(step.file, from: backup))
         case .start(let server):
-            // Without systemd the program is only our guess.
+            // Without systemd the binary is only our guess.
             if server.unit == nil, let version = server.version {
                 try await shell.run(.require(version, of: server.program, as: server.user))
             }
             let answer = try await shell.call([ShellCommand.start(server)])[0]
             if await waitForStartup(of: node) { return }
             let reason = await exitReason(of: server, output: answer.text, in: shell)
-            throw RepairError("it does not come up: \(reason)")
+            throw RepairError("the server failed to start: \(reason)")
         case .stop(let server):
             if let unit = server.unit {
                 try await shell.run(.stop(unit: unit))
@@ -44,18 +46,18 @@ extension RepairConnections {
             }
             let reply = try await send(RESPCommand("INFO", "server"), to: node)
             guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
-                throw RepairError("\(node) does not report its process")
+                throw RepairError("\(node) does not report its process ID")
             }
             try await shell.run(.stop(process: process))
         }
     }
 
-    /// Copies the data files of a stopped node into a folder beside them.
+    /// Copies the data files of a stopped node into a directory next to them.
     func save(_ copy: DataCopy, as name: String, program: String?) async throws(RepairError) -> SavedCopy {
         let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
         let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
         guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
-            throw RepairError("its files are not known")
+            throw RepairError("the data files could not be located")
         }
         let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.folder(of: rdb.path))
         let file = URL(fileURLWithPath: main.path).lastPathComponent
@@ -73,10 +75,10 @@ extension RepairConnections {
 
     private func shell(at node: String) throws(RepairError) -> RepairShell {
         guard let machines = nodesHere.contains(node) ? .here : access.machines else {
-            throw RepairError("this is done on the machine of \(node). Say how to reach it: --ssh or --via COMMAND")
+            throw RepairError("this step needs access to the host of \(node). Add --ssh or --via COMMAND")
         }
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {
-            throw RepairError("\(node) is not an address. Write HOST:PORT.")
+            throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
         }
         return RepairShell(access: machines, node: endpoint, routes: access.routes)
     }
@@ -110,7 +112,7 @@ extension RepairConnections {
             let last = summary.events.last { $0.line >= start && Self.fatalEvents.contains($0.kind) }
             if let last = last ?? summary[.lastWord] { return last.text }
         }
-        return "it does not say why" + (server.log.map { ". Its log is \($0)" } ?? "")
+        return "no reason was reported" + (server.log.map { ". Check the log \($0)" } ?? "")
     }
 
     private static let fatalEvents: Set<LogEventKind> = [

@@ -60,6 +60,6 @@ struct RepairShell: Sendable {
 
 extension ShellAnswer {
     fileprivate var lastLine: String {
-        text.split(whereSeparator: \.isNewline).last.map(String.init) ?? "the shell gives no reason"
+        text.split(whereSeparator: \.isNewline).last.map(String.init) ?? "the command failed without output"
     }
 }

@@ -3,7 +3,7 @@ import MachineAccess
 import Platform
 import RepairPlanning
 
-/// A shell operation that a repair runs on a machine.
+/// A shell operation that a repair runs on a host.
 ///
 /// These few operations are the only changes ever made there; every argument is quoted.
 struct ShellCommand: ShellCall {
@@ -36,7 +36,7 @@ struct ShellCommand: ShellCall {
         return ShellCommand("r_start", server.user ?? "", server.folder, server.program, more: server.arguments)
     }
 
-    /// Fails unless the program has this version.
+    /// Fails unless the binary has this version.
     static func require(_ version: String, of program: String, as user: String?) -> ShellCommand {
         ShellCommand("r_version", user ?? "", program, version)
     }
@@ -48,7 +48,7 @@ struct ShellCommand: ShellCall {
         ShellCommand("r_save", prefix, String(bytes / 1024), config, more: files)
     }
 
-    /// Starts a server on a Unix socket with a copy of such a folder, and prints the folder of that socket.
+    /// Starts a server on a Unix socket with a copy of such a directory, and prints the directory of that socket.
     static func load(_ folder: String, with program: String) -> ShellCommand { ShellCommand("r_load", folder, program) }
 
     static func stop(unit: String) -> ShellCommand { ShellCommand("r_unit", "stop", unit) }
@@ -149,7 +149,7 @@ struct ShellCommand: ShellCall {
           free=$(df -Pk . | { read -r _; read -r _ _ _ free _; echo "$free"; })
           # As much again stays free for the server, between 1 and 64 MiB.
           need=$((need + (need > 65536 ? 65536 : need > 1024 ? need : 1024)))
-          [ "${free:-0}" -ge $need ] || r_fail "it needs $need KiB, and $here has $free KiB free"
+          [ "${free:-0}" -ge $need ] || r_fail "the backup needs $need KiB, but $here has only $free KiB free"
           umask 077 && r_private "${prefix##*/}"
           (mkdir aof && printf %s "$config" >redis.conf && for file; do
             case $file in *.base.*|*.incr.*|*.manifest) into=aof ;; *) into=. ;; esac
@@ -160,7 +160,7 @@ struct ShellCommand: ShellCall {
         r_load() (
           r_enter "$1/."
           # The server runs with the config file of this directory.
-          r_trusted . && [ ! -k . ] && ! r_shared || r_fail "another user can change $here. Restore it as its owner"
+          r_trusted . && [ ! -k . ] && ! r_shared || r_fail "another user can change $here. Run this as its owner"
           dir=$(mktemp -d) && cp -R ./* "$dir" && cd "$dir" || return 1
           "$2" ./redis.conf --port 0 --unixsocket "$dir/socket" --save '' --daemonize yes --logfile log --pidfile pid &&
             for try in 1 2 3 4 5 6 7 8 9 10; do if [ -S socket ]; then echo "$dir"; return; fi; sleep 1; done
@@ -168,7 +168,7 @@ struct ShellCommand: ShellCall {
         )
         r_version() {
           case $(r_start "$1" / "$2" --version) in *" v=$3"[!0-9]*) return 0 ;; esac
-          echo "the server ran version $3, and $2 is missing or another version. Start it by hand with the right program"
+          echo "the server ran version $3, but $2 is missing or a different version. Start the correct binary manually"
           return 1
         }
         r_stop() {
@@ -176,7 +176,7 @@ struct ShellCommand: ShellCall {
           left=60
           while kill -0 "$1" 2>/dev/null; do
             left=$((left - 1))
-            if [ $left -eq 0 ]; then echo "it does not exit"; return 1; fi
+            if [ $left -eq 0 ]; then echo "the server did not exit within 60 s"; return 1; fi
             sleep 1
           done
         }

@@ -3,10 +3,10 @@ import Foundation
 package import Nodes
 import RESP
 
-/// Keeps two rcdoctor processes, on any machines, from operating on one cluster at the same time.
+/// Keeps two rcdoctor processes, on any hosts, from operating on one cluster at the same time.
 ///
 /// The lock is the name of one connection to every node that answers (CLIENT SETNAME), and lasts as long as these
-/// connections: no key is written, it works in cluster mode, and it is gone when its process is. First all names are
+/// connections: no key is written, it works in cluster mode, and it ends with its process. First all names are
 /// set as a claim, then every node is asked for the names of others (CLIENT LIST), so that of two processes at least
 /// one sees the other. A lock beats every claim, and an earlier claim beats a later one; a process that sees a later
 /// claim waits until it is withdrawn. A node that only one of the two can reach protects nothing.
@@ -114,12 +114,12 @@ package actor ClusterLock {
 
     private static func refusal(_ holder: LockHolder) -> String {
         let since = Date(timeIntervalSince1970: Double(holder.since) / 1000).formatted(.iso8601)
-        return "another rcdoctor fix is running on this cluster: process \(holder.processID) on \(holder.host), since "
-            + "\(since). Wait for it, then run again. Nothing was changed."
+        return "another rcdoctor fix is running on this cluster: process \(holder.processID) on \(holder.host), "
+            + "since \(since). Try again when it has finished. Nothing was changed."
     }
 
     private static func permissionDenied(_ command: String, on node: String, error: RESPServerError) -> String {
-        "\(node) refuses \(command), which locks out a second repair: \(error). Give the user "
-            + "+client|setname +client|list there. Nothing was changed."
+        "\(node) rejected \(command), which rcdoctor needs to prevent concurrent repairs: \(error). Grant the "
+            + "user +client|setname +client|list on that node. Nothing was changed."
     }
 }

@@ -42,12 +42,12 @@ actor LiveGate {
                 if case .move(let move) = action, !verdict.mayLoseData, try await hasStaleCopies(move) {
                     verdict.risk = .destructive
                     verdict.reasons = [
-                        "\(move.target.node) has some of these keys itself, so they are copies; clients have deleted keys there, and "
-                            + "those would come back. Add --allow destructive to move them all the same."
+                        "Keys that clients deleted on \(move.target.node) would reappear, because the keys to "
+                            + "be moved look like outdated duplicates. Add --allow destructive to move them anyway."
                     ]
                 }
             } catch {
-                verdict.refusal = "the keys can't be compared with those of their owner: \(error)"
+                verdict.refusal = "the keys can't be compared with those on the slot's owner: \(error)"
             }
             if !verdict.mayLoseData { break }
         }
@@ -198,9 +198,9 @@ actor LiveGate {
                     gate.nodes[name]?.hiddenKeys = hidden
                 }
             } catch {
-                // The gate already knows of a node that does not answer.
+                // The gate already knows of a node that does not respond.
                 guard gate.copies[name].place == .memory else { continue }
-                Warnings.report("the keys of \(name) can't be counted again, so earlier counts are used", error: error)
+                Warnings.report("the keys of \(name) can't be recounted, so earlier counts are used", error: error)
             }
         }
     }

@@ -1,7 +1,7 @@
 package import Foundation
 import Platform
 
-/// Keeps two rcdoctor processes on this machine from operating on one cluster at the same time.
+/// Keeps two rcdoctor processes on this host from operating on one cluster at the same time.
 package struct MachineLock: ~Copyable {
     private let lock: FileLock
 
@@ -19,7 +19,7 @@ package struct MachineLock: ~Copyable {
             throw JournalError("cannot write the lock \(path): \(error). Nothing was changed.")
         }
         throw JournalError(
-            "another rcdoctor fix is running on this cluster (lock \(path)). Wait for it, then run again. "
+            "another rcdoctor fix is running on this cluster (lock \(path)). Try again when it has finished. "
                 + "Nothing was changed."
         )
     }

@@ -43,9 +43,9 @@ actor RepairConnections {
     let access: ClusterAccess
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [String: Endpoint]
-    /// Nodes of this machine that are known by a loopback address: only they may be given one.
+    /// Nodes of this host that are known by a loopback address: only they may be given one.
     private let localNodes: Set<String>
-    /// Nodes whose files and processes are those of this machine.
+    /// Nodes whose files and processes are those of this host.
     let nodesHere: Set<String>
     private var vault: SecretVault
     /// Connections that are open or still connecting.
@@ -67,7 +67,7 @@ actor RepairConnections {
         vault = examination.vault
     }
 
-    /// For a server of this machine that listens on this Unix socket alone.
+    /// For a server of this host that listens on this Unix socket alone.
     init(socket: String) {
         access = ClusterAccess()
         connect = Self.network
@@ -86,7 +86,7 @@ actor RepairConnections {
         within: Duration = .seconds(10)
     ) async throws(RepairError) -> RESPValue {
         let replies = try await sendAll([command], to: node, lane: lane, within: within)
-        guard let reply = replies.first else { throw RepairError("\(node) gave no reply to \(command)") }
+        guard let reply = replies.first else { throw RepairError("\(node) did not reply to \(command)") }
         return reply
     }
 
@@ -94,7 +94,7 @@ actor RepairConnections {
     func view(of node: String) async throws(RepairError) -> ClusterNodes {
         let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)
         guard let text = reply.string else {
-            throw RepairError("\(node) does not show CLUSTER NODES: \(reply.error?.description ?? "no text")")
+            throw RepairError("CLUSTER NODES failed on \(node): \(reply.error?.description ?? "unexpected reply")")
         }
         return ClusterNodes.parse(text)
     }
@@ -229,7 +229,7 @@ actor RepairConnections {
         }
     }
 
-    /// Throws if the command would give a loopback address to a node on another machine.
+    /// Throws if the command would give a loopback address to a node on another host.
     ///
     /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
     func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairError) {
@@ -243,8 +243,8 @@ actor RepairConnections {
             Endpoint(host: host, port: 1).isOnlyLocal, !localNodes.contains(node)
         else { return }
         throw RepairError(
-            "\(hostArgument.name) was not sent: \(node) is on another machine, where \(host) points to itself. Name the nodes by the "
-                + "addresses that they have for each other"
+            "\(hostArgument.name) was not sent, because \(node) is on another host, where \(host) refers to "
+                + "that host itself. Specify the addresses that the nodes use to reach each other"
         )
     }
 
@@ -304,7 +304,7 @@ actor RepairConnections {
     func databases(of node: String, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
         guard let text = reply.string else {
-            throw RepairError("\(node) does not say where it has keys: \(reply.error?.description ?? "no text")")
+            throw RepairError("INFO keyspace failed on \(node): \(reply.error?.description ?? "unexpected reply")")
         }
         return InfoText(text).databases.keys.sorted()
     }
@@ -317,7 +317,7 @@ actor RepairConnections {
             let replies = try await sendAll(queries, to: node, lane: lane, database: database, within: .seconds(20))
             for (index, reply) in replies.enumerated() {
                 guard let count = reply.integer else {
-                    throw RepairError("\(node) does not count its keys: \(reply.error?.description ?? "\(reply)")")
+                    throw RepairError("cannot count the keys on \(node): \(reply.error?.description ?? "\(reply)")")
                 }
                 sums[index] = sums[index].plus(Int(count))
             }
@@ -337,7 +337,7 @@ actor RepairConnections {
                 within: .seconds(20)
             )
             guard let count = replies.last.flatMap(HiddenKeys.count) else {
-                throw RepairError("\(node) does not count its keys in a transaction")
+                throw RepairError("cannot count the keys on \(node) in a transaction")
             }
             sum = sum.plus(count)
         }
@@ -377,7 +377,7 @@ actor RepairConnections {
             case .aclRules(let node, let user) = arguments[place]
         else {
             if let command = arguments.command(vault) { return command }
-            throw RepairError("a password that this command needs is not known here: \(arguments.shown)")
+            throw RepairError("rcdoctor does not have the password for this command: \(arguments.shown)")
         }
         guard let head = Array(arguments[..<place]).command(vault) else {
             throw RepairError("not a command: \(arguments.shown)")
@@ -390,7 +390,9 @@ actor RepairConnections {
         let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
         let reply = try await send(query, to: node)
         guard let code = reply.array?.first?["library_code"]?.string else {
-            throw RepairError("\(node) has no library \(library): \(reply.error?.description ?? "no such library")")
+            throw RepairError(
+                "cannot read the library \(library) on \(node): \(reply.error?.description ?? "no such library")"
+            )
         }
         return code
     }
@@ -399,7 +401,7 @@ actor RepairConnections {
     private func aclRules(of user: String, at node: String) async throws(RepairError) -> [RESPCommand.Argument] {
         let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
         guard let lines = reply.array?.compactMap(\.string) else {
-            throw RepairError("\(node) does not list its users: \(reply.error?.description ?? "no list")")
+            throw RepairError("ACL LIST failed on \(node): \(reply.error?.description ?? "unexpected reply")")
         }
         let start = "user \(user) "
         guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
@@ -415,7 +417,7 @@ actor RepairConnections {
         return rules.map { .secret($0, named: "rule") }
     }
 
-    /// How another server would log in to this node; empty if it requires no password.
+    /// How another server would authenticate to this node; empty if it requires no password.
     func credentials(for node: String) -> [RESPCommand.Argument] {
         if let username = access.username, let password = password(ofUserAt: node) {
             return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
@@ -436,7 +438,7 @@ actor RepairConnections {
     {
         let node = line.node
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {
-            throw RepairError("\(node) is not an address. Write HOST:PORT.")
+            throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
         }
         var access = access
         if line.lane == .backup { access.options.limits = .server }
@@ -446,7 +448,7 @@ actor RepairConnections {
             if line.database != 0 {
                 let select = RESPCommand("SELECT", .number(line.database))
                 let reply = try await connection.send([select], deadline: deadline, permission: .observe).first
-                if let error = reply?.error { throw RepairError("\(node) refuses \(select): \(error)") }
+                if let error = reply?.error { throw RepairError("\(node) rejected \(select): \(error)") }
             }
         } catch {
             await connection.close()
@@ -477,11 +479,11 @@ actor RepairConnections {
             }
             if text.contains("without any password") || text.contains("no password is set") { return }
         }
-        if let refusal { throw RepairError("\(node) refuses the password: \(refusal)") }
+        if let refusal { throw RepairError("\(node) rejected the password: \(refusal)") }
     }
 }
 
-/// Why a step could not be carried out.
+/// Why a step could not be executed.
 package struct RepairError: Error, CustomStringConvertible, Sendable {
     /// The causes that have a remedy of their own.
     enum Cause {

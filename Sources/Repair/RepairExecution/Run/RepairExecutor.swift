@@ -27,7 +27,7 @@ package struct RepairExecutor: Sendable {
     package enum Event: Sendable {
         case done(number: Int, RepairStep, milliseconds: Double, checks: [Condition])
         case failed(number: Int, RepairStep, reason: String, wasRun: Bool)
-        /// The step is skipped because its finding is gone.
+        /// The step is skipped because its finding is resolved.
         case dropped(number: Int, RepairStep)
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
@@ -153,7 +153,7 @@ package struct RepairExecutor: Sendable {
         return .done
     }
 
-    /// Whether the step has been carried out already, so that only its checks are left.
+    /// Whether the step has been executed already, so that only its checks are left.
     private func hasRun(_ step: RepairStep, before: JournalState.Step?) async -> Bool {
         switch step.action {
         // A server gives up on these after a while, so they pass the gate and are sent again if they had no effect.
@@ -207,7 +207,7 @@ package struct RepairExecutor: Sendable {
     /// Throws if the step's reason no longer holds, or if it would leave slots without an owner.
     private func checkGuards(of step: RepairStep) async throws(RepairError) {
         for condition in step.guards where try await !connections.holds(condition) {
-            throw RepairError("guard failed: expected that \(condition)")
+            throw RepairError("precondition failed: expected that \(condition)")
         }
         if case .forget(let id) = step.action {
             try await gate.requireNoSlots(of: id, at: step.node, successor: step.successor)
@@ -228,7 +228,7 @@ package struct RepairExecutor: Sendable {
         let mayRestoreDeletedKeys = verdict.endangered.isEmpty && step.move != nil
         if verdict.risk == .destructive, !mayLose, !(options.allowsDestructive && mayRestoreDeletedKeys) {
             if mayRestoreDeletedKeys { report(.needsOption("--allow destructive")) }
-            throw RepairError("it is destructive, and was not confirmed as that. \(verdict.warning)")
+            throw RepairError("the step is destructive, and you have not confirmed that risk. \(verdict.warning)")
         }
         for copy in verdict.copiesToSave where !saved.contains(copy) {
             report(.saved(number: number, try await save(copy, number: number, during: pause)))
@@ -259,12 +259,12 @@ package struct RepairExecutor: Sendable {
                 )
             }
             // If the failure lasts, the next line of the journal ends the repair.
-            withWarningOnFailure("the journal does not list the saved copy \(result.path)") {
+            withWarningOnFailure("the backup \(result.path) could not be recorded in the journal") {
                 try journal.append(journal.entry(saved: result))
             }
             return result
         } catch {
-            throw RepairError("the copy of \(copy.node) could not be saved: \(error)")
+            throw RepairError("the backup of \(copy.node) failed: \(error)")
         }
     }
 
@@ -276,7 +276,10 @@ package struct RepairExecutor: Sendable {
     {
         if let failure = await failedCheck(step) {
             if await abortStalledFailover(step) {
-                return RepairError("\(failure); \(step.node) is the master again", mayHaveSideEffects: true)
+                return RepairError(
+                    "\(failure). The failover was aborted, and \(step.node) is the master again",
+                    mayHaveSideEffects: true
+                )
             }
             // A sync that has begun proves the password, however long it takes.
             let info = try? await connections.send(RESPCommand("INFO", "replication"), to: step.node).string
@@ -298,7 +301,7 @@ package struct RepairExecutor: Sendable {
         try journal.append(entry(.harmful, step: step, number: number))
         let message = try await runUndo(step, number: number, isResumed: isResumed).message
         return RepairError(
-            "carried out, and the cluster is worse off than before: \(harm); \(message)",
+            "the step made the state of the cluster worse: \(harm); \(message)",
             mayHaveSideEffects: true
         )
     }
@@ -381,7 +384,7 @@ package struct RepairExecutor: Sendable {
         } catch {
             if step.handover != nil { return .failure(error) }
             // The command may have run anyway, so the journal keeps it as begun, for undo.
-            return .failure(RepairError("\(error); whether it was carried out is not known", mayHaveSideEffects: true))
+            return .failure(RepairError("\(error). The command may or may not have run", mayHaveSideEffects: true))
         }
         // Two errors count as success: forgetting an unknown id, and starting a failover that is already running.
         if let error = reply.error, error.code != "INPROG",
@@ -390,7 +393,7 @@ package struct RepairExecutor: Sendable {
             var entry = entry(.failed, step: step, number: number)
             entry.detail = error.description
             try journal.append(entry)
-            return .failure(RepairError("\(step.node) answered: \(error)"))
+            return .failure(RepairError("\(step.node) replied: \(error)"))
         }
         try journal.append(entry(.done, step: step, number: number))
         return .success(0)
@@ -423,8 +426,10 @@ package struct RepairExecutor: Sendable {
         if let settle = step.settle { await WaitClock.wait(for: .milliseconds(settle)) }
         for condition in step.checks
         where await !connections.wait(for: condition, within: .milliseconds(step.checkWithin)) {
-            if Task.isCancelled { return "carried out; interrupted before confirming that \(condition)" }
-            return "carried out, but after \(step.checkWithin / 1000) s it is not true that \(condition)"
+            if Task.isCancelled {
+                return "the step ran, but rcdoctor was interrupted before confirming that \(condition)"
+            }
+            return "the step ran, but rcdoctor could not confirm within \(step.checkWithin / 1000) s that \(condition)"
         }
         guard let lasting = step.lastsFor else { return nil }
         await WaitClock.wait(for: .milliseconds(lasting))
@@ -432,10 +437,10 @@ package struct RepairExecutor: Sendable {
             do {
                 if try await connections.holds(condition) { continue }
             } catch {
-                Warnings.report("it can't be confirmed a second time that \(condition)", error: error)
+                Warnings.report("cannot recheck that \(condition)", error: error)
                 continue
             }
-            return "carried out, but \(lasting / 1000) s later it was no longer true that \(condition)"
+            return "the step ran, but its effect was reverted within \(lasting / 1000) s: expected that \(condition)"
         }
         return nil
     }
@@ -444,16 +449,16 @@ package struct RepairExecutor: Sendable {
         isUndone: Bool, message: String
     ) {
         guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
-            return (false, "it can't be undone")
+            return (false, "the step can't be undone")
         }
         if let problem = await undoStep.runUndo(connections, gate: gate, remembersPasswords: !isResumed) {
-            return (false, "it could not be undone: \(problem)")
+            return (false, "the step could not be undone: \(problem)")
         }
         try journal.append(entry(.undone, step: step, number: number))
-        return (true, "it was undone")
+        return (true, "the step was undone")
     }
 
-    /// The suffix of a step's backup file on a machine.
+    /// The suffix of a step's backup file on a host.
     private func backupSuffix(forStep number: Int) -> String { "\(journal.name)-\(number)" }
 
     private func entry(_ event: JournalEntry.Event, step: RepairStep, number: Int) -> JournalEntry {

@@ -8,7 +8,8 @@ import RuleFormat
 
 /// One round of a repair: one finding at a time, with a rescan in between.
 ///
-/// Steps for a finding that is already gone are dropped. Only planned steps run: new findings wait for the next round.
+/// Steps for a finding that is already resolved are dropped. Only planned steps run: new findings wait for the next
+/// round.
 /// A step that fails with no side effects ends only its finding's repair; any other failure ends the whole repair.
 ///
 /// A failed step is reported and journalled, and the result is false. It throws if the journal can't be written.
@@ -91,7 +92,7 @@ package struct RepairRun: Sendable {
                 }
                 var step = planned
                 if let wanted {
-                    // A finding isn't gone just because its node can't be seen.
+                    // A finding isn't resolved just because its node can't be seen.
                     let state = view.sample.nodes.first { $0.name == planned.node }?.state
                     let isStarted = group.contains { $0.step.node == planned.node && $0.step.machine != nil }
                     guard state == .answered || state == .busy || isStarted else {
@@ -136,7 +137,7 @@ package struct RepairRun: Sendable {
             (view, isStale) = (fresh, false)
             await executor.use(view)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
-                let reason = "carried out, but after \(limit / 1000) s the problem remains: \(left.message)"
+                let reason = "the step ran, but after \(limit / 1000) s the problem remains: \(left.message)"
                 report(.failed(number: last.number, last.step, reason: reason, wasRun: true))
                 failed.insert(left.id)
             }
@@ -148,7 +149,7 @@ package struct RepairRun: Sendable {
         return true
     }
 
-    /// Rescans until these findings are gone or their time is up.
+    /// Rescans until these findings are resolved or their time is up.
     ///
     /// - Returns: the last scan; nil if interrupted.
     private func scan(until gone: [String: Int], within limit: Duration) async throws -> Examination? {
@@ -167,7 +168,7 @@ package struct RepairRun: Sendable {
         for _ in 0..<3 where !Task.isCancelled {
             let seen = try await reexamine()
             view = seen
-            // Retry if a busy node did not count its keys in time: its stray keys would appear to be gone.
+            // Retry if a busy node did not count its keys in time: its stray keys would be missed.
             if !seen.sample.uncounted.contains(where: { $0.status == .timedOut }) { break }
         }
         return Task.isCancelled ? nil : view
@@ -179,7 +180,7 @@ package struct RepairRun: Sendable {
     }
 }
 
-/// Findings that must be gone once their steps have run.
+/// Findings that must be resolved once their steps have run.
 ///
 /// A step may serve several findings, and a finding may need steps of several groups; it is due after the last one.
 private struct PendingFindings {
@@ -204,7 +205,7 @@ private struct PendingFindings {
         for finding in findings { limits[finding] = nil }
     }
 
-    /// Removes and returns the findings that must be gone after this step, each with its timeout in milliseconds.
+    /// Removes and returns the findings that must be resolved after this step, each with its timeout in milliseconds.
     mutating func removeDue(at number: Int) -> [String: Int] {
         let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
         for finding in due.keys { limits[finding] = nil }

@@ -19,7 +19,9 @@ package struct RepairUndo: Sendable {
         self.journal = journal
         let entries = try journal.entries()
         guard let first = entries.first, first.event == .started, let targets = first.targets else {
-            throw JournalError("\(journal.path) is not an rcdoctor journal. Give the path that rcdoctor fix printed.")
+            throw JournalError(
+                "\(journal.path) is not an rcdoctor journal. Specify the path that rcdoctor fix printed."
+            )
         }
         cluster = ClusterIdentity(targets: targets, members: first.members ?? [])
         let done = Set(entries.filter { $0.event == .done }.compactMap(\.step))
@@ -83,7 +85,7 @@ package struct RepairUndo: Sendable {
                     isRisky: step.action.effects.contains(.roles),
                     except: expected
                 )
-                report(step, harm.map { "undone, and the cluster is worse off than expected: \($0). Run rcdoctor fix" })
+                report(step, harm.map { "the step was undone, but this caused a new problem: \($0). Run rcdoctor fix" })
                 if harm != nil {
                     complete = false
                     break
@@ -167,11 +169,11 @@ package struct UndoStep: Sendable {
             {
                 return nil
             }
-            return "the old password is not in the journal; set it by hand: \(argv.shown), then CONFIG REWRITE"
+            return "the old password is not in the journal. Set it manually: \(argv.shown), then CONFIG REWRITE"
         }
         do throws(RepairError) {
             for node in nodesRequiredEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
-                return "\(node) holds keys; undoing this would lose them"
+                return "undoing this step would lose the keys on \(node)"
             }
             for node in nodes {
                 // Servers reformat values of several words, so only single words are compared.
@@ -179,14 +181,15 @@ package struct UndoStep: Sendable {
                     ![value].needsPassword,
                     try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
                 {
-                    return "\(name) has been changed since the repair; if that is to be undone too: \(argv.shown)"
+                    return "\(name) has been changed since the repair. To restore the original value anyway, run "
+                        + "\(argv.shown)"
                 }
                 if case .forget(let id) = action { try await gate.requireNoSlots(of: id, at: node) }
                 if action.rewritesFile, try await !gate.permitsRewrite(by: action, on: node, planned: rewrite) {
                     return nil
                 }
                 let verdict = await gate.evaluate(action, on: node)
-                if verdict.mayLoseData { return "undoing this is not safe. \(verdict.warning)" }
+                if verdict.mayLoseData { return "undoing this step is not safe. \(verdict.warning)" }
             }
             if case .move(let move) = action {
                 try await SlotMover(connections: connections, move: move, report: progress).run()
@@ -200,11 +203,11 @@ package struct UndoStep: Sendable {
             for argv in action.commands { commands.append(try await connections.command(argv)) }
             for node in nodes {
                 let reply = try await connections.sendTransaction(commands, to: node)
-                // A step that was begun and perhaps never carried out: a refusal then means that there is nothing to undo.
+                // A step that was begun and perhaps never executed: a refusal then means that there is nothing to undo.
                 guard isKnownToHaveRun, let error = reply.error, !error.text.contains("Unknown node"),
                     !error.text.contains("already unassigned")
                 else { continue }
-                return "\(node) answered: \(error)"
+                return "\(node) replied: \(error)"
             }
             return nil
         } catch {

@@ -85,14 +85,14 @@ struct SentinelHandover {
             }
             await WaitClock.wait(for: .milliseconds(10))
         }
-        throw RepairError("Sentinel \(sentinel) has promoted none of the synced replicas")
+        throw RepairError("Sentinel \(sentinel) did not promote any of the synced replicas")
     }
 
     /// Sends a command to the old master, and throws on an error reply.
     @discardableResult
     private func send(_ command: RESPCommand) async throws(RepairError) -> RESPValue {
         let reply = try await connections.send(command, to: plan.master)
-        if let error = reply.error { throw RepairError("\(plan.master) refused \(command): \(error)") }
+        if let error = reply.error { throw RepairError("\(plan.master) rejected \(command): \(error)") }
         return reply
     }
 
@@ -100,7 +100,7 @@ struct SentinelHandover {
         do {
             try await send(command)
         } catch {
-            Warnings.report("run \(command) on \(plan.master) yourself", error: error)
+            Warnings.report("run \(command) on \(plan.master) manually", error: error)
         }
     }
 }

@@ -47,7 +47,7 @@ struct VitalSigns: Sendable {
         func note(_ sign: Sign, text: String?) {
             if let text, !expected.contains(sign) { messages.append(text) }
         }
-        note(.nodes, text: Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer answers" })
+        note(.nodes, text: Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer responds" })
         note(.slots, text: lostSlots(since: before))
         note(.keys, text: lostKeys(since: before, merged: merged))
         note(.links, text: lostLinks(since: before))
@@ -77,21 +77,21 @@ struct VitalSigns: Sendable {
         let evicted = masters.reduce(0) {
             $0.plus(before.nodes[$1]?.losses.evicted == 0 ? nodes[$1]?.losses.evicted ?? 0 : 0)
         }
-        let cause = evicted > 0 ? " (\(evicted) were evicted, and no undo brings them back)" : ""
+        let cause = evicted > 0 ? " (\(evicted) were evicted, which can't be undone)" : ""
         if missing > 0, !losses(at: masters.filter { nodes[$0]?.isMaster == true }).explains(missing) {
-            return "\(missing) of \(before.keys) keys are gone" + cause
+            return "\(missing) of \(before.keys) keys are missing" + cause
         }
         // Writes to other slots hide a loss from the totals.
         let bySlot = slotKeys.map { (before.slotKeys[$0] ?? 0) - $1 }.filter { $0 > 0 }
         guard merged == 0, !losses(at: masters).explains(bySlot: bySlot) else { return nil }
-        return "\(bySlot.reduce(0, +)) keys of the moved slots are gone" + cause
+        return "\(bySlot.reduce(0, +)) keys are missing from the migrated slots" + cause
     }
 
     private func lostLinks(since before: VitalSigns) -> String? {
         // A replica that was promoted has no link, and the master that it replaced has one, if it is up.
         let (old, new) = (before.linked.subtracting(nodes.filter { $1.isMaster }.keys), linked)
         guard new.count < old.count else { return nil }
-        return Self.list(old.subtracting(new)).map { "\($0) has lost its link to its master" }
+        return Self.list(old.subtracting(new)).map { "\($0) is disconnected from its master" }
     }
 
     private func lostMembers(since before: VitalSigns) -> String? {
@@ -99,7 +99,7 @@ struct VitalSigns: Sendable {
         let forgetful = before.known.filter { node, ids in
             known[node].map { !ids.intersection(living).subtracting($0).isEmpty } ?? false
         }
-        return Self.list(Set(forgetful.keys)).map { "\($0) no longer knows all members" }
+        return Self.list(Set(forgetful.keys)).map { "\($0) no longer lists all cluster members" }
     }
 
     /// Keys of the masters; in a cluster, clients can't reach keys on a node that no other node knows.
@@ -120,7 +120,7 @@ struct VitalSigns: Sendable {
 extension RepairStep {
     /// Vital signs that it necessarily worsens for a while.
     var expectedRegressions: Set<VitalSigns.Sign> {
-        // The first takeover gives the survivors the majority that marks the other gone masters as failed.
+        // The first takeover gives the survivors the majority that marks the other lost masters as failed.
         isRecovery || restoresNodes == true ? regressionsOfAction.union([.slots]) : regressionsOfAction
     }
 

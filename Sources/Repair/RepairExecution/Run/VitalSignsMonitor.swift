@@ -48,7 +48,7 @@ actor VitalSignsMonitor {
             let target = try await connections.keyCounts(in: slots, at: move.target.node, lane: .vitalSigns)
             return Dictionary(uniqueKeysWithValues: zip(slots, zip(source, target).map { $0.plus($1) }))
         } catch {
-            Warnings.report("the keys of the moved slots can't be checked slot by slot", error: error)
+            Warnings.report("the key counts of the migrated slots can't be verified", error: error)
             return [:]
         }
     }

@@ -76,8 +76,8 @@ actor WritePause {
         }
         if WaitClock.now < expiry { return nil }
         return RepairError(
-            "the command was carried out, but the write pause on \(node) expired meanwhile. The last writes to that "
-                + "node may be lost",
+            "the command ran, but the write pause on \(node) expired before it finished. The latest writes to "
+                + "that node may be lost",
             mayHaveSideEffects: true
         )
     }
@@ -105,7 +105,7 @@ actor WritePause {
         let duration = min(Self.lease, end - now)
         let command = RESPCommand("CLIENT", "PAUSE", .number(Int(duration.milliseconds.rounded(.up))), "WRITE")
         if let error = try await connections.send(command, to: node).error {
-            throw RepairError("\(node) answered CLIENT PAUSE: \(error)")
+            throw RepairError("\(node) rejected CLIENT PAUSE: \(error)")
         }
         expiry = now + duration
     }

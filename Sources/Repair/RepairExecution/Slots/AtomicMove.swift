@@ -6,8 +6,8 @@ import RepairPlanning
 /// Lets the servers move slots by themselves (Valkey 9.0+, CLUSTER MIGRATESLOTS): no slot is open meanwhile, clients
 /// see one change of owner at the end, and big keys block nobody.
 ///
-/// The source logs in to the target with its own primaryauth. Where that fails, or anything else prevents it, nothing
-/// has changed, and the keys can be moved one by one.
+/// The source authenticates to the target with its own primaryauth. Where that fails, or anything else prevents it,
+/// nothing has changed, and the keys can be moved one by one.
 struct AtomicMove {
     let connections: RepairConnections
     let move: SlotMove
@@ -31,7 +31,7 @@ struct AtomicMove {
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: source)
         guard reply.isOK, let job = try await jobs().first(where: { $0.slots == Set(left) }) else { return false }
         if let failure = try await waitForEnd(of: job.name) {
-            report("\(source) aborted its own migration (\(failure)); the keys are moved one by one")
+            report("\(source) aborted the atomic slot migration (\(failure)); falling back to MIGRATE")
             return false
         }
         return true
@@ -43,11 +43,11 @@ struct AtomicMove {
     private func waitForEnd(of name: String) async throws(RepairError) -> String? {
         while true {
             guard let job = try await jobs().first(where: { $0.name == name }) else {
-                return "it is no longer listed"
+                return "the job is no longer listed"
             }
             if !job.isRunning { return job.state == "success" ? nil : "\(job.state) \(job.message)" }
             if Task.isCancelled { throw try await cancel(job) }
-            report("\(source) migrates \(job.slots.count) slots: \(job.state)")
+            report("\(source) is migrating \(job.slots.count) slots: \(job.state)")
             await WaitClock.wait(for: .milliseconds(200))
         }
     }
@@ -55,15 +55,17 @@ struct AtomicMove {
     /// Servers can only cancel all of a node's migrations, so this one is left running if there are others.
     private func cancel(_ job: Job) async throws(RepairError) -> RepairError {
         let isAlone = try await jobs().allSatisfy { !$0.isRunning || $0.name == job.name }
-        guard isAlone else { return RepairError("interrupted: \(stillRunningMessage), as it runs others, too") }
+        guard isAlone else {
+            return RepairError("interrupted: \(stillRunningMessage). Cancelling it would also cancel other migrations")
+        }
         // HELP names an argument ALL, which 9.1 does not take.
         let reply = try await connections.send(RESPCommand("CLUSTER", "CANCELSLOTMIGRATIONS"), to: source)
         if let error = reply.error { return RepairError("interrupted: \(stillRunningMessage) (\(error))") }
-        return RepairError("interrupted: the migration was cancelled, and all its slots are still \(source)'s")
+        return RepairError("interrupted: the migration was cancelled, and \(source) still owns the slots")
     }
 
     private var stillRunningMessage: String {
-        "\(source) continues its migration by itself; CLUSTER GETSLOTMIGRATIONS there shows the result"
+        "the migration continues on \(source). Check the result with CLUSTER GETSLOTMIGRATIONS"
     }
 
     private func isSupported() async throws(RepairError) -> Bool {

@@ -141,7 +141,7 @@ struct KeyComparison {
         let replies = try await replies(to: commands, from: node)
         guard let error = replies.lazy.compactMap(\.error).first else { return replies }
         // The rest of the error may quote the key.
-        throw RepairError("\(node) answers \(commands[0].name) with \(error.code)")
+        throw RepairError("\(node) rejected \(commands[0].name) with \(error.code)")
     }
 
     private func replies(to commands: [RESPCommand], from node: String) async throws(RepairError) -> [RESPValue] {

@@ -44,7 +44,9 @@ struct KeyMigrator {
             // Keys whose values differ on the two sides stay.
             let lists = survey.lists.map { keys in keys.filter { migrated.conflicts[$0] == nil } }
             guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
-                throw RepairError("\(source) keeps keys that it says it has moved to \(target); nothing is lost")
+                throw RepairError(
+                    "\(source) still holds keys that it reported as migrated to \(target). No data was lost"
+                )
             }
             previous = isEarly ? [] : lists
             var batches: [KeyBatch] = []
@@ -99,14 +101,14 @@ struct KeyMigrator {
         var lists: [[[UInt8]]] = []
         for reply in try await connections.sendAll(commands, to: source, lane: lane, database: database) {
             guard let keys = reply.array?.compactMap(\.bytes) else {
-                throw RepairError("\(source) does not list its keys: \(reply.error?.description ?? "\(reply)")")
+                throw RepairError("cannot list the keys of \(source): \(reply.error?.description ?? "\(reply)")")
             }
             lists.append(keys)
         }
         return lists
     }
 
-    /// Bytes of each key in memory; nil where the server can't tell (before 4.0) or the key is gone.
+    /// Bytes of each key in memory; nil where the server can't tell (before 4.0) or the key is missing.
     private func sizes(
         _ keys: [[UInt8]],
         on lane: RepairConnections.Lane
@@ -139,7 +141,10 @@ struct KeyMigrator {
         do {
             try await connections.requireRoom(for: info.integer("used_memory_dataset") ?? .max, at: target)
         } catch {
-            throw RepairError("\(source) refuses MEMORY USAGE, so these keys may be all of its data. \(error)")
+            throw RepairError(
+                "\(source) rejected MEMORY USAGE, so rcdoctor assumes that these keys are as large as its "
+                    + "entire dataset. \(error)"
+            )
         }
     }
 
@@ -230,11 +235,12 @@ struct KeyMigrator {
         // The target closes the connection if a value exceeds either limit.
         let hint =
             error.code == "IOERR" && batch.bytes > 1 << 20
-            ? "The key has about \(batch.bytes >> 20) MiB: check that proto-max-bulk-len and client-query-buffer-limit are higher on \(target) and its replicas. "
+            ? "The key is about \(batch.bytes >> 20) MiB. Check that proto-max-bulk-len and "
+                + "client-query-buffer-limit are higher on \(target) and its replicas. "
             : ""
         throw RepairError(
-            "\(source) could not move a key to \(target): \(error). \(hint)Slots left open are finished by the "
-                + "next rcdoctor fix, or by --resume"
+            "\(source) could not move a key to \(target): \(error). \(hint)To finish the migration, run "
+                + "rcdoctor fix again or use --resume"
         )
     }
 

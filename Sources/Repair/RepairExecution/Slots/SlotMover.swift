@@ -135,8 +135,9 @@ struct SlotMover {
         }
         return RepairError(
             text
-                + "Clients read the values on \(importer == source ? target : source). To finish without losing data, run "
-                + "rcdoctor fix with --keep-both: these values keep their names, and the copies on \(importer) are renamed",
+                + "Clients read the values on \(importer == source ? target : source). To finish without "
+                + "losing data, run rcdoctor fix with --keep-both, which renames the duplicates from "
+                + "\(importer)",
             cause: .duplicateKeys
         )
     }
@@ -162,7 +163,7 @@ struct SlotMover {
         // The target's own claim counts: it is told first, and wins by its epoch.
         let lost = move.slots.subtracting(from.slots).subtracting(to.slots)
         guard lost.isEmpty else {
-            throw RepairError("slots \(lost) belong neither to \(source) nor to \(target) any more")
+            throw RepairError("slots \(lost) are no longer owned by either \(source) or \(target)")
         }
         // The target already owns these slots; the source learned that from gossip, but still has them migrating.
         let stale = from.openSlots.filter {
@@ -189,7 +190,7 @@ struct SlotMover {
 
     private func ownEntry(of node: String) async throws(RepairError) -> ClusterNode {
         guard let own = try await connections.view(of: node).myself else {
-            throw RepairError("\(node) does not show CLUSTER NODES: no own line")
+            throw RepairError("CLUSTER NODES on \(node) has no myself entry")
         }
         return own
     }
@@ -230,8 +231,8 @@ struct SlotMover {
         let left = zip(slots, try await connections.keyCounts(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
         guard let (slot, keys) = left.first else { return }
         throw RepairError(
-            "\(source) still holds \(keys) keys of slot \(slot) and would delete them with the slot, so it keeps both. Run "
-                + "rcdoctor fix again"
+            "slot \(slot) was not reassigned, because \(source) still holds \(keys) keys in it and would delete "
+                + "them. Run rcdoctor fix again"
         )
     }
 
@@ -250,7 +251,7 @@ struct SlotMover {
         for (slot, reply) in zip(slots, replies) {
             guard let error = reply.error else { continue }
             if let forgiving, error.description.contains(forgiving) { continue }
-            throw RepairError("\(node) answered CLUSTER SETSLOT \(slot) \(state): \(error)")
+            throw RepairError("\(node) rejected CLUSTER SETSLOT \(slot) \(state): \(error)")
         }
     }
 
@@ -294,7 +295,7 @@ struct SlotMover {
     /// them.
     ///
     /// What clients write between the last MIGRATE and DELSLOTS is found afterwards, and moved as well. Until the
-    /// source has released the slots, the two must not hear each other: the servers would drop the keys of one of them.
+    /// source has released the slots, the two must not exchange gossip: the servers would drop the keys of one of them.
     private func releaseDisputed(_ slots: [Int]) async throws(RepairError) -> MigratedKeys {
         var migrated = MigratedKeys()
         let hidden = try await connections.hiddenKeyCount(at: source)
@@ -306,14 +307,14 @@ struct SlotMover {
             try await updateSourceSlots(slots, subcommand: "ADDSLOTS")
         }
         throw RepairError(
-            "clients keep writing to slots \(move.slots) at \(source), which \(target) owns. Stop them, then run rcdoctor "
-                + "fix again"
+            "clients keep writing to slots \(move.slots) on \(source), although \(target) owns these slots. "
+                + "Stop the clients, then run rcdoctor fix again"
         )
     }
 
     private func updateSourceSlots(_ slots: [Int], subcommand word: String) async throws(RepairError) {
         let numbers = slots.map { RESPCommand.Argument.number($0) }
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: [.text(word)] + numbers), to: source)
-        if let error = reply.error { throw RepairError("\(source) answered CLUSTER \(word): \(error)") }
+        if let error = reply.error { throw RepairError("\(source) rejected CLUSTER \(word): \(error)") }
     }
 }

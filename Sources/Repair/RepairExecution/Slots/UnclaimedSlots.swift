@@ -43,7 +43,7 @@ struct UnclaimedSlots {
             other.map { ["SETSLOT", number, "NODE", .text($0.id.text)] } ?? ["DELSLOTS", number]
         let commands = [["SETSLOT", number, "STABLE"], change].map { RESPCommand("CLUSTER", arguments: $0) }
         if let error = try await connections.sendAll(commands, to: target).compactMap(\.error).first {
-            throw RepairError("\(target) refused a change of slot \(slot): \(error)")
+            throw RepairError("\(target) rejected a change to slot \(slot): \(error)")
         }
         var senders = [(source, from)]
         for name in move.others where name != source && name != target && other != nil {
@@ -61,8 +61,8 @@ struct UnclaimedSlots {
         let restore = RESPCommand("CLUSTER", arguments: ["SETSLOT", number, "NODE", .text(move.source.id.text)])
         _ = try await connections.send(restore, to: target)
         throw RepairError(
-            "\(target) hears nothing from \(source) on the cluster bus, so no slot was moved. Check the bus ports "
-                + "between them, then run rcdoctor fix again"
+            "\(target) receives no cluster bus messages from \(source), so no slot was migrated. Check the bus "
+                + "ports between them, then run rcdoctor fix again"
         )
     }
 

@@ -23,7 +23,7 @@ struct AdviceFacts {
     init(_ examination: Examination, language: Language? = nil) {
         self.examination = examination
         self.language = language ?? examination.language
-        let found = withWarningOnFailure("advice lacks the details of the nodes") {
+        let found = withWarningOnFailure("node details could not be added to the advice") {
             try examination.store.read {
                 try Row.fetchAll($0, sql: examination.kind == .capture ? Self.captureQuery : Self.query)
             }

@@ -12,7 +12,7 @@ import ServerConnection
 
 /// Judges the actions of advice with the gate, and has them rendered.
 struct AdviceGate {
-    /// Assumes that the promotions in earlier advice have been carried out.
+    /// Assumes that the promotions in earlier advice have been executed.
     var gate: Gate
     let facts: AdviceFacts
     private lazy var files = ConfigEdits(facts.examination.store, language: facts.language)
@@ -34,18 +34,22 @@ struct AdviceGate {
     private mutating func render(_ instruction: Instruction, followsDanger: Bool) -> Instruction {
         var result = instruction
         let verdicts = instruction.actions.flatMap(verdicts)
-        // Nobody saves a copy for a command that is run by hand, so even a presumably safe sync counts.
+        // Nobody saves a copy for a command that is run manually, so even a presumably safe sync counts.
         let dangers = verdicts.compactMap(\.self).filter { $0.mayLoseData || !$0.endangered.isEmpty }
         if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
             result.risk = .destructive
-            result.notes = [facts.language.localized("This step is commented out too, as it may depend on that one.")]
+            result.notes = [
+                facts.language.localized(
+                    "This step is also commented out, because it may depend on the risky step above."
+                )
+            ]
         } else if !dangers.isEmpty {
             result.risk = .destructive
             let risk = facts.language.localized("Risk: this step may lose data, so it is commented out.")
             result.notes = [risk] + dangers.compactMap { $0.refusal ?? $0.reasons.first }.prefix(1)
         } else if instruction.risk == .unchecked || verdicts.contains(where: { $0 == nil }) {
             result.risk = .unchecked
-            result.notes = [facts.language.localized("Risk: unchecked. rcdoctor can't tell what this step changes.")]
+            result.notes = [facts.language.localized("Risk: unknown. rcdoctor can't determine what this step changes.")]
         } else if verdicts.contains(where: { $0?.risk == .disruptive }) {
             result.risk = .disruptive
             result.notes = [facts.language.localized("Risk: this step may interrupt clients.")]
@@ -54,7 +58,7 @@ struct AdviceGate {
         renderer.write(persisting(instruction.actions, notes: &result.notes))
         let isWithheld = result.risk == .destructive || renderer.isIncomplete || instruction.isOptional
         if instruction.isOptional, result.risk != .destructive, !renderer.commands.isEmpty {
-            result.notes.append(facts.language.localized("Remove the # only if this applies."))
+            result.notes.append(facts.language.localized("Uncomment the command only if this applies to you."))
         }
         result.commands += renderer.commands.map { isWithheld && !$0.hasPrefix("#") ? "# " + $0 : $0 }
         result.notes = (result.notes + renderer.notes).withoutDuplicates
@@ -117,7 +121,7 @@ struct AdviceGate {
             let (own, new) = (copy.summary(gate.language), master.summary(gate.language))
             return gate.language.localized(
                 """
-                Save the data of \(node) first (\(own)): it loses that as soon as it syncs from \(master.node) \
+                Back up \(node) first. Its data (\(own)) will be overwritten when it syncs from \(master.node) \
                 (\(new)).
                 """
             )
@@ -215,7 +219,7 @@ struct AdviceGate {
             }.first
         if argv[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
         if argv[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
-            verdict.refusal = "\(node) has keys that no slot shows, and redis-cli does not see them."
+            verdict.refusal = "\(node) has hidden keys in slots that it does not own, and redis-cli would miss them."
         }
         verdict.refusal = verdict.refusal ?? gate.lossByMoving()
         return verdict

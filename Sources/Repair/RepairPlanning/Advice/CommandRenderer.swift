@@ -83,7 +83,9 @@ struct CommandRenderer {
         if let service = facts[node, "service"], ![.run, .cli, .rcdoctor].contains(action.kind), action.place != .local
         {
             guard [.set, .config].contains(action.kind) else {
-                return notes.append(language.localized("\(service) runs this server, so use its console."))
+                return notes.append(
+                    language.localized("This server is managed by \(service). Use the provider's console.")
+                )
             }
             // A service derives the memory limit from the size of the node.
             let setting = arguments.first == "maxmemory" ? language.localized("a larger node size") : value
@@ -122,8 +124,8 @@ struct CommandRenderer {
     private func configNote(for node: String?) -> String {
         let file = facts.origin(of: node)?.configSource ?? facts.value(.configFile, of: node ?? "") ?? ""
         return file.isEmpty || facts.examination.kind == .files
-            ? language.localized("Write this into the server's configuration, without the #.")
-            : language.localized("Write this into \(file), without the #.")
+            ? language.localized("Add this to the server's configuration, without the leading #.")
+            : language.localized("Add this to \(file), without the leading #.")
     }
 
     // MARK: - Server commands
@@ -148,7 +150,7 @@ struct CommandRenderer {
         let target: [String] =
             switch facts.endpoint(of: node).map({ container == nil ? connection.routes.address(of: $0) : .tcp($0) }) {
             case .unixSocket(let path): ["-s", path]
-            // redis-cli reads no IPv6 address from a URI, and ignores --user beside one.
+            // redis-cli reads no IPv6 address from a URI, and ignores --user with one.
             case .tcp(let address) where !options.isEmpty || address.host.contains(":"):
                 ["-h", address.host, "-p", String(address.port)]
             case .tcp(let address): ["-u", "redis://\(address)"]
@@ -307,7 +309,7 @@ struct CommandRenderer {
         for rule in rules { writeOnHost(rule, of: node) }
         if facts[node, "chain"] == nil {
             notes.append(
-                language.localized("For nftables, firewalld or ufw, scan with --ssh as root to get their command.")
+                language.localized("To get the command for nftables, firewalld or ufw, scan with --ssh as root.")
             )
         }
         notes.append(
@@ -354,7 +356,11 @@ struct CommandRenderer {
             }
             if isReadOnly { return }
             isIncomplete = true
-            notes.append(language.localized("The container offers no shell. Run this in one that shares its volumes."))
+            notes.append(
+                language.localized(
+                    "No shell is available in the container. Run this in a container with the same volumes."
+                )
+            )
             commands.append(line)
         }
     }

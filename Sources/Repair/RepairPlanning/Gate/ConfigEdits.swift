@@ -98,7 +98,10 @@ package struct ConfigEdits: Sendable {
         }
         guard let path = edits.first?.path else { return nil }
         let reason = language.localized(
-            "\(path) is not rewritten, because it may have edits that \(node) has not loaded: \(list(edits))."
+            """
+            rcdoctor will not rewrite \(path), because it may contain edits that \(node) has not loaded: \
+            \(list(edits)).
+            """
         )
         // The aspects of a user are all on one line.
         let lines = rewrite.changes.map { $0.split(separator: " ").prefix(2).joined(separator: " ") }
@@ -107,13 +110,16 @@ package struct ConfigEdits: Sendable {
         )
         return own.isEmpty
             ? reason
-            : reason + language.localized(" Edit the file by hand, so that these match the running server: \(own).")
+            : reason
+                + language.localized(" Edit the file manually so that these entries match the running server: \(own).")
     }
 
     /// Tells the operator of the differences that a permitted action overwrites; nil if none can be an edit.
     func note(on action: Action, at node: String) -> String? {
         let edits = possibleEdits(of: node, for: action)
-        return edits.first.map { language.localized("\($0.path) gets the running values of: \(list(edits))") }
+        return edits.first.map {
+            language.localized("these entries in \($0.path) will be set to their running values: \(list(edits))")
+        }
     }
 
     private func possibleEdits(of node: String, for action: Action) -> [Difference] {

@@ -26,7 +26,7 @@ package struct Consent {
     /// Describes a change since `shown` that invalidates the consent; nil if the actions may still run.
     package func change(in now: Examination) -> String? {
         if ClusterIdentity(shown).isReplaced(in: now) {
-            return now.language.localized("Other servers run at these addresses now.")
+            return now.language.localized("Different servers are now running at these addresses.")
         }
         return newDanger(in: now) ?? plan.flatMap { change(of: $0, in: now) }
     }
@@ -36,7 +36,7 @@ package struct Consent {
         var (old, new) = (Gate(shown), Gate(now))
         for (action, node) in actions where action != .saveCopy {
             if let id = shown.member(node)?.id, now.member(node)?.id != id {
-                return language.localized("\(node) has stopped answering, or has been replaced.")
+                return language.localized("\(node) has stopped responding or has been replaced.")
             }
             let (before, after) = (old.evaluate(action, on: node), new.evaluate(action, on: node))
             if after.refusal != nil && before.refusal == nil || after.risk > before.risk { return after.warning }
@@ -45,7 +45,7 @@ package struct Consent {
                 else { return after.warning }
                 if copy.process?.writes != seen.process?.writes || copy.keys ?? 0 > seen.keys ?? 0 {
                     return language.localized(
-                        "\(copy.node) has taken new writes, which would be lost: stop its clients first."
+                        "\(copy.node) has accepted new writes, which would be lost. Stop its clients first."
                     )
                 }
             }
@@ -57,7 +57,7 @@ package struct Consent {
 
     /// Plans again and compares, because procedures consider more than the gate does.
     ///
-    /// Steps whose problem is gone don't count as a change: they will be dropped.
+    /// Steps whose problem is resolved don't count as a change: they will be dropped.
     private func change(of plan: RepairPlan, in now: Examination) -> String? {
         let fresh: RepairPlan
         do {
@@ -78,7 +78,9 @@ package struct Consent {
                 ?? (step.risk > .safe && (step.isRequested || !open.isDisjoint(with: step.findings)))
         }
         return changed.map {
-            now.language.localized("\($0.run.prefix(6).shown) on \($0.node) would not be planned that way now.")
+            now.language.localized(
+                "The step \($0.run.prefix(6).shown) on \($0.node) no longer matches the current state."
+            )
         }
     }
 }

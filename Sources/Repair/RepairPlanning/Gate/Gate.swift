@@ -28,7 +28,8 @@ package struct Gate: Sendable {
         package var risk = Risk.safe
         /// Copies that it may overwrite and that no other copy provably holds: they are saved first.
         package var endangered: [DataCopy] = []
-        /// Copies that it overwrites with one that has their history, but whose contents could not be compared.
+        /// Copies that it overwrites with one that shares their replication ID, but whose contents could not be
+        /// compared.
         var unverified: [DataCopy] = []
         /// What each side holds, a sentence for each copy.
         package var reasons: [String] = []
@@ -54,27 +55,27 @@ package struct Gate: Sendable {
             guard containment != .contained, !endangered.contains(where: { $0.node == copy.node }) else { return }
             endangered.append(copy)
             risk = max(risk, containment == .presumed ? .disruptive : .destructive)
-            let relation =
+            let (name, source) = (copy.node, other.node)
+            let danger =
                 switch containment {
-                case .lacking: language.localized("lacks some of its writes")
+                case .lacking where name == source:
+                    language.localized("\(name) would start empty and overwrite its data file.")
+                case .lacking: language.localized("\(name) would lose writes that are missing on \(source).")
                 case .presumed where other.hasMoreFlushes(than: copy):
-                    language.localized("has been flushed at some time, and may lack its keys")
+                    language.localized("\(name) may lose keys by syncing from \(source), which has been flushed.")
                 case .presumed:
-                    language.localized("should have all of it, but no replication id proves that")
-                default: language.localized("may lack some of its writes")
+                    language.localized(
+                        "\(source) probably has all the data of \(name), but the replication IDs can't confirm this."
+                    )
+                default: language.localized("Any writes on \(name) that did not reach \(source) would be lost.")
                 }
             let (own, new) = (
                 copy.summary(language, isBrief: containment == .presumed),
                 other.summary(language, isBrief: containment == .presumed)
             )
-            let danger = language.localized(
-                """
-                The copy of \(copy.node) (\(own)) may be replaced by that of \(other.node) (\(new)), which \
-                \(relation).
-                """
-            )
-            let unsaved = language.localized(" It can't be saved.")
-            reasons.append(danger + (copy.place == .unknown ? unsaved : ""))
+            let details = language.localized("The data on \(name) (\(own)) may be overwritten by \(source) (\(new)).")
+            let unsaved = copy.place == .unknown ? language.localized("rcdoctor can't back up \(name).") : ""
+            reasons.append(language.sentences([danger, name == source ? "" : details, unsaved]))
         }
 
         package init() {}
@@ -88,7 +89,7 @@ package struct Gate: Sendable {
     private var isRecovery: Bool { gone != nil }
     /// The replication credentials at the time of the scan; nil in a cluster.
     private var logins: ReplicationLogins?
-    /// Nodes whose logins the actions so far have changed: those that they send, and those that they accept.
+    /// Nodes whose credentials the actions so far have changed: those that they send, and those that they accept.
     private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
     /// The local ends of tunnels, which servers can't use to reach each other.
     private var tunnels: Set<Endpoint> = []
@@ -103,7 +104,7 @@ package struct Gate: Sendable {
         gone = examination.gone
         if examination.namesWithClusterView.isEmpty { logins = examination.logins }
         let nodes = examination.sample.nodes
-        // Where all servers are on one machine, a tunnel may have the port of the server behind it.
+        // Where all servers are on one host, a tunnel may have the port of the server behind it.
         tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.internalEndpoints))
         for node in nodes {
             guard let info = node.info else { continue }
@@ -119,14 +120,14 @@ package struct Gate: Sendable {
         if let address = action.address, tunnels.contains(address) {
             verdict.refusal = language.localized(
                 """
-                \(address) is this machine's end of a tunnel, and \(node) can't reach it. Run rcdoctor where \
-                the servers reach each other, or name their own addresses with --map INSIDE=OUTSIDE.
+                \(node) can't reach \(address), which is the local end of a tunnel. Run rcdoctor inside the servers' \
+                network, or specify their internal addresses with --map INSIDE=OUTSIDE.
                 """
             )
             return verdict
         }
         if action.replacesMaster, let back = gone?.sorted().first(where: { copies[$0].process != nil }) {
-            verdict.refusal = language.localized("\(back) was named as gone, but it answers again.")
+            verdict.refusal = language.localized("\(back) was declared lost with --gone, but is responding again.")
             return verdict
         }
         switch action {
@@ -140,8 +141,8 @@ package struct Gate: Sendable {
             verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, name: node)
             if let file = copies[node].unloadedFile, name == (file == .aof ? "appendonly" : "save") {
                 verdict.refusal =
-                    "\(node) has not loaded its \(file == .aof ? "AOF" : "RDB file"), which holds data, and would "
-                    + "overwrite it. Move that file to another folder first."
+                    "\(node) would overwrite its \(file == .aof ? "AOF" : "RDB file"), which contains data that "
+                    + "the server has not loaded. Move that file to another directory first."
             }
             // While the master is down, a setting that permits an election amounts to a forced failover.
             if ["failover", "validity", "priority"].contains(where: name.contains),
@@ -201,7 +202,7 @@ package struct Gate: Sendable {
         case .machine(.stop):
             evaluateStop(of: node, into: &verdict)
             if copies[node].process?.isMaster == true, nodes[node]?.id == nil || nodes[node]?.slots.isEmpty == false {
-                verdict.refusal = language.localized("\(node) is a master, and its clients would have no server.")
+                verdict.refusal = language.localized("\(node) is a master, so stopping it would cause an outage.")
             }
         case .deleteSlots(let slots): verdict.refusal = objection(toUnassigning: slots)
         case .shutDown(let argv):
@@ -213,7 +214,7 @@ package struct Gate: Sendable {
             verdict.endangered = [copies[node]]
             let summary = copies[node].summary(language)
             verdict.reasons = [
-                language.localized("It changes the copy of \(node) (\(summary)).")
+                language.localized("This step modifies or deletes the data on \(node) (\(summary)).")
             ]
         case .addSlotRange(let slots): verdict.refusal = objection(toGiving: SlotSet(range: slots), to: node)
         case .addSlots(let slots): verdict.refusal = objection(toGiving: slots, to: node)
@@ -259,9 +260,9 @@ package struct Gate: Sendable {
         return verdict
     }
 
-    /// Evaluates advice to restart a server, assuming that it is back before any replica can take over.
+    /// Evaluates advice to restart a server, assuming that it is back before any replica can be promoted.
     ///
-    /// - Parameter keepsFiles: false for a container that is replaced and has its data folder on no volume.
+    /// - Parameter keepsFiles: false for a container that is replaced and has its data directory on no volume.
     func evaluateRestart(of node: String, keepsFiles: Bool) -> Verdict {
         var verdict = Verdict()
         let copy = copies[node]
@@ -274,8 +275,9 @@ package struct Gate: Sendable {
         verdict.reasons = [
             language.localized(
                 """
-                It restarts \(node) (\(copy.summary(language, isBrief: true))), which would come back without its data, and \
-                any replicas would copy that. First let it save to a disk that lasts, or let a replica take over.
+                A restart would lose all data on \(node) (\(copy.summary(language, isBrief: true))), and any replicas \
+                would then sync the empty dataset. First save the data to persistent storage, or fail over to a \
+                replica.
                 """
             )
         ]
@@ -289,7 +291,9 @@ package struct Gate: Sendable {
         guard copies[node].process?.isMaster == false, groups.count < 2 else { return nil }
         let others = copies.shard(of: node).filter { $0.node != node && $0.place == .memory }
         if nodes[node]?.id == nil, let master = others.first(where: { $0.process?.isMaster == true }) {
-            return language.localized("\(node) would be a second master beside \(master.node). Let it follow that one.")
+            return language.localized(
+                "\(node) would become a second master. Make it a replica of \(master.node) instead."
+            )
         }
         let replicas = [node] + others.filter { $0.process?.isMaster == false }.map(\.node)
         let areCurrent = replicas.allSatisfy { copies[$0].process?.linkIsUp == true }
@@ -297,10 +301,10 @@ package struct Gate: Sendable {
             return nil
         }
         if let setting = copies[node].noFailoverSetting, best.noFailoverSetting == nil {
-            return language.localized("\(node) has \(setting). Promote \(best.node) instead.")
+            return language.localized("\(node) is configured with \(setting). Promote \(best.node) instead.")
         }
         return areCurrent || copies[node].containment(of: best) >= .presumed
-            ? nil : language.localized("\(best.node) may have newer data than \(node). Promote that one instead.")
+            ? nil : language.localized("Promote \(best.node) instead, because it may have newer data than \(node).")
     }
 
     /// Adds a refusal if an endangered copy can't be saved because its node serves no keys.
@@ -311,9 +315,9 @@ package struct Gate: Sendable {
         var verdict = verdict
         verdict.refusal = language.localized(
             """
-            \(copy.node) would lose its copy (\(copy.summary(language))), and rcdoctor can't save it: a replica \
-            whose master has no slots serves no keys. Run BGSAVE there and copy the RDB file elsewhere; then do \
-            it by hand.
+            \(copy.node) would lose its data (\(copy.summary(language))). rcdoctor can't back up this replica, \
+            because its master owns no slots. Run BGSAVE on the replica, copy the RDB file elsewhere, then make the \
+            change manually.
             """
         )
         return verdict
@@ -398,13 +402,17 @@ package struct Gate: Sendable {
         }
     }
 
-    /// A master that hands over with FAILOVER and can't log in to its successor waits forever, and neither takes writes.
+    /// A master that hands over with FAILOVER and can't authenticate to its successor waits forever, and neither takes
+    /// writes.
     private func refusedLogin(of node: String, at master: String) -> String? {
         guard logins?.isRefused(node, by: master) == true, !newLogins.sent.contains(node),
             !newLogins.accepted.contains(master)
         else { return nil }
         return language.localized(
-            "\(node) could not log in to \(master) as its replica. Correct its masteruser and masterauth, or that user."
+            """
+            As a replica, \(node) would fail to authenticate to \(master). Correct masteruser and masterauth, or the \
+            ACL user.
+            """
         )
     }
 
@@ -489,12 +497,12 @@ package struct Gate: Sendable {
         verdict.endangered = [copy]
         verdict.reasons = [
             language.localized(
-                "\(node) (\(copy.summary(language))) may hold writes that are in no file and on no other node."
+                "\(node) (\(copy.summary(language))) may have writes that are neither saved to disk nor replicated."
             )
         ]
     }
 
-    /// A master that hears of a higher config epoch for its slots deletes its keys in them.
+    /// A master that learns of a higher config epoch for its slots deletes its keys in them.
     private func evaluateEpochConflict(_ node: String, meeting other: String? = nil, into verdict: inout Verdict) {
         guard let own = nodes[node]?.slots else { return }
         // An isolated node gets no gossip, unless it is the one being introduced.
@@ -543,9 +551,8 @@ package struct Gate: Sendable {
             guard let version = target.version, version.mayDropMovedSlot else { continue }
             return language.localized(
                 """
-                \(name) runs \(version), which can delete the keys of a slot that has just moved to it \
-                (redis/redis#12564). Upgrade to 7.2.4 or later first; the moves of rcdoctor fix are not \
-                affected.
+                \(name) runs \(version), which can delete the keys of a newly imported slot (redis/redis#12564). \
+                Upgrade to 7.2.4 or later first. Migrations by rcdoctor fix are not affected.
                 """
             )
         }
@@ -559,14 +566,14 @@ package struct Gate: Sendable {
         else { return nil }
         return language.localized(
             """
-            \(node) has been in a cluster under its present id. If another cluster still lists it, the two \
-            merge, and masters delete the keys of the slots that they lose. If the node is free to join, first \
-            give it a new id: CLUSTER RESET HARD.
+            Adding \(node) could merge two clusters and delete keys, because its previous cluster may still list its \
+            node ID. If that cluster no longer needs the node, first run CLUSTER RESET HARD on the node to get a new \
+            ID.
             """
         )
     }
 
-    /// A replica that hears that its master has lost a slot deletes its own keys of it, even with its link down.
+    /// A replica that learns that its master has lost a slot deletes its own keys of it, even with its link down.
     private func evaluateClaim(_ slots: SlotSet, for owner: String, into verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {
             for replica in disconnectedCopies(near: name) { evaluateSync(replica, from: copies[name], into: &verdict) }
@@ -574,11 +581,11 @@ package struct Gate: Sendable {
     }
 
     private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
-        // A node that knows nobody hears of no new owner.
+        // A node that knows nobody learns of no new owner.
         for (name, other) in masters where name != owner && other.knowsOthers {
             let claimed = other.slots.intersection(slots)
             if let keys = other.keys(in: claimed), keys > 0 {
-                return "\(name) holds \(Self.keys(keys)) of slots \(claimed), and would delete them with the slots."
+                return "\(name) would delete \(Self.keys(keys)) if slots \(claimed) were reassigned."
             }
             // Hidden keys of the new owner show again; those of others stay hidden, and a restart deletes them.
             if other.mayHideKeys(in: slots), nodes[owner]?.hiddenKeys ?? 0 == 0 {
@@ -592,7 +599,7 @@ package struct Gate: Sendable {
         masters.lazy.compactMap { name, owner in
             let own = owner.slots.intersection(slots)
             guard !own.isEmpty, owner.keys(in: own) != 0 else { return nil }
-            return language.localized("\(name) has keys in the slots \(own.shortened), and no client would reach them.")
+            return language.localized("The keys that \(name) holds in slots \(own.shortened) would become unreachable.")
         }.first
     }
 
@@ -601,7 +608,7 @@ package struct Gate: Sendable {
         for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
             if other.mayHideKeys(in: SlotSet(range: slot...slot)) { return Self.hiddenKeysMessage(other, name: name) }
             if let keys = other.counts[slot], keys > 0 {
-                return "\(name) holds \(Self.keys(keys)) of slot \(slot); with the slot closed, no client reaches them."
+                return "Closing slot \(slot) would make \(Self.keys(keys)) on \(name) unreachable."
             }
         }
         return nil
@@ -617,28 +624,30 @@ package struct Gate: Sendable {
         verdict.refusal = verdict.refusal ?? to.memoryShortage(for: keys.times(from.bytesPerKey), name: target)
         if keys > 0, !to.showsLimit {
             verdict.risk = .destructive
-            verdict.reasons.append(language.localized("\(target) does not show its maxmemory, and may evict keys."))
+            verdict.reasons.append(
+                language.localized("The maxmemory of \(target) is unknown, so the migration may evict keys.")
+            )
         }
         guard move.kind == .keys else { return }
         if to.knows(move.source.id), !from.knows(move.target.id) {
-            verdict.refusal = "\(target) is not a member of the cluster of \(source), so it gets none of its slots."
+            verdict.refusal = "Slots can't migrate from \(source) to \(target), which is not in the same cluster."
         }
         guard keys > 0 else { return }
         let origin: String
         if !to.knows(move.source.id) {
-            origin = "\(source) is not a member of the cluster of \(target)"
+            origin = "\(source) is not in the same cluster as \(target)"
         } else if !from.slots.isEmpty, from.slots.subtracting(to.slots).isEmpty {
             origin = "\(source) has been replaced by \(target) as the master of its shard"
         } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported,
             process.isUnwritten
         {
-            origin = "\(source) loaded these keys from a file, which may be old"
+            origin = "\(source) loaded these keys from a file that may be outdated"
         } else {
             return
         }
         verdict.risk = .destructive
         verdict.reasons += [
-            "\(origin). Moving its \(Self.keys(keys)) to \(target) brings back those that clients have deleted since."
+            "\(origin). Moving its \(Self.keys(keys)) to \(target) would restore any that clients have since deleted."
         ]
     }
 
@@ -652,7 +661,8 @@ package struct Gate: Sendable {
     }
 
     private static func hiddenKeysMessage(_ node: NodeLimits, name: String) -> String {
-        "\(name) has \(keys(node.hiddenKeys)) that DBSIZE counts and no slot shows; they may belong to this slot."
+        "\(name) has \(keys(node.hiddenKeys)) that may belong to this slot (counted by DBSIZE, but not listed "
+            + "in any slot)."
     }
 
     private static func keys(_ count: Int) -> String { count.plural("key") }
@@ -666,7 +676,7 @@ extension DataCopy {
         let size = Formatter.bytes(Int64(bytes ?? 0))
         let offset = position.map { position in
             let (offset, id) = (position.offset, position.id.prefix(8))
-            return language.localized(", offset \(offset) of history \(id)")
+            return language.localized(", replication ID \(id), offset \(offset)")
         }
         let age = changedAt.map { changed in
             let time = Formatter.duration(Int64(max(1, -changed)), in: language)
@@ -680,7 +690,7 @@ extension DataCopy {
         case .rdb: language.localized("an RDB file of \(size)") + (offset ?? "") + (age ?? "")
         case .aof: language.localized("an AOF of \(size)") + (age ?? "")
         case .none: language.localized("no data")
-        case .unknown: language.localized("can't be examined")
+        case .unknown: language.localized("contents unknown")
         }
     }
 }

@@ -100,8 +100,9 @@ package struct NodeLimits: Sendable {
     /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
     package func memoryShortage(for bytes: Int, name: String) -> String? {
         guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
-        return "\(name) has no room for about \(Self.size(bytes)) more: it uses \(Self.size(used)) of "
-            + "\(Self.size(limit)), and would \(evicts ? "evict keys" : "refuse them"). Raise its maxmemory first."
+        return "\(name) has no room for about \(Self.size(bytes)) of additional data, and would "
+            + "\(evicts ? "evict keys" : "reject the keys") (\(Self.size(used)) of \(Self.size(limit)) used). Raise "
+            + "its maxmemory first."
     }
 
     /// Why it might evict keys if it is given slots of another node; any one slot may hold nearly all of its data.
@@ -124,7 +125,7 @@ package struct NodeLimits: Sendable {
 
     private func eviction(_ name: String, above mark: Int) -> String? {
         guard evicts, limit > 0, keys > 0, used > mark else { return nil }
-        return "\(name) uses \(Self.size(used)), and would evict keys to stay below \(Self.size(limit)). Give it a "
+        return "\(name) uses \(Self.size(used)), and would evict keys to stay below \(Self.size(limit)). Use a "
             + "higher maxmemory."
     }
 

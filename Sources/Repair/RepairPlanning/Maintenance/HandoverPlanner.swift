@@ -27,7 +27,7 @@ struct HandoverPlanner {
         do {
             state = try ServiceState(examination)
         } catch {
-            throw PlanningError(description: "the facts of the scan can't be read: \(error)")
+            throw PlanningError(description: "the scan results can't be read: \(error)")
         }
         (gate, logins) = (Gate(examination), examination.logins)
         (self.rule, self.finding) = (rule, finding)
@@ -51,7 +51,7 @@ struct HandoverPlanner {
                     ? language.localized(
                         "\(master.name) has no replica that would keep running. Add one on another host."
                     )
-                    : language.localized("No replica can take over from \(master.name).")
+                    : language.localized("No replica of \(master.name) can be promoted.")
                 throw PlanningError(description: language.sentences([summary] + details))
             }
             load[examination.host(of: successor), default: 0] += 1
@@ -83,7 +83,7 @@ struct HandoverPlanner {
         }
     }
 
-    // MARK: - Which replica can take over
+    // MARK: - Which replica can be promoted
 
     private func replicas(of master: NodeSample) -> [String] { state.copies.followers(of: master.name).map(\.node) }
 
@@ -115,17 +115,20 @@ struct HandoverPlanner {
     private func obstacle(toPromoting replica: String, over master: NodeSample) -> String? {
         if let service = master.service { return language.localized("\(service) manages the roles of these nodes.") }
         if !state.isCluster, gate.nodes[master.name]?.version?.number ?? 0 < 60_200 {
-            return language.localized("A handover outside of a cluster needs version 6.2 or later.")
+            return language.localized("A planned failover without cluster mode requires version 6.2 or later.")
         }
         if let delay = delay(of: replica) { return delay }
         if let setting = state.copies[replica].noFailoverSetting {
-            return language.localized("The replica \(replica) has \(setting).")
+            return language.localized("The replica \(replica) is configured with \(setting).")
         }
         let connected = replicas(of: master).filter { state.links[$0] != nil }
         for node in [master.name] + connected where node != replica {
             if logins?.isRefused(node, by: replica) == true {
                 return language.localized(
-                    "\(node) could not authenticate to \(replica) as its replica. Correct its masteruser and masterauth."
+                    """
+                    As a replica, \(node) would fail to authenticate to \(replica). Correct its masteruser and \
+                    masterauth.
+                    """
                 )
             }
             if gate.formatIncompatibility(from: replica, at: node) != nil {
@@ -257,7 +260,7 @@ struct HandoverPlanner {
         try PlanningError.requireNone(of: obstacles)
         var step = step(
             on: sentinel.node,
-            title: language.localized("pause writes on \(master.name), and promote a replica that has all of them"),
+            title: language.localized("pause writes on \(master.name), and promote a fully synced replica"),
             action: .sentinelFailover(sentinel.group),
             notes: successors.keys.sorted().flatMap(caveats)
         )

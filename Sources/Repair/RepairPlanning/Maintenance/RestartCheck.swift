@@ -91,7 +91,7 @@ struct RestartCheck {
         if startsFromFile(node), examination.sample.commandLine.hasRemoteShell {
             reasons.append(
                 language.localized(
-                    "rcdoctor could not read the config file of \(node). Check the access to its host, or add --sudo."
+                    "rcdoctor could not read the config file of \(node). Check access to the host, or add --sudo."
                 )
             )
         } else if hasUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
@@ -103,7 +103,7 @@ struct RestartCheck {
         } else if startsFromFile(node) {
             notes.append(
                 language.localized(
-                    "The config file of \(node) was not checked for unsaved settings. Add --ssh for that."
+                    "The config file of \(node) was not checked for unsaved settings. Add --ssh to check it."
                 )
             )
         }

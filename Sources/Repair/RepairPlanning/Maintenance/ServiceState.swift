@@ -74,7 +74,7 @@ struct ServiceState {
     var obstacles: [String] {
         let silent = masters.compactMap(failure)
         guard silent.isEmpty else { return silent }
-        guard !masters.isEmpty else { return [language.localized("rcdoctor has found no master that serves clients.")] }
+        guard !masters.isEmpty else { return [language.localized("rcdoctor found no master that is serving clients.")] }
         let dangers = examination.diagnosis.unmutedFindings.filter { $0.rule.harm == .loss || $0.rule.stopsRepairs }
         return dangers.map(\.sentence) + (isCluster ? clusterObstacles : sentinelObstacles)
     }
@@ -88,7 +88,7 @@ struct ServiceState {
         if let node = migratingNodes.first {
             return [language.localized("A slot migration on \(node) has not finished.")]
         }
-        return suspectedMasters.map { language.localized("Some nodes consider the master \($0) to be failing.") }
+        return suspectedMasters.map { language.localized("Some nodes flag the master \($0) as failing.") }
     }
 
     private var sentinelObstacles: [String] {

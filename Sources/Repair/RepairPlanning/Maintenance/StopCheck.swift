@@ -77,7 +77,7 @@ package struct StopCheck {
         if let id = sample.id,
             let observer = examination.clusterMembers.first(where: { $0.nodes?[id]?.slots.isEmpty == false })
         {
-            return reasons.append(language.localized("\(observer.name) still sends clients to \(node)."))
+            return reasons.append(language.localized("\(observer.name) still redirects clients to \(node)."))
         }
         let copy = state.copies[node]
         // A selected master is refused separately.

@@ -67,7 +67,10 @@ struct NextStepChooser {
         guard !nodes.isEmpty else { return nil }
         return NextStep(
             language.localized(
-                "rcdoctor can't authenticate to \(language.names(nodes)). Write the password that works there to a file, and put its path in place of FILE:"
+                """
+                rcdoctor can't authenticate to \(language.names(nodes)). Save the correct password in a file, and \
+                replace FILE with its path:
+                """
             ),
             command: examination.command(
                 adding: nodes.flatMap { ["--node-password", ShellWord.quoted("\($0)=FILE")] }
@@ -116,8 +119,10 @@ extension NextStep {
     package init(applying plan: RepairPlan, command: String, in language: Language) {
         let text =
             plan.risk == .destructive
-            ? language.localized("This repair may lose data. The command shows what is at risk, and asks first:")
-            : language.localized("Run the repair. The command shows the plan, and asks first:")
+            ? language.localized(
+                "This repair may lose data. The command shows what is at risk and asks for confirmation:"
+            )
+            : language.localized("Run the repair. The command shows the plan and asks for confirmation:")
         self.init(text, command: command)
     }
 }
@@ -147,21 +152,21 @@ extension Examination {
         }
         let members = clusterMembers
         if let member = Recovery(self).absent.first {
-            return language.localized("Find out why \(member.name) does not answer.")
+            return language.localized("Find out why \(member.name) does not respond.")
         }
         if let node = first(of: members, where: { $0.clusterInfo?.state == "fail" }) {
             return language.localized("\(node) reports cluster_state:fail. Wait a few seconds, and scan again.")
         }
         if let node = first(of: masters, where: { $0.nodes?.myself?.openSlots.isEmpty == false }) {
             return language.localized(
-                "\(node) has an open slot. If a reshard is running, wait for its end, and scan again."
+                "\(node) has an open slot. If resharding is in progress, wait for it to finish, and scan again."
             )
         }
         if let node = first(of: unsyncedReplicas) {
             return language.localized("\(node) has not synced with its master yet. Wait a few seconds, and scan again.")
         }
         return first(of: members.isEmpty ? [] : sample.nodes) { $0.nodes?.nodes.count == 1 }.map {
-            language.localized("\($0) is running outside the cluster. Follow the advice for it above, or stop it.")
+            language.localized("\($0) is running outside the cluster. Follow the advice above, or stop the node.")
         }
     }
 }

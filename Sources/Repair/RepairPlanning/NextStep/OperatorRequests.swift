@@ -90,7 +90,7 @@ struct OperatorRequests {
         let seconds = elections.map(\.seconds).max() ?? 0
         var step = NextStep(
             language.localized(
-                "Wait: \(replicas) should take over in about \(seconds) s. Don't start \(masters) before that."
+                "Wait: \(replicas) should be promoted in about \(seconds) s. Don't start \(masters) before that."
             )
         )
         step.text = language.sentences([step.text, language.localized("Then scan again.")])
@@ -108,7 +108,7 @@ struct OperatorRequests {
 
     private func useShell(for members: [Member]) -> NextStep {
         let text = language.localized(
-            "Let rcdoctor check the data files of \(names(members)) over SSH, and start what has stopped:"
+            "Let rcdoctor check the data files of \(names(members)) over SSH and start the stopped servers:"
         )
         return NextStep(
             language.sentences(members.compactMap(wipeWarning) + [text]),
@@ -125,7 +125,10 @@ struct OperatorRequests {
         guard down.contains(master), let endangered else { return nil }
         return copies[master.name].place == .unknown
             ? language.localized(
-                "Don't start \(master.name) by hand unless its files are current: it would overwrite the data of \(endangered.node)."
+                """
+                Don't start \(master.name) manually unless its data files are up to date: it would overwrite the data \
+                of \(endangered.node).
+                """
             )
             : language.localized("Don't start \(master.name): it would overwrite the newer data of \(endangered.node).")
     }
@@ -149,10 +152,10 @@ struct OperatorRequests {
             // Such a finding ends with its cause, unlike one that comes from the log.
             plan = RepairPlan()
         } else {
-            // Its advice ends with starting the server by hand.
+            // Its advice ends with starting the server manually.
             step.text = examination.manualStep(for: obstacle, advice: []).text
         }
-        step.text += "\n" + language.localized("Once the cause is removed, start \(member.name):")
+        step.text += "\n" + language.localized("After fixing the cause, start \(member.name):")
         step.command = examination.command(applying: plan)
         return step
     }
@@ -165,7 +168,7 @@ struct OperatorRequests {
             else { continue }
             let title =
                 recovery.copies[replica].noFailoverSetting.map {
-                    language.localized("promote \(replica) despite its \($0)")
+                    language.localized("promote \(replica) even though it has \($0)")
                 }
                 ?? language.localized("promote \(replica)")
             return NextStep(
@@ -187,16 +190,18 @@ struct OperatorRequests {
         let unreachable = members.filter { $0.absence == .hostUnreachable }
         let hosts =
             examination.machines.allContainers.isEmpty ? Set(unreachable.map(\.host)).sorted() : unreachable.map(\.name)
-        if !hosts.isEmpty { sentences.append(language.localized("Bring \(language.names(hosts)) back.")) }
+        if !hosts.isEmpty { sentences.append(language.localized("Bring \(language.names(hosts)) back online.")) }
         for member in members {
             switch member.absence {
             case .removed:
-                sentences.append(language.localized("Bring \(member.name) back: its files are missing from its host."))
+                sentences.append(
+                    language.localized("Restore the files of \(member.name), which are missing from its host.")
+                )
             case .replaced, .addressLost:
                 sentences.append(
-                    language.localized("Bring node \(member.name) back, with its nodes.conf and its data.")
+                    language.localized("Restore node \(member.name) with its nodes.conf and its data.")
                 )
-            case .hung: sentences.append(language.localized("Bring \(member.name) back: its process does not respond."))
+            case .hung: sentences.append(language.localized("Recover \(member.name), whose process does not respond."))
             case .stopped:
                 if case .manual(let reason)? = recovery.startups[member.name] {
                     sentences = sentences.filter { $0 != reason } + [reason]
@@ -207,11 +212,11 @@ struct OperatorRequests {
         let stopped = members.filter { $0.absence == .stopped }
         sentences += stopped.compactMap(wipeWarning)
         if case let safe = stopped.filter({ wipeWarning(for: $0) == nil }), !safe.isEmpty {
-            sentences.append(language.localized("Start \(names(safe)) by hand."))
+            sentences.append(language.localized("Start \(names(safe)) manually."))
             if safe.contains(where: { down.contains($0) && recovery.replicas(of: $0).contains(where: safe.contains) }) {
                 sentences.append(
                     language.localized(
-                        "First back up the data files of the replicas: they will sync from their master."
+                        "Before that, back up the replicas' data files, because the next sync overwrites them."
                     )
                 )
             }
@@ -219,12 +224,12 @@ struct OperatorRequests {
         guard let offer else { return NextStep(language.sentences(sentences + [sentinelReset])) }
         if !down.isEmpty, !hosts.isEmpty {
             sentences.append(
-                language.localized("A host that is only cut off from this one may still be serving clients.")
+                language.localized("A host that is unreachable from here may still be serving clients.")
             )
         }
         let condition =
             hosts.count + members.count - unreachable.count == 1
-            ? language.localized("If it will never return:") : language.localized("If they will never return:")
+            ? language.localized("If it is permanently lost:") : language.localized("If they are permanently lost:")
         return NextStep(language.sentences(sentences + [offer.text, condition]), command: offer.command)
     }
 
@@ -243,17 +248,17 @@ struct OperatorRequests {
                 return nil
             }
             let cause = language.localized(
-                "The server of node \(member.name) has restarted with a new id, outside the cluster."
+                "Node \(member.name) has restarted with a new node ID and is no longer in the cluster."
             )
             guard let candidate = examination.sample.possibleSuccessors.first?.description else {
                 let text = language.localized(
-                    "To rejoin that server, add its address to the targets of rcdoctor fix. If it will never return:"
+                    "To rejoin that server, pass its address to rcdoctor fix. If it is permanently lost:"
                 )
                 return LostNodes.offer(for: [member], in: examination).map {
                     request(NextStep(language.sentences([cause, text]), command: $0.command), for: [member])
                 }
             }
-            let text = language.localized("If \(candidate) is that server, rejoin it:")
+            let text = language.localized("If that server is now at \(candidate), add it back to the cluster:")
             let command = examination.command(adding: [ShellWord.quoted(candidate)])
             return request(NextStep(language.sentences([cause, text]), command: command), for: [member])
         }

@@ -9,7 +9,7 @@ extension Action {
 
         /// Keys or functions may be deleted, evicted, hidden, or replaced by a sync.
         package static let data = Effects(rawValue: 1)
-        /// Who may log in, and what they may do.
+        /// Who may authenticate, and what they may do.
         package static let access = Effects(rawValue: 2)
         /// Who is master, who owns a slot, who is a member.
         package static let roles = Effects(rawValue: 4)

@@ -20,8 +20,8 @@ package enum CommandWord: Sendable, Hashable, Codable {
         case .text(let text): text.isEmpty || text.contains(" ") ? "\"\(text)\"" : text
         case .secret(_, _, let shown): "<\(shown)>"
         case .marked(let sign, _, _, let shown): "\(sign)<\(shown)>"
-        case .aclRules(let node, let user): "<rules of \(user) at \(node)>"
-        case .libraryCode(let node, let library): "<code of \(library) at \(node)>"
+        case .aclRules(let node, let user): "<ACL rules of \(user) on \(node)>"
+        case .libraryCode(let node, let library): "<code of \(library) on \(node)>"
         }
     }
 

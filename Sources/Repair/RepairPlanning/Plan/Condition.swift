@@ -33,7 +33,7 @@ package struct Condition: Sendable, Hashable, Codable {
         case slotOpen(SlotSet)
         /// In this node's view the slots belong to the node with this id; nil: to nobody.
         case slotsBelong(SlotSet, to: NodeID?)
-        /// The node knows all these ids and hears from them.
+        /// The node knows all these ids and is connected to them.
         case knows([NodeID])
         /// In this node's view `replica` follows `master`.
         case follows(replica: NodeID, master: NodeID)
@@ -64,29 +64,30 @@ extension Condition: CustomStringConvertible {
     package var description: String {
         switch kind {
         case .config(let name, let values):
-            "\(node) has \(name) \(values.map { $0.shown }.joined(separator: " or "))"
-        case .linkUp: "\(node) has its link to the master up"
+            "\(node) has \(name) set to \(values.map { $0.shown }.joined(separator: " or "))"
+        case .linkUp: "the replication link of \(node) is up"
         case .caughtUp(let master): "\(node) has caught up with \(master)"
-        case .syncEnded(let port): "\(node) has ended the sync of its replica at port \(port)"
+        case .syncEnded(let port): "\(node) has finished syncing its replica on port \(port)"
         case .leads: "\(node) is a master"
-        case .watches(let group, let port): "\(node) has the master of \(group) at port \(port)"
-        case .replaced(let group, let master): "\(node) has replaced \(master) as the master of \(group)"
-        case .failoverEnded(let group, _): "\(node) has ended the failover of \(group)"
-        case .keysInSlot(let slot, let count): "\(node) holds \(count) keys of \(slot.named)"
+        case .watches(let group, let port): "Sentinel \(node) reports the master of \(group) on port \(port)"
+        case .replaced(let group, let master): "Sentinel \(node) reports a new master for \(group) instead of \(master)"
+        case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of \(group)"
+        case .keysInSlot(let slot, let count): "\(node) holds \(count) keys in \(slot.named)"
         case .noKeys: "\(node) holds no keys"
-        case .slotClosed(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") closed at \(node)"
-        case .slotOpen(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") still open at \(node)"
-        case .slotsBelong(let slots, nil): "\(node) sees no owner of \(slots.shortened)"
-        case .slotsBelong(let slots, let id?): "\(node) gives \(slots.shortened) to \(id.short)"
-        case .knows(let ids) where ids.count == 1: "\(node) hears from \(ids[0].short)"
-        case .knows(let ids): "\(node) knows all \(ids.count) nodes"
-        case .follows(let replica, let master): "\(node) sees \(replica.short) follow \(master.short)"
-        case .ownEpoch(let epoch): "\(node) has the config epoch \(epoch)"
-        case .forgotten(let id): "\(node) has forgotten \(id.short)"
-        case .isMaster(let id): "\(node) sees \(id.short) as a master"
-        case .answers: "\(node) answers"
-        case .admits(let user, let password): "\(node) authenticates \(user) with \(password.shown)"
-        case .stateOK: "\(node) says cluster_state:ok"
+        case .slotClosed(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") closed on \(node)"
+        case .slotOpen(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") still open on \(node)"
+        case .slotsBelong(let slots, nil): "\(node) lists \(slots.named) as unassigned"
+        case .slotsBelong(let slots, let id?): "\(node) lists node \(id.short) as the owner of \(slots.named)"
+        case .knows(let ids) where ids.count == 1: "\(node) is connected to node \(ids[0].short)"
+        case .knows(let ids): "\(node) is connected to all \(ids.count) nodes"
+        case .follows(let replica, let master):
+            "\(node) lists node \(replica.short) as a replica of node \(master.short)"
+        case .ownEpoch(let epoch): "\(node) has config epoch \(epoch)"
+        case .forgotten(let id): "\(node) no longer lists node \(id.short)"
+        case .isMaster(let id): "\(node) lists node \(id.short) as a master"
+        case .answers: "\(node) responds to PING"
+        case .admits(let user, let password): "\(node) accepts \(password.shown) for the user \(user)"
+        case .stateOK: "\(node) reports cluster_state:ok"
         }
     }
 }

@@ -34,7 +34,7 @@ package struct FileStep: Sendable, Hashable, Codable {
         case .rename(let line, let from, let to): "line \(line): \(from) -> \(to)"
         case .set(let name, let value): "\(name) \(value)"
         case .copySecret(let name, let from, _): "\(name) <\(from)>"
-        case .rebuild(let peer, _): "rewritten from \(peer)"
+        case .rebuild(let peer, _): "rebuild from \(peer)"
         }
     }
 }

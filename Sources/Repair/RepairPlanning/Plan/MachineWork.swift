@@ -1,7 +1,7 @@
 import ClusterModel
 import Foundation
 
-/// What a repair does on the machine of a node.
+/// What a repair does on the host of a node.
 package enum MachineWork: Sendable, Hashable, Codable {
     /// Edits a config file, keeping a backup next to it once the repair has assigned a backup name.
     case edit(FileStep, backup: String?)
@@ -38,11 +38,11 @@ package enum MachineWork: Sendable, Hashable, Codable {
     private static func argv(_ text: String) -> [CommandWord] { text.split(separator: " ").map { .text(String($0)) } }
 }
 
-/// How a server is started: by its systemd unit, or as a program with its config file.
+/// How a server is started: by its systemd unit, or as a binary with its config file.
 package struct ServerStart: Sendable, Hashable, Codable {
     package var unit: String?
     package var program: String
-    /// The version that it last ran: an older program may not read its files, and a newer one is an upgrade.
+    /// The version that it last ran: an older binary may not read its files, and a newer one is an upgrade.
     package var version: String?
     var config: String
     /// The working directory.

@@ -85,7 +85,7 @@ package struct RepairPlanner: Sendable {
             plan.steps = []
             plan.advice.removeAll { $0.isChoice == true }
             let message = examination.language.localized(
-                "Until this is resolved, nothing here is repaired automatically."
+                "Automatic repairs are disabled until this problem is resolved."
             )
             plan.advise(danger, message: message)
         }
@@ -177,13 +177,14 @@ package struct RepairPlanner: Sendable {
         guard examination.mayBePartitioned else { return }
         let names = silent.map { $0.endpoint?.description ?? $0.id.short }.sorted().joined(separator: ", ")
         let reason =
-            "\(names) can't be reached from here, \(silent.count) of \(examination.slotOwners.count) masters. This may be the "
-            + "smaller side of a network partition, so rcdoctor changes no owners, roles or members from here."
+            "\(silent.count) of \(examination.slotOwners.count) masters can't be reached (\(names)). This may "
+            + "be the minority side of a network partition, so rcdoctor will not change slot ownership, roles or "
+            + "membership."
         let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: reason)
         plan.advice.insert(advice, at: 0)
     }
 
-    /// Drops role changes for findings below `error` if the replica could not log in to its new master.
+    /// Drops role changes for findings below `error` if the replica could not authenticate to its new master.
     private static func dropRoleChangesWithRefusedLogin(_ plan: inout RepairPlan, in examination: Examination) {
         let alignsPasswords = plan.steps.contains { step in
             if case .set(let name, _) = step.action { name == "masterauth" } else { false }
@@ -201,8 +202,8 @@ package struct RepairPlanner: Sendable {
             let (replica, master) = (link.replica.name, link.master.name)
             let message = examination.language.localized(
                 """
-                \(replica) could not log in to \(master), which would be its master. Give all nodes the same \
-                requirepass and masterauth, then run rcdoctor fix again.
+                As a replica, \(replica) would fail to authenticate to \(master). Set the same requirepass and \
+                masterauth on all nodes, then run rcdoctor fix again.
                 """
             )
             plan.advise(finding, message: message)
@@ -244,7 +245,7 @@ package struct RepairPlanner: Sendable {
             guard let node = waiting[finding.id] else { continue }
             plan.advise(
                 finding,
-                message: "\(node) is needed elsewhere first. The next rcdoctor fix shows what is left for this one."
+                message: "Another repair needs \(node) first. Run rcdoctor fix again afterwards."
             )
         }
     }
@@ -254,7 +255,7 @@ package struct RepairPlanner: Sendable {
         var result = ProcedureResult()
         // Pasted text lacks the passwords, keys and views that a plan needs, and editing temporary copies is pointless.
         if examination.kind == .pasted || examination.kind == .files && examination.hasTemporaryInputs {
-            let lead = finding.rule.language.localized("On the running nodes, rcdoctor can")
+            let lead = finding.rule.language.localized("With access to the running nodes, rcdoctor can")
             result.instructions = finding.rule.fixes.compactMap(\.title).prefix(1).map {
                 Instruction("\(lead) \($0):", commands: ["rcdoctor fix HOST:PORT"])
             }
@@ -283,7 +284,7 @@ package struct RepairPlanner: Sendable {
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
             }
         }
-        // A rule's command that changes who may log in is always a choice, whatever its `fix_kind`.
+        // A rule's command that changes who may authenticate is always a choice, whatever its `fix_kind`.
         let changesAccess = finding.rule.fixes.contains {
             if case .command(let command) = $0 {
                 step(command, for: finding).action.effects.contains(.access)
@@ -295,7 +296,7 @@ package struct RepairPlanner: Sendable {
             guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
                 continue
             }
-            let title = finding.rule.language.localized("promote \(step.node) despite its \(setting)")
+            let title = finding.rule.language.localized("promote \(step.node) even though it has \(setting)")
             result.options.insert(RepairOption(title: title, steps: result.steps), at: 0)
             // A master that runs may overwrite it before the user has chosen.
             let copy = examination.copies[step.node]
@@ -421,7 +422,7 @@ package struct RepairPlanner: Sendable {
             step.loses = files.note(on: step.action, at: step.node) ?? step.loses
             if !rewrite.wasRead {
                 step.loses =
-                    language.localized("the file could not be read first, so any pending edits in it will be lost")
+                    language.localized("the file could not be read beforehand, so any pending edits in it will be lost")
                     + (examination.machines.allContainers.isEmpty ? language.localized(" (--ssh checks the file)") : "")
             }
             return step
@@ -506,7 +507,7 @@ extension ProcedureResult {
             )
             return Instruction(language.localized("To \(option.title ?? ""):"), commands: [command])
         }
-        let lead = language.localized("This is your choice, so --yes leaves it alone.")
+        let lead = language.localized("This repair is optional.")
         return steps.isEmpty ? [] : [Instruction(lead)] + steps
     }
 }

@@ -33,7 +33,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var settle: Int?
     /// How long the checks must keep passing, milliseconds: for changes that others may revert.
     package var lastsFor: Int?
-    /// The finding must be gone within this many milliseconds.
+    /// The finding must be resolved within this many milliseconds.
     package var goneWithin: Int?
     /// Nil if undo is impossible or unnecessary.
     package var undo: Action?

@@ -54,14 +54,14 @@ struct SettingOrigin {
     /// The note that replaces a futile action in advice.
     func reminder(for action: Action) -> String {
         let place = source(of: action == .saveUsers ? usersFile : file)
-        return language.localized("A restart undoes this change, so also make it in \(place).")
+        return language.localized("Also make this change in \(place), or a restart will undo it.")
     }
 
     /// Says that Helm or an operator owns the workload; nil if neither does.
     private var managerNote: String? {
         container.manager.map {
             language.localized(
-                "\($0) manages \(owner): changes to its spec or config belong there, or they will be overwritten."
+                "\(owner) is managed by \($0). Make spec and config changes there, or they will be overwritten."
             )
         }
     }
@@ -70,7 +70,7 @@ struct SettingOrigin {
     private var passwordNote: String? {
         guard container.platform == .kubernetes else { return nil }
         let secret = container.passwordSecretName ?? mount?.source.flatMap { $0.isSecret ? $0.name : nil }
-        return secret.map { language.localized("The password belongs in the Secret \($0).") }
+        return secret.map { language.localized("Store the password in the Secret \($0).") }
             ?? language.localized("Keep the password in a Secret.")
     }
 
@@ -83,27 +83,27 @@ struct SettingOrigin {
         return [isSave(action) ? fileNote : nil, action.changesPassword ? passwordNote : nil].compactMap(\.self)
     }
 
-    /// What the data folder needs so that the server can write there.
+    /// What the data directory needs so that the server can write there.
     var volumeAdvice: String {
         let permissions =
             container.platform == .kubernetes
-            ? language.localized(" If the server may not write there, set securityContext.fsGroup in \(owner).")
-            : language.localized(" It must belong to the container's user.")
+            ? language.localized(" If the server lacks write permission, set securityContext.fsGroup in \(owner).")
+            : language.localized(" The directory must be owned by the container's user.")
         guard let dataFolder else {
-            return language.localized("The data folder needs a writable volume with free space.") + permissions
+            return language.localized("The data directory needs a writable volume with free space.") + permissions
         }
         guard let mount = container.start.mount(of: dataFolder), mount.isLasting else {
             return language.localized(
                 """
-                \(dataFolder) is not on a writable volume that outlives the container: mount a volume there, in \
-                \(owner). That replaces the container, so first copy the data, or let a replica take over.
+                \(dataFolder) is not on a writable, persistent volume. Mount one at that path in \(owner). This \
+                recreates the container, so first back up the data or fail over to a replica.
                 """
             )
         }
         let space = mount.claim.map {
-            language.localized("\(dataFolder) is on a volume; if it is full, expand the PersistentVolumeClaim \($0).")
+            language.localized("If the volume of \(dataFolder) is full, expand the PersistentVolumeClaim \($0).")
         }
-        return (space ?? language.localized("\(dataFolder) is on a volume, which needs free space.")) + permissions
+        return (space ?? language.localized("Make sure that the volume of \(dataFolder) has free space.")) + permissions
     }
 
     /// Advice on making the actions of a plan survive a restart; empty if the server's own files are enough.
@@ -140,7 +140,7 @@ struct SettingOrigin {
     private func fileNote(on path: String) -> String? {
         let (writer, place) = (writerNote(on: path), source(of: path))
         guard writer != nil || !canLast(path) else { return nil }
-        return (writer ?? "") + language.localized("To last, a change of \(path) must be made in \(place).")
+        return (writer ?? "") + language.localized("To persist a change to \(path), make it in \(place).")
     }
 
     private func writerNote(on path: String?) -> String? {
@@ -156,8 +156,8 @@ struct SettingOrigin {
     private var warning: String {
         language.localized(
             """
-            The servers of \(owner) can't save their config, so a restart brings back the master and the users \
-            that they were started with. Change these where they come from.
+            The servers of \(owner) can't save their config, so a restart reverts changes to roles and ACL users. \
+            Update their startup configuration too.
             """
         )
     }
@@ -179,21 +179,24 @@ struct SettingOrigin {
                 )
             } else if given == nil {
                 Instruction(
-                    language.localized("A script starts the server; give it these settings, in \(owner):"),
+                    language.localized("Add these settings to the server's start script in \(owner):"),
                     commands: directives(open)
                 )
             } else if needsArguments {
                 inArguments(open)
             } else if writer != nil {
-                Instruction(language.localized("Set this where that file comes from:"), commands: directives(open))
+                Instruction(
+                    language.localized("Set this in the source from which the file is generated:"),
+                    commands: directives(open)
+                )
             } else {
                 inFile(open)
             }
         let names = open.map(\.name).joined(separator: ", ")
         let lead =
             canLast(file) && !isArgument
-            ? language.localized("A restart may undo the change of \(names). ")
-            : language.localized("A restart undoes the change of \(names). ")
+            ? language.localized("A restart may undo the change to \(names). ")
+            : language.localized("A restart undoes the change to \(names). ")
         change.text = lead + (writer ?? "") + change.text
         return change
     }
@@ -231,7 +234,7 @@ struct SettingOrigin {
         }
         guard let mount, let hostPath = mount.hostPath else {
             return Instruction(
-                language.localized("Set this where the image or the pod gets its \(path):"),
+                language.localized("Set this in the source of \(path), in the image or the pod:"),
                 commands: lines
             )
         }
@@ -250,7 +253,7 @@ struct SettingOrigin {
         guard let workload = container.workload, let list = container.start.argumentList, !arguments.contains(nil)
         else {
             let line = "# " + settings.map { "--\($0.name) \(shown($0.value))" }.joined(separator: " ")
-            return Instruction(language.localized("Set these arguments of each server, in \(owner):"), commands: [line])
+            return Instruction(language.localized("Set these server arguments in \(owner):"), commands: [line])
         }
         // Of two arguments for one setting, the later one counts.
         let path = "/spec/template/spec/containers/\(container.position)/\(list)/-"
@@ -259,7 +262,7 @@ struct SettingOrigin {
         }
         let command = ["patch", workload.kind.lowercased(), workload.name, "--type", "json", "-p"]
         let text = language.localized(
-            "Add it to the arguments in the \(owner) and in its manifest; this may restart the pods one by one:"
+            "Update the arguments in the \(owner) and in its manifest. This may restart the pods one by one:"
         )
         let patch = "[" + operations.joined(separator: ",") + "]"
         return Instruction(text, actions: [.init(.kubectl, arguments: command + [patch])])

@@ -52,8 +52,8 @@ extension Examination {
         let unseen = unseenMasters
         guard !unseen.isEmpty else { return nil }
         return
-            "\(unseen.joined(separator: ", ")) can't be queried and may own or hold what would be moved. Bring it back, or "
-            + "remove it from the cluster, then run rcdoctor fix again."
+            "\(unseen.joined(separator: ", ")) can't be queried and may hold some of the affected slots or "
+            + "keys. Recover or remove each unavailable master, then run rcdoctor fix again."
     }
 
     /// The slots that the running members claim for themselves.
@@ -87,7 +87,7 @@ extension Examination {
     /// Prefers the address that members already use for it, then the one at which it was scanned, then the announced
     /// one.
     ///
-    /// Nil if every known address would point another machine to itself.
+    /// Nil if every known address would point another host to itself.
     func address(of node: NodeSample, for other: NodeSample) -> Endpoint? {
         // A link to an address that the node has left may still count as connected.
         let dead = Set(
@@ -194,7 +194,7 @@ extension Examination {
         return .milliseconds(timeout) * 2 + .seconds(6)
     }
 
-    /// Names of the replicas whose link is down, and whose login these steps change, on them or on their master.
+    /// Names of the replicas whose link is down, and whose credentials these steps change, on them or on their master.
     package func replicas(reconnectingAfter steps: [RepairStep]) -> [String] {
         servers.filter { $0.info?["master_link_status"] == "down" }.map(\.name).filter { replica in
             steps.contains { step in

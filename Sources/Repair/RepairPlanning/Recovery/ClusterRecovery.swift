@@ -53,8 +53,8 @@ struct ClusterRecovery {
         {
             return language.localized(
                 """
-                the cluster can't reach \(node.name) at this address. Name it by the address that the \
-                others reach it at.
+                the cluster can't reach \(node.name) at this address. Specify an address that the other nodes can \
+                reach.
                 """
             )
         }
@@ -97,18 +97,18 @@ struct ClusterRecovery {
         guard !missing.isEmpty else { return nil }
         let why =
             hasMajority
-            ? language.localized("it may hold the last copy of a shard")
-            : language.localized("without a majority of masters, this may be the smaller side of a partition")
+            ? language.localized("it may hold the only remaining data of a shard")
+            : language.localized("this may be the minority side of a network partition")
         let silent = missing.filter { $0.signOfLife == nil }
         let list = (silent.isEmpty ? missing : silent).map(\.name).joined(separator: ",")
         return silent.isEmpty
             ? language.localized(
                 """
-                \(list) is not known to be gone but could not be examined, and \(why). If it has only just \
-                died, try again in a moment; otherwise a scan says why it gives no answers.
+                \(list) could not be examined but may still be running, and \(why). If the node has just failed, try \
+                again in a moment. Otherwise, run a scan to see why it does not respond.
                 """
             )
-            : language.localized("\(list) can't be reached either, and \(why). Bring it back, or add it to --gone.")
+            : language.localized("\(list) can't be reached either, and \(why). Recover the node, or add it to --gone.")
     }
 
     // MARK: - Promotions
@@ -124,13 +124,16 @@ struct ClusterRecovery {
         guard let id = replica.line?.id, let masterID = master.line?.id else { return [] }
         var step = Recovery.step(
             on: replica.name,
-            title: "take over from \(master.name)"
-                + (recovery.chosen.contains(replica.name) ? "" : ": it has the best copy"),
+            title: "promote this replica of \(master.name)"
+                + (recovery.chosen.contains(replica.name) ? "" : ", because it has the most recent data"),
             action: .failover(voters(for: replica.name, replacing: master)?.areEnough == true ? .force : .takeover)
         )
         if step.action == .failover(.takeover), recovery.copies[master.name].place == .unknown {
             step.loses = language.localized(
-                "no vote is taken: never while the other side of a network partition may serve clients"
+                """
+                TAKEOVER skips the election. Don't use it if the old master may still serve clients behind a network \
+                partition
+                """
             )
         }
         if examination.member(replica.name).map(examination.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
@@ -241,7 +244,7 @@ struct ClusterRecovery {
             }
             var step = Recovery.step(
                 on: node.name,
-                title: "make it a replica of \(master.name), which has the fewest",
+                title: "make the node a replica of \(master.name), which has the fewest replicas",
                 action: .replicate(master.id)
             )
             step.checks = members.map { Condition($0.name, kind: .follows(replica: id, master: master.id)) }
@@ -258,7 +261,7 @@ struct ClusterRecovery {
         var replicas = 0
     }
 
-    /// Steps that give a gone master's slots to a new node.
+    /// Steps that give a lost master's slots to a new node.
     ///
     /// The config epoch comes first, because it can be set only while the node knows no others.
     private func replace(_ master: Member, by node: NodeSample, epoch: Int, members: [NodeSample])
@@ -266,14 +269,14 @@ struct ClusterRecovery {
     {
         var first = Recovery.step(
             on: node.name,
-            title: "a config epoch above those of the gone nodes",
+            title: "raise the config epoch above those of the lost nodes",
             action: .setEpoch(epoch)
         )
         first.guards = [Condition(node.name, kind: .noKeys)]
         first.checks = [Condition(node.name, kind: .ownEpoch(epoch))]
         var claim = Recovery.step(
             on: node.name,
-            title: "take the slots of \(master.name)",
+            title: "reassign the slots of \(master.name) to this node",
             action: .addSlots(master.slots)
         )
         claim.checks = [Condition(node.name, kind: .slotsBelong(master.slots, to: node.id))]
@@ -292,12 +295,12 @@ struct ClusterRecovery {
             if part.isEmpty { return [] }
             let bump = Recovery.step(
                 on: owner.name,
-                title: "a config epoch above those of the gone nodes",
+                title: "raise the config epoch above those of the lost nodes",
                 action: .bumpEpoch
             )
             var step = Recovery.step(
                 on: owner.name,
-                title: "take slots \(part.shortened) of \(master.name)",
+                title: "reassign slots \(part.shortened) from \(master.name) to this node",
                 action: .addSlots(part)
             )
             let node = examination.member(owner.name)
@@ -310,7 +313,7 @@ struct ClusterRecovery {
             }
             markDataLoss(of: master, in: &step)
             if node?.importedSlots.intersection(part).isEmpty == false {
-                step.loses = language.localized("only the keys that had already moved to \(owner.name) are kept")
+                step.loses = language.localized("only the keys that were already migrated to \(owner.name) are kept")
             }
             return [bump, step]
         }
@@ -318,7 +321,7 @@ struct ClusterRecovery {
 
     private func markDataLoss(of master: Member, in step: inout RepairStep) {
         step.risk = .destructive
-        step.loses = language.localized("no copy of the keys of \(master.name) is left: its slots start empty")
+        step.loses = language.localized("all keys of \(master.name) are lost, so its slots start empty")
     }
 
     private func introduce(_ node: NodeSample, to members: [NodeSample]) -> [RepairStep] {
@@ -327,7 +330,7 @@ struct ClusterRecovery {
         }
         var step = Recovery.step(
             on: introducer.name,
-            title: "make \(node.name) known",
+            title: "introduce \(node.name) to the cluster",
             action: .meet(node, at: address)
         )
         step.checks = members.map { Condition($0.name, kind: .knows(members.compactMap(\.id))) }
@@ -338,7 +341,12 @@ struct ClusterRecovery {
         var steps = recovery.gone.flatMap { member -> [RepairStep] in
             guard let id = member.line?.id else { return [] }
             return nodes.map { node in
-                var step = Recovery.step(on: node, title: "forget \(member.name)", action: .forget(id), risk: .safe)
+                var step = Recovery.step(
+                    on: node,
+                    title: "remove \(member.name) from the cluster",
+                    action: .forget(id),
+                    risk: .safe
+                )
                 step.checks = [Condition(node, kind: .forgotten(id))]
                 return step
             }

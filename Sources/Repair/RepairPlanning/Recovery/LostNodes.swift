@@ -17,7 +17,7 @@ package struct PlanningError: Error, CustomStringConvertible {
 enum LostNodes {
     /// - Parameters:
     ///   - names: addresses, or node ids of at least eight digits.
-    ///   - chosen: addresses of the replicas that are to take over.
+    ///   - chosen: addresses of the replicas that are to be promoted.
     static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination)
         throws(PlanningError)
         -> RepairPlan
@@ -39,13 +39,18 @@ enum LostNodes {
                 let setting = copy.noFailoverSetting
             else { return nil }
             var text = language.localized(
-                "\(node) has the newest data, but also \(setting): --promote \(node) promotes it all the same."
+                """
+                \(node) has the newest data, but is configured with \(setting). Use --promote \(node) to promote it \
+                anyway.
+                """
             )
             let others = copies.followers(of: copy.master ?? "").filter {
                 $0.place == .memory && $0.noFailoverSetting == nil
             }
             if let other = copies.successors(among: others.map(\.node)).first {
-                text += language.localized(" --promote \(other.node) gives up the writes that this one lacks.")
+                text += language.localized(
+                    " With --promote \(other.node), any writes that did not reach that replica are lost."
+                )
             }
             return (node, text)
         }
@@ -73,7 +78,7 @@ enum LostNodes {
         {
             throw PlanningError(
                 description: examination.language.localized(
-                    "--promote \(name): that is not a running replica of a gone master."
+                    "--promote \(name): this node is not a running replica of a lost master."
                 )
             )
         }
@@ -90,9 +95,12 @@ enum LostNodes {
             promoted: chosen.isEmpty ? nil : chosen
         )
         let list = gone.map(\.name).joined(separator: ", ")
-        let lost = examination.language.localized("Writes that only \(list) had are lost. ")
+        let lost = examination.language.localized("Writes that existed only on \(list) are lost. ")
         let returning = examination.language.localized(
-            "A gone node that does return is overwritten by its successor: copy its data files before you start it."
+            """
+            If you recover a lost node, back up its data files before starting it, because the new master will \
+            overwrite them.
+            """
         )
         plan.advice.append(Recovery.advice(lost + (unlistedReplicasWarning(in: examination) ?? returning)))
         RepairPlanner.dropRewrites(&plan, in: examination)
@@ -108,7 +116,9 @@ enum LostNodes {
         plan.gone?.promoted = choices.isEmpty ? nil : choices.map(\.node)
         var caveats = [unlistedReplicasWarning(in: examination)].compactMap(\.self) + choices.map(\.text)
         if plan.risk == .destructive {
-            caveats.append(examination.language.localized("The command below gives up some data; its plan says which."))
+            caveats.append(
+                examination.language.localized("The command below loses some data. Its plan shows the details.")
+            )
         }
         return NextStep(examination.language.sentences(caveats), command: examination.command(applying: plan))
     }
@@ -119,8 +129,8 @@ enum LostNodes {
         let list = examination.servers.map(\.name).joined(separator: ", ")
         return examination.language.localized(
             """
-            Replicas don't know of each other, so only \(list) can be compared: name every other replica as a \
-            target, since it may have newer data. If a gone node was a replica itself, name its master, too.
+            rcdoctor has compared only \(list). Add any other replicas to the targets, because they may have newer \
+            data. If a lost node was itself a replica, add its master too.
             """
         )
     }
@@ -130,20 +140,21 @@ enum LostNodes {
         -> Member
     {
         let language = examination.language
-        // A new server may run at the address of the one that is gone.
+        // A new server may run at the address of the lost one.
         let matches = members.filter { $0.matches(name: name) }
         if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
         if let member = matches.first, let sign = member.signOfLife {
             throw PlanningError(
-                description: language.localized("\(member.name) is not gone: \(sign)")
+                description: language.localized("\(member.name) can't be declared lost: \(sign)")
             )
         }
         let silent = members.filter { $0.signOfLife == nil }.map(\.name).joined(separator: ", ")
         let targets = examination.targets.joined(separator: " ")
         throw PlanningError(
-            description: language.localized("\(name) is not a member at \(targets). ")
+            description: language.localized("\(name) is not a member of the deployment at \(targets). ")
                 + (silent.isEmpty
-                    ? language.localized("No member is silent.") : language.localized("Silent members: \(silent)."))
+                    ? language.localized("All members are reachable.")
+                    : language.localized("Unreachable members: \(silent)."))
         )
     }
 }

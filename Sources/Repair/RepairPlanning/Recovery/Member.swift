@@ -5,7 +5,7 @@ import Facts
 import Localization
 import Nodes
 
-/// A server known to the reachable nodes, with the reason why it does not answer.
+/// A server known to the reachable nodes, with the reason why it does not respond.
 struct Member: Equatable {
     /// Its entry in CLUSTER NODES; nil outside of a cluster, and for a target that has not joined.
     var line: ClusterNode?
@@ -13,7 +13,7 @@ struct Member: Equatable {
     var address: String?
     /// Nil if it replies, or if only rcdoctor can't reach it.
     var absence: Absence?
-    /// Why it can't be gone, as a sentence.
+    /// Why it can't be declared lost, as a sentence.
     var signOfLife: String?
     /// The slots that it owns; for an absent member, without those that a running master has taken over.
     var slots = SlotSet()
@@ -32,9 +32,13 @@ struct Member: Equatable {
         let nodes = examination.sample.nodes
         let silent = Set(nodes.filter { $0.connectMilliseconds == nil && $0.id == nil && $0.state != .tls }.map(\.name))
         func signOfLife(heardBy node: NodeSample?, isAbsent: Bool) -> String? {
-            guard isAbsent else { return language.localized("it answers. Stop it first, or leave it out.") }
+            guard isAbsent else {
+                return language.localized("it still responds. Stop it first, or remove it from --gone.")
+            }
             return node.map {
-                language.localized("\($0.name) still hears from it. If it has only just died, try again in a moment.")
+                language.localized(
+                    "\($0.name) is still in contact with it. If the node has just failed, try again in a moment."
+                )
             }
         }
         let formed = examination.clusterMembers
@@ -80,7 +84,7 @@ struct Member: Equatable {
 extension NodeSample {
     /// Whether it has recently heard from a server outside of a cluster.
     ///
-    /// The link status is not enough: a link to a dead machine stays up for a minute.
+    /// The link status is not enough: a link to a dead host stays up for a minute.
     fileprivate func hears(_ other: Endpoint) -> Bool {
         func isOther(_ address: Endpoint?) -> Bool { address?.advertised(by: endpoint) == other }
         if let sentinel {

@@ -19,7 +19,7 @@ struct Recovery {
         case wait(Election)
         /// The files of the master have the newest data.
         case startMaster
-        /// The replica at this address takes over; the old master is started only afterwards.
+        /// The replica at this address is promoted; the old master is started only afterwards.
         case promote(String)
         /// The master is declared lost, and has no replica.
         case reassignSlots
@@ -144,7 +144,7 @@ struct Recovery {
             examination.member($0) != nil || !start($0).isEmpty && copies[$0].place != .unknown
         }
         let ranked = copies.successors(among: available)
-        // Of equally current replicas, one that is running takes over sooner.
+        // Of equally current replicas, one that is running is promoted sooner.
         let best = ranked.first { $0.place == .memory && $0.containment(of: ranked[0]) >= .presumed } ?? ranked.first
         let successor = ranked.first?.place == .memory ? ranked.first : best
         if gone.contains(master) {

@@ -80,7 +80,7 @@ struct ReplicationRecovery {
             copies.sentinels.contains(where: { $0.master == master.name })
         else { return [] }
         let action = Action.follow(master.replicationEndpoint())
-        return [Recovery.step(on: node, title: "follow the master that the Sentinels have chosen", action: action)]
+        return [Recovery.step(on: node, title: "replicate from the master that the Sentinels elected", action: action)]
     }
 
     /// Why the Sentinels can't be given a new master; nil if the known preconditions hold.
@@ -105,9 +105,10 @@ struct ReplicationRecovery {
             else { continue }
             return language.localized(
                 """
-                the Sentinels don't know the replica \(name), and SENTINEL MONITOR would drop their scripts or their user. \
-                Stop each Sentinel, add 'sentinel known-replica \(group) \(replica.replicationEndpoint().host) \
-                \(String(replica.replicationEndpoint().port))' to its config file, and start it again.
+                the Sentinels don't list the replica \(name), and SENTINEL MONITOR would discard their script or user \
+                settings. Stop each Sentinel, add 'sentinel known-replica \(group) \
+                \(replica.replicationEndpoint().host) \(String(replica.replicationEndpoint().port))' to its config \
+                file, and start it again.
                 """
             )
         }
@@ -138,7 +139,8 @@ struct ReplicationRecovery {
             } else {
                 var step = Recovery.step(
                     on: best.name,
-                    title: "take over from \(master)" + (chosen.contains(best.name) ? "" : ": it has the best copy"),
+                    title: "promote this replica of \(master)"
+                        + (chosen.contains(best.name) ? "" : ", because it has the most recent data"),
                     action: .promote
                 )
                 step.checks = [Condition(best.name, kind: .leads)]
@@ -146,17 +148,19 @@ struct ReplicationRecovery {
                 let informed = sentinels.first { $0.members.contains(best.name) }
                 let isBarred = informed != nil && copies[best.name].noFailoverSetting != nil
                 if isBarred {
-                    plan.steps.append(setPriority("1", of: best, title: "let the Sentinels pick it"))
+                    plan.steps.append(setPriority("1", of: best, title: "allow the Sentinels to promote this replica"))
                     // While the master is down, they ask for INFO once a second.
                     plan.steps[plan.steps.count - 1].settle = 3000
                 }
                 plan.steps += [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
-                // Now all replicas have the best copy, so it does not matter which of them the Sentinel picks.
+                // Now all replicas have the newest dataset, so it does not matter which of them the Sentinel picks.
                 plan.steps += informed.map { [failover(by: $0, all: sentinels)] } ?? monitor(best, with: sentinels)
                 if isBarred {
                     // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
                     plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .leads)])
-                    plan.steps += [setPriority("0", of: best, title: "as it was before")] + persistRole(of: best)
+                    plan.steps +=
+                        [setPriority("0", of: best, title: "restore the original replica-priority")]
+                        + persistRole(of: best)
                 }
                 if informed == nil {
                     plan.advice.append(Recovery.advice(redirectAdvice(from: master, to: best.name)))
@@ -181,9 +185,9 @@ struct ReplicationRecovery {
                 Recovery.advice(
                     language.localized(
                         """
-                        The Sentinels go on listing the gone servers: that is what makes one that returns a \
-                        replica. Once those machines are wiped and lost Sentinels are replaced, reset \
-                        \(sentinel.group) on each Sentinel, 30 s apart (SENTINEL RESET).
+                        The Sentinels keep listing the lost servers, so that any that return become replicas. After \
+                        you have wiped those hosts and replaced any lost Sentinels, reset \(sentinel.group) on each \
+                        Sentinel, 30 s apart (SENTINEL RESET).
                         """
                     )
                 )
@@ -207,7 +211,7 @@ struct ReplicationRecovery {
             actions += ["down-after-milliseconds", "failover-timeout", "parallel-syncs"].compactMap { name in
                 entry.text(name).map { .sentinelSet(group: group, name: name, .text($0)) }
             }
-            let title = "monitor \(master.name) with the same settings, because it knows no replica to promote"
+            let title = "monitor \(master.name) with the same settings, because the Sentinel has no replica to promote"
             return actions.map { Recovery.step(on: sentinel.node, title: title, action: $0) }
         }
     }
@@ -239,7 +243,7 @@ struct ReplicationRecovery {
     private func failover(by sentinel: Copies.Sentinel, all: [Copies.Sentinel]) -> RepairStep {
         var step = Recovery.step(
             on: sentinel.node,
-            title: "replace \(sentinel.master)",
+            title: "fail over from \(sentinel.master)",
             action: .sentinelFailover(sentinel.group)
         )
         step.checks = all.map { Condition($0.node, kind: .replaced(group: $0.group, master: $0.master)) }
@@ -249,7 +253,7 @@ struct ReplicationRecovery {
     private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
             let address = master.replicationEndpoint(from: node)
-            var step = Recovery.step(on: node.name, title: "follow \(master.name)", action: .follow(address))
+            var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .follow(address))
             // It may have been cut off by a wrong password, which must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
                 examination.logins?.isRefused(node.name, by: master.name) == true
@@ -271,20 +275,20 @@ struct ReplicationRecovery {
 
     /// Rewrites the config file, so that a restart does not restore the old role.
     private func persistRole(of node: NodeSample) -> [RepairStep] {
-        [Recovery.step(on: node.name, title: "persist its role", action: .rewriteConfig, risk: .safe)]
+        [Recovery.step(on: node.name, title: "persist the new role", action: .rewriteConfig, risk: .safe)]
     }
 
     private func markDataLoss(of master: String, ifEmpty replica: NodeSample, in step: inout RepairStep) {
         guard examination.hasNoCopy(replica) else { return }
         step.risk = .destructive
-        step.loses = language.localized("no replica has a copy of the keys of \(master): the new master starts empty")
+        step.loses = language.localized("no replica has the data of \(master), so the new master starts empty")
     }
 
     private func redirectAdvice(from master: String, to successor: String) -> String {
         language.localized(
             """
-            \(successor) is the master afterwards: point the clients at it. Nothing tells \(master) that it was \
-            replaced; if it returns, keep clients away from it.
+            Point your clients at \(successor), which will be the new master. If \(master) returns, it will still act \
+            as a master, so keep clients away from it.
             """
         )
     }

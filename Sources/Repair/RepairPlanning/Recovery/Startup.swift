@@ -49,7 +49,10 @@ enum Startup {
         if machines.canAccessMachine(of: node) {
             return .manual(
                 language.localized(
-                    "rcdoctor could not identify the config file of \(node); --server-config \(node)=PATH specifies it."
+                    """
+                    rcdoctor could not identify the config file of \(node). Specify it with --server-config \
+                    \(node)=PATH.
+                    """
                 )
             )
         }
@@ -70,7 +73,10 @@ enum Startup {
             let lacking = missingSettings(of: node, isSentinel: server.isSentinel == true, in: examination)
         {
             return language.localized(
-                "\(node) probably ran with settings that \(server.config) lacks (\(lacking)); add them first."
+                """
+                \(node) probably ran with settings that are missing from \(server.config) (\(lacking)). Add them \
+                first.
+                """
             )
         }
         // Only a cluster, or Sentinels that list it, turn a master that was replaced into a replica.
@@ -80,7 +86,7 @@ enum Startup {
         {
             return language.localized(
                 """
-                \(successor.node) may have taken the place of \(node), which would start as a second master. If so, first \
+                \(node) could start as a second master, because \(successor.node) may have replaced it. If so, first \
                 back up the data files of \(node), and add a replicaof line to \(server.config).
                 """
             )
@@ -91,16 +97,16 @@ enum Startup {
     private static func steps(_ server: ServerStart, on node: String) -> [RepairStep] {
         var step = Recovery.step(
             on: node,
-            title: "start the server as it was started before",
+            title: "start the server the same way as before",
             action: .machine(.start(server))
         )
         step.undo = .machine(.stop(server))
         guard let appendonly = server.appendonly else { return [step] }
         step.title =
-            "start the server so that it loads its \(appendonly ? "AOF" : "RDB file"), which its config file would skip"
+            "start the server from its \(appendonly ? "AOF" : "RDB file"), which it would otherwise ignore"
         let action: Action = appendonly ? .rewriteConfig : .set("appendonly", .text("yes"))
         return [
-            step, Recovery.step(on: node, title: "keep the data in an AOF from now on", action: action, risk: .safe),
+            step, Recovery.step(on: node, title: "keep AOF enabled from now on", action: action, risk: .safe),
         ]
     }
 

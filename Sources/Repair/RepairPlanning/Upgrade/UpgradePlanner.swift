@@ -26,7 +26,7 @@ package struct UpgradePlanner {
     private let files: ConfigEdits
     private let shell: UpgradeShell
     private let language: Language
-    /// The new program as a shell finds it; nil for the path at which each server's program is now.
+    /// The new binary as a shell finds it; nil for the path at which each server's binary is now.
     private let program: String?
     /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
     private var previousChecks: [Check] = []
@@ -72,8 +72,8 @@ package struct UpgradePlanner {
             plan.notes.append(
                 language.localized(
                     """
-                    rcdoctor does not know \(list), so nothing here shows that the versions are compatible. \
-                    Read the release notes, and try it on a copy.
+                    rcdoctor has no compatibility information for \(list). Read the release notes, and test the \
+                    upgrade on a copy of the data.
                     """
                 )
             )
@@ -84,8 +84,8 @@ package struct UpgradePlanner {
         plan.notes.append(
             language.localized(
                 """
-                Slots are moving at \(list). Let that end first: a restart in the middle can lose keys, or \
-                bring deleted ones back.
+                A slot migration is in progress on \(list). Let it finish first, because a restart can lose keys or \
+                restore deleted keys.
                 """
             )
         )
@@ -163,8 +163,8 @@ package struct UpgradePlanner {
             plan.notes.append(
                 language.localized(
                     """
-                    \(node) has no persistence and no replica. The plan saves its data once, and that file \
-                    needs room on its disk.
+                    \(node) has no persistence and no replica. The plan saves an RDB file before the restart, so make \
+                    sure that there is enough disk space.
                     """
                 )
             )
@@ -172,7 +172,7 @@ package struct UpgradePlanner {
         let aside = syncsInFull ? linesMovingRDB(of: server) : []
         if let unit = server.unit.map(ShellWord.quoted) {
             func systemctl(_ verb: String) -> [String] {
-                [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) does not \(verb)").line]
+                [Check(command: "systemctl \(verb) \(unit)", failure: "\(node) failed to \(verb)").line]
             }
             // systemd sends SIGTERM, on which a server saves only if it has save points, and then kills it.
             if isAlone, server.isVolatile {
@@ -183,7 +183,7 @@ package struct UpgradePlanner {
         } else {
             // Only a refusal prints anything.
             let command = "! \(shell.command(stop, on: node)) | grep ."
-            run += [Check(command: command, failure: "\(node) does not stop").line] + aside + [start(server)]
+            run += [Check(command: command, failure: "\(node) failed to stop").line] + aside + [start(server)]
         }
         let follows = server.role == "replica" || reason == .formerMaster
         previousChecks = [isUpgraded(node)] + (follows ? [shell.isLinked(node)] : [])
@@ -205,20 +205,23 @@ package struct UpgradePlanner {
             node,
             query: "INFO server",
             answer: "-w \(field)",
-            otherwise: "does not run \(plan.target)"
+            otherwise: "is not running \(plan.target)"
         )
     }
 
     /// What the gate has relied on, to be checked again right before the server is stopped.
     private func preconditions(toStop server: UpgradeServer, reason: UpgradeStep.Reason) -> [Check] {
         let node = server.node
-        /// Whether one of these servers still has the history of `origin`, as it was at the scan.
+        /// Whether one of these servers still has the replication ID of `origin`, as it was at the scan.
         func hasHistory(of origin: String, at nodes: [String], field: String) -> Check {
             let id = gate.copies[origin].position?.id.prefix(8) ?? ""
             let commands = nodes.map {
                 "\(shell.client($0)) INFO replication | grep -q \(ShellWord.quoted("\(field):\(id)"))"
             }
-            return Check(command: commands.joined(separator: " ||\n  "), failure: "\(node) may have the only copy")
+            return Check(
+                command: commands.joined(separator: " ||\n  "),
+                failure: "\(node) may have data that no other node has"
+            )
         }
         var checks: [Check] =
             switch reason {
@@ -239,17 +242,17 @@ package struct UpgradePlanner {
                         node,
                         query: "CLUSTER NODES",
                         answer: "'myself,master.*connected$'",
-                        otherwise: "may have slots"
+                        otherwise: "may own slots"
                     )
                 ]
-            case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not answer")]
+            case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not respond")]
             case .alone, .takesOver, .replaced: [shell.isMaster(node)]
             }
         if let unit = server.unit.map(ShellWord.quoted) {
-            // The master's machine has a unit of the same name.
+            // The master's host has a unit of the same name.
             let process = #""process_id:$(systemctl show -p MainPID --value \#(unit))\b""#
             checks.append(
-                shell.replyCheck(node, query: "INFO server", answer: process, otherwise: "does not run on this machine")
+                shell.replyCheck(node, query: "INFO server", answer: process, otherwise: "is not running on this host")
             )
         } else if server.runsInBackground, !server.configFile.isEmpty {
             let command = "\(program(for: server)) --version | grep -qw v=\(plan.target.number)"
@@ -258,36 +261,40 @@ package struct UpgradePlanner {
         return checks
     }
 
-    /// Shell lines that force a full sync by moving away the RDB file, which holds the replication id.
+    /// Shell lines that force a full sync by moving away the RDB file, which holds the replication ID.
     private func linesMovingRDB(of server: UpgradeServer) -> [String] {
         guard let file = server.rdbFile.map(ShellWord.quoted) else {
-            return ["# move its RDB file away, so that it syncs in full"]
+            return ["# move the RDB file elsewhere to force a full sync"]
         }
         return [
-            Check(command: "! \(shell.client(server.node)) PING >/dev/null 2>&1", failure: "\(server.node) still runs")
-                .line,
+            Check(
+                command: "! \(shell.client(server.node)) PING >/dev/null 2>&1",
+                failure: "\(server.node) is still running"
+            )
+            .line,
             "rdb=\(file)",
-            Check(command: #"[ ! -e "$rdb" ] || mv "$rdb" "$rdb.before-upgrade""#, failure: "its RDB file stays").line,
+            Check(command: #"[ ! -e "$rdb" ] || mv "$rdb" "$rdb.before-upgrade""#, failure: "cannot move the RDB file")
+                .line,
         ]
     }
 
-    /// The new program, as a word for the shell.
+    /// The new binary, as a word for the shell.
     private func program(for server: UpgradeServer) -> String {
         let flavour = plan.target.version.flavour
         let same = server.version.flavour == flavour ? server.executable : nil
         let path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
-        // For a program started through PATH, INFO wrongly reports a path in the working directory.
+        // For a binary started through PATH, INFO wrongly reports a path in the working directory.
         guard program == nil, let same, !FilePath.folder(of: same).hasSuffix("bin") else { return path }
         return "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
     }
 
     private func start(_ server: UpgradeServer) -> String {
         let path = program(for: server)
-        guard !server.configFile.isEmpty else { return "# start \(path) with the arguments that it had before" }
+        guard !server.configFile.isEmpty else { return "# start \(path) with the same arguments as before" }
         let start = "\(path) \(ShellWord.quoted(server.configFile))"
-        guard server.runsInBackground else { return "# have its supervisor run \(start)" }
+        guard server.runsInBackground else { return "# use the process supervisor to run \(start)" }
         let command = start + (server.role == "sentinel" ? " --sentinel" : "") + " --daemonize yes"
-        return Check(command: command, failure: "\(server.node) does not start").line
+        return Check(command: command, failure: "\(server.node) failed to start").line
     }
 
     // MARK: - Handovers
@@ -297,7 +304,7 @@ package struct UpgradePlanner {
         servers.filter { $0.master == master.node && ($0.isLinked || !plan.target.isReached(by: $0.version)) }
     }
 
-    /// - Returns: false if no replica can take over.
+    /// - Returns: false if no replica can be promoted.
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
         guard let best = gate.copies.successors(among: replicas.map(\.node), areCurrent: true).first,
@@ -308,8 +315,8 @@ package struct UpgradePlanner {
             plan.notes.append(
                 language.localized(
                     """
-                    \(best.node) has \(setting), so it does not take over from \(master.node). For a failover, change \
-                    that and run rcdoctor upgrade again.
+                    \(best.node) is configured with \(setting), so it will not be promoted in place of \
+                    \(master.node). To use a failover, change that setting and run rcdoctor upgrade again.
                     """
                 )
             )
@@ -332,7 +339,7 @@ package struct UpgradePlanner {
                         master.node,
                         query: "INFO replication",
                         answer: "-w connected_slaves:\(replicas.count)",
-                        otherwise: "has other replicas by now"
+                        otherwise: "now has a different number of replicas"
                     ).line
                 )
                 run.append(
@@ -347,8 +354,8 @@ package struct UpgradePlanner {
                 plan.notes.append(
                     language.localized(
                         """
-                        \(master.node) can't pause writes (6.2 and later can), and loses those that it gets \
-                        during its failover. Stop the writing clients for that step.
+                        Writes to \(master.node) during its failover will be lost, because versions before 6.2 can't \
+                        pause writes. Stop the writing clients for that step.
                         """
                     )
                 )
@@ -362,13 +369,13 @@ package struct UpgradePlanner {
                     $0.node,
                     query: query,
                     answer: "flags.master.link",
-                    otherwise: "has the old master"
+                    otherwise: "still reports the old master"
                 )
             }
         } else if canPause {
             try checkAndApply(.switchOver(address), on: master.node)
             run.append(shell.checked(.switchOver(address), on: master.node).line)
-            let failure = "\(successor.node) has not taken over"
+            let failure = "\(successor.node) has not been promoted"
             run.append(
                 shell.wait(for: [shell.isMaster(successor.node)], seconds: Self.handoverSeconds, failure: failure).line
             )
@@ -380,7 +387,11 @@ package struct UpgradePlanner {
         } else {
             return false
         }
-        let wait = shell.wait(for: done, seconds: Self.handoverSeconds, failure: "\(master.node) is not replaced")
+        let wait = shell.wait(
+            for: done,
+            seconds: Self.handoverSeconds,
+            failure: "the failover from \(master.node) is not complete"
+        )
         let (node, reason): (String, UpgradeStep.Reason) =
             master.inCluster ? (successor.node, .takesOver(from: master.node)) : (master.node, .replaced)
         plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: run, wait: wait))

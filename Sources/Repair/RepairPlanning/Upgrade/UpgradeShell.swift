@@ -41,7 +41,7 @@ struct UpgradeShell {
     func checked(_ action: Action, on node: String) -> Check {
         Check(
             command: "\(command(action, on: node)) | grep -q ^OK",
-            failure: "\(node) refuses \(action.argv.prefix(2).shown)"
+            failure: "\(node) rejected \(action.argv.prefix(2).shown)"
         )
     }
 
@@ -63,7 +63,7 @@ struct UpgradeShell {
             node,
             query: "INFO replication",
             answer: "master_link_status:up",
-            otherwise: "has no link to a master"
+            otherwise: "is not connected to a master"
         )
     }
 
@@ -129,10 +129,10 @@ struct UpgradeShell {
             pause() { old CLIENT PAUSE 30000 WRITE | grep -q ^OK; }
             # Pause writes, let the replicas catch up, and ask for the failover.
             for try in $(seq 30) last; do
-              [ $try != last ] || stop "the failover has not begun: $reply"
-              sentinel PING | grep -q PONG || stop \(ShellWord.quoted("Sentinel \(sentinel.node) does not answer"))
-              pause || stop \(ShellWord.quoted("\(master) does not pause writes"))
-              offset=$(old ROLE | sed -n 2p) reply='the replicas lag'
+              [ $try != last ] || stop "the failover did not start: $reply"
+              sentinel PING | grep -q PONG || stop \(ShellWord.quoted("Sentinel \(sentinel.node) does not respond"))
+              pause || stop \(ShellWord.quoted("\(master) failed to pause writes"))
+              offset=$(old ROLE | sed -n 2p) reply='the replicas are lagging'
               for i in $(seq \(tries)); do
                 \(caughtUp.joined(separator: "\n    "))
                   reply=$(sentinel SENTINEL FAILOVER \(ShellWord.quoted(sentinel.group)) || true) && break
@@ -142,13 +142,13 @@ struct UpgradeShell {
               old CLIENT UNPAUSE
               sleep 1
             done
-            # The old master follows the new one before it takes writes again.
+            # The old master must become a replica before writes are unpaused.
             for i in $(seq 500); do
               \(follow.joined(separator: "\n  "))
               pause && sleep 0.02
             done
             old INFO replication | grep -q role:slave ||
-              stop \(ShellWord.quoted("\(master) was not replaced, and takes writes again in 30 s"))
+              stop \(ShellWord.quoted("\(master) was not demoted, and will accept writes again in 30 s"))
             old CLIENT UNPAUSE
             """
     }

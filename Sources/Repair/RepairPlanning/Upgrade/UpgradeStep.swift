@@ -9,13 +9,13 @@ package struct UpgradeStep: Sendable, Hashable {
         case replica(of: String)
         /// It serves no data.
         case withoutSlots
-        /// This one takes over from its master.
+        /// This replica replaces its master.
         case takesOver(from: String)
-        /// One of its replicas takes over from it, and clients must follow.
+        /// One of its replicas replaces it, and clients must follow.
         case replaced
         /// It has been replaced as master.
         case formerMaster
-        /// Nobody can take over, so clients must wait until it is back.
+        /// No replica can be promoted, so clients must wait until it is back.
         case alone
         case sentinel
     }
@@ -23,7 +23,8 @@ package struct UpgradeStep: Sendable, Hashable {
     package let kind: Kind
     package let node: String
     package let reason: Reason
-    /// One shell command of several lines, for the machine of the node; it fails without a change if the step is not safe now.
+    /// One shell command of several lines, for the host of the node; it fails without a change if the step is not safe
+    /// now.
     package let run: String
     /// A command that ends when the next step may begin, or fails with a message at its deadline.
     package let wait: String

@@ -238,13 +238,13 @@ import Testing
     func refusedLine() {
         let start = "*** FATAL CONFIG FILE ERROR (Redis 8.6.3) ***\n"
         let known = LogSummary(start + ">>> 'requirepass hunter2 x'\n")
-        #expect(known[.refusedDirective]?.text == "it refused the config line with requirepass")
+        #expect(known[.refusedDirective]?.text == "the server rejected the config line with requirepass")
         #expect(LogSummary(start + ">>> 'hunter2'\n")[.refusedDirective] == nil)
         let whole =
             "Reading the configuration file, at line 4\n>>> 'sentinel auth-pass hunter2'\nInvalid port hunter2\n"
         #expect(
             LogSummary(start + whole)[.refusedDirective]?.text
-                == "it refused config line 4 with sentinel auth-pass: Invalid port"
+                == "the server rejected config line 4 with sentinel auth-pass: Invalid port"
         )
     }
 

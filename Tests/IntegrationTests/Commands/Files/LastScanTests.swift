@@ -50,7 +50,7 @@ extension RealClusters {
                 _ = try await cluster.scan(from: [cluster.names[0]])
                 cluster.members[0].kill()
                 let scan = try await cluster.doctor("scan", cluster.names[0])
-                #expect(scan.exit == 1 && scan.errors.contains("Asking other nodes"), "\(scan.text)")
+                #expect(scan.exit == 1 && scan.errors.contains("Trying other nodes"), "\(scan.text)")
                 #expect(scan.output.contains(cluster.names[0]), "\(scan.text)")
                 let fix = try await cluster.doctor("fix", cluster.names[0])
                 #expect(fix.exit == 1, "\(fix.text)")

@@ -24,7 +24,7 @@ import Testing
         arguments: [
             ("check-open-slot-as-quote", "slots/slot-migration-interrupted", "812"),
             ("fatal-config-with-colour-codes", "host/server-ends-at-start", "line 4 with sentinel monitor"),
-            ("info-cluster-never-created", "topology/cluster-not-formed", "no cluster yet"),
+            ("info-cluster-never-created", "topology/cluster-not-formed", "has not joined a cluster"),
             ("info-replication-two-servers", "replication/replication-link-down", "10.77.0.21:6379"),
             ("log-compose-prefix-noauth", "replication/masterauth-missing", "store_1"),
             ("log-kubectl-aof-damaged", "persistence/aof-corrupt", "cache-0"),
@@ -54,7 +54,7 @@ import Testing
     @Test(
         "nothing understood is exit 66 with a hint",
         arguments: [
-            ("echo my cluster is broken | rcdoctor scan -", "holds no reply"),
+            ("echo my cluster is broken | rcdoctor scan -", "contains no Redis or Valkey command output"),
             ("rcdoctor scan - < /dev/null", "is empty"),
             ("rcdoctor scan /dev/zero", "binary"), ("rcdoctor scan gone.txt", "No such file"),
             ("printf '\\037\\213broken' > a.gz; rcdoctor scan a.gz", "damaged"),
@@ -113,7 +113,7 @@ import Testing
             "master:\\n~~~\\nport 9001\\nrequirepass a\\ndir /d\\n~~~\\n~~~\\nport 9001\\nreplicaof m 9001\\ndir /d\\n~~~\\n"
         let report = try ScanReport(try await shell("printf '\(text)' | rcdoctor scan - --format json"))
         #expect(report.findings.first?.rule == "replication/masterauth-missing", "\(report.findings)")
-        #expect(report.findings.first?.message.hasPrefix("if m:9001 is the server of") == true)
+        #expect(report.findings.first?.message.hasPrefix("Assumption: m:9001 is the server configured in") == true)
         #expect(report.findings.first?.nodes == ["block-2:9001", "block-1:9001"])
     }
 

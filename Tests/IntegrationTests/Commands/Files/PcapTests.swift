@@ -49,7 +49,7 @@ import Testing
         ] {
             #expect(page.contains(expectedText), "\(expectedText)")
         }
-        #expect(!page.contains("nodes answered") && page.utf8.count < 600_000)
+        #expect(!page.contains("nodes responded") && page.utf8.count < 600_000)
     }
 
     @Test("what it shows, saves and answers holds no password and no key", .tags(.quick))
@@ -194,14 +194,16 @@ import Testing
         defer { folder.remove() }
         let file = try ProjectFolder.url().appending(path: "fixtures/captures/failover.pcap.gz").path
         let terminal = try await pcap([file], in: folder).output
-        for line in ["manual failover", "3 vote, won", "2 of 3 vote, won", "from 127.0.0.1:9703", "slots 10923-16383"] {
+        for line in [
+            "manual failover", "3 voted, won", "2 of 3 voted, won", "from 127.0.0.1:9703", "slots 10923-16383",
+        ] {
             #expect(terminal.contains(line), "\(line) in \(terminal)")
         }
         // A dead node is the cause; its neighbours on the same machine, which go on, do not make it half reachable.
         let brief = try await pcap([file, "--brief"], in: folder).output.split(separator: "\n")
         #expect(brief.first?.contains("   983 frames   1 error  1 notice") == true, "\(brief)")
         #expect(brief.dropFirst().first?.hasPrefix("ERROR traffic/server-gone") == true, "\(brief)")
-        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  look") })
+        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
         let json = try overview(await pcap([file, "--format", "json"], in: folder).output)
         #expect(json.elections.map(\.outcome) == ["won", "won"] && json.elections.map(\.votes) == [3, 2])
         let fail = try #require(json.events.first { $0.kind == "fail" })
@@ -214,7 +216,7 @@ import Testing
         defer { folder.remove() }
         let file = try ProjectFolder.url().appending(path: "fixtures/captures/failover.pcap.gz").path
         let terminal = try await pcap([file], in: folder).output
-        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  look") })
+        let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
         let json = try overview(await pcap([file, "--format", "json"], in: folder).output)
         let peer = try #require(json.peers.first)
         let listed = Set(look.matches(of: /\d+/).map(\.output))

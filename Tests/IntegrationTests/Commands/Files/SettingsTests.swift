@@ -30,7 +30,7 @@ extension RealClusters {
                 try write("mute: [{ rule: \(rule), reason: exports, until: 2020-01-01 }]\n")
                 let ended = try await cluster.scan(options: "--config", config)
                 #expect(ended.report.finding(rule, on: replica.name)?.muted == false)
-                #expect(ended.report.notes == ["the mute of \(rule) ended on 2020-01-01"])
+                #expect(ended.report.notes == ["the mute for \(rule) expired on 2020-01-01"])
 
                 try write("severity: { \(rule): critical }\n")
                 let worse = try await cluster.scan(options: "--config", config)

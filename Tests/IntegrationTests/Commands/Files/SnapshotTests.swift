@@ -112,7 +112,7 @@ extension RealClusters {
                 _ = try client.send([["CLIENT", "SETNAME", "billing-app"]])
                 let (plain, full) = (cluster.folder.file("plain.rcd"), cluster.folder.file("full.rcd"))
                 let scan = try await cluster.doctor("scan", cluster.names[0], "--save", plain)
-                let note = "left out: 1 client name, 1 key or channel name"
+                let note = "not saved: 1 client name, 1 key or channel name"
                 #expect(scan.output.contains(note), "\(scan.text)")
                 let again = try await cluster.doctor("scan", plain)
                 #expect(again.output.contains(note), "\(again.text)")

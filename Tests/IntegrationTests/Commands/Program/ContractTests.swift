@@ -101,7 +101,7 @@ extension RealClusters {
                     environment: ["XDG_STATE_HOME": cluster.members[0].configFile]
                 )
                 #expect(scan.exit == 0)
-                #expect(scan.errors.contains("this scan is not saved for fix"))
+                #expect(scan.errors.contains("this scan was not saved"))
                 #expect(try ScanReport(scan).verdict == "healthy")
             }
         }

@@ -9,7 +9,7 @@ extension RealClusters {
         private static let refusals = [
             "rcdoctor fix --resume": "journal", "rcdoctor fix --undo": "journal",
             "rcdoctor fix --gone NODE,NODE": "is not a member",
-            "rcdoctor fix --restore COPY": "COPY can't be read", "rcdoctor history --diff 03:00..03:20": "history",
+            "rcdoctor fix --restore BACKUP": "BACKUP can't be read", "rcdoctor history --diff 03:00..03:20": "history",
             "rcdoctor scan --kubernetes -n cache": "kubectl", "rcdoctor scan --docker shop": "ocker",
             "rcdoctor status --kubernetes -n cache": "kubectl",
             // It needs root, and traffic on that port.
@@ -117,7 +117,7 @@ extension RealClusters {
                 for example in try await session.examples("lab") {
                     let output = try await session.check(example)
                     guard example.hasPrefix("rcdoctor scan") else { continue }
-                    #expect(output.hasPrefix("All slots are served, but a replica has no password"), "\(output)")
+                    #expect(output.hasPrefix("All slots are served. Problem: A replica has no"), "\(output)")
                     let why = try await session.run("rcdoctor why 'replica is stale' \(session.node)").output
                     for line in (output + why).matches(of: /(?:next:|\n {3,7}) (rcdoctor [^\n]*)/).map({ String($0.1) })
                     {
@@ -188,13 +188,13 @@ extension RealClusters {
                 }
                 let running = try await session.run("cd running && rcdoctor scan .")
                 #expect(running.exit == 1 && running.output.contains("topology/cluster-not-formed"), "\(running.text)")
-                #expect(running.output.contains("3 of 3 nodes answered"), "\(running.text)")
+                #expect(running.output.contains("3 of 3 nodes responded"), "\(running.text)")
                 for command in ["rcdoctor scan copy", "rcdoctor scan running --no-host"] {
                     let files = try await session.run(command)
-                    #expect(files.output.hasPrefix("No server was asked"), "\(files.text)")
+                    #expect(files.output.hasPrefix("Only files were examined"), "\(files.text)")
                 }
                 let bare = try await session.run("rcdoctor \(session.node)-\(ports[0])")
-                #expect(bare.output.contains("1 of 1 node answered"), "\(bare.text)")
+                #expect(bare.output.contains("1 of 1 node responded"), "\(bare.text)")
 
                 try session.folder.write("port 9001\ncluster-enabled：启用集群模式。\nappendonly:yes\n", to: "redis.conf")
                 let prose = try await session.run("rcdoctor scan redis.conf --brief").output

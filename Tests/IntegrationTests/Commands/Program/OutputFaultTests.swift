@@ -127,7 +127,7 @@ import Testing
             let scan = try await run("scan \"$1\"")
             #expect(scan.exit == 1 && scan.output.contains("config/refused-by-server"), "\(scan.text)")
             #expect(
-                scan.errors.contains("not saved for fix") && scan.errors.contains("No space left on device"),
+                scan.errors.contains("scan was not saved") && scan.errors.contains("No space left on device"),
                 "\(scan.text)"
             )
             for option in ["--save \"$2/a.rcd\"", "--report json=\"$2/a.json\""] {

@@ -39,7 +39,7 @@ import Testing
                 ])
             }
             #expect(fix.exit == 3 && fix.output.contains("can no longer reach"), "\(fix.text)")
-            #expect(fix.output.contains("it was undone"), "\(fix.text)")
+            #expect(fix.output.contains("the step was undone"), "\(fix.text)")
             #expect(try cluster.view(of: owner).myself?.slots.contains(5) == true)
             try await cluster.waitUntilSettled()
         }

@@ -162,7 +162,7 @@ import Watch
             #expect(rounds.measured.isEmpty)
             client.stop()
             server.freeze()
-            try await rounds.run(until: "the failure") { $0.notes.contains { $0.contains("not measured for 2 min") } }
+            try await rounds.run(until: "the failure") { $0.notes.contains { $0.contains("suspended for 2 min") } }
             server.thaw()
             let (next, before) = (runKeys(on: server, host: 8), try rounds.calls(of: "client|id"))
             defer { next.stop() }

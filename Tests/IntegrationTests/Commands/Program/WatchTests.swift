@@ -58,7 +58,7 @@ extension RealClusters {
                 let reported = history.output.split(separator: "\n").filter { $0.contains(fault) }
                 #expect(reported.count == 2, "\(history.text)")
                 let then = try await cluster.doctor("history", "--at", "1s", "--brief")
-                #expect([0, 1].contains(then.exit) && then.output.contains("of 6 nodes answered"), "\(then.text)")
+                #expect([0, 1].contains(then.exit) && then.output.contains("of 6 nodes responded"), "\(then.text)")
             }
         }
 

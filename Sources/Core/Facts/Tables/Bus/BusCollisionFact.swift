@@ -1,17 +1,17 @@
-/// Two masters that claim the same slots or the same config epoch, or two servers with the same node id, according to
+/// Two masters that claim the same slots or the same config epoch, or two servers with the same node ID, according to
 /// their own messages.
 package struct BusCollisionFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
     /// slots, config_epoch or node_id.
     package var kind: String
-    /// One of them.
+    /// Address of the first node.
     package var node: String
-    /// Its id, the lower one.
+    /// Its node ID, the lower of the two.
     package var id: String
-    /// The other.
+    /// Address of the second node.
     package var otherNode: String
-    /// Its id.
+    /// Its ID.
     package var otherID: String
     /// Slots that both claimed at any point.
     package var slots: String?

@@ -10,6 +10,6 @@ package struct BusCoverageFact: Fact {
     package var masters: Int
     /// Masters only mentioned by others: their slots are unknown.
     package var unheard: Int
-    /// Frame of the last message that counts.
+    /// Frame of the last message considered.
     package var frame: Int
 }

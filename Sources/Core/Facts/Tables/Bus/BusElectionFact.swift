@@ -4,17 +4,17 @@ package struct BusElectionFact: Fact {
 
     /// The replica that asks for votes.
     package var node: String
-    /// Its id.
+    /// Its ID.
     package var id: String
     /// Current epoch of its request; its config epoch if it wins.
     package var epoch: Int
-    /// Address of the master whose slots it wants.
+    /// Address of the master that it tries to replace.
     package var master: String?
-    /// Id of that master.
+    /// ID of that master.
     package var masterID: String?
-    /// 1 if an operator started it: votes are asked for although the master is up.
+    /// 1 for a manual failover, which requests votes while the master is up.
     package var isManual: Bool  // manual
-    /// When the master was last heard before that, RFC 3339 in UTC.
+    /// Time of the master's last message before the election, RFC 3339 in UTC.
     package var masterHeardAt: String?
     /// Its frame number.
     package var masterHeardFrame: Int?
@@ -24,7 +24,7 @@ package struct BusElectionFact: Fact {
     package var askedFrame: Int
     /// The capture.
     package var file: String
-    /// Requests that were seen, one per member that was asked.
+    /// Vote requests seen, one per recipient.
     package var requests: Int
     /// Masters that voted for it.
     package var votes: Int
@@ -32,12 +32,12 @@ package struct BusElectionFact: Fact {
     package var masters: Int?
     /// Votes needed to win.
     package var majority: Int?
-    /// won, lost (it asked again, or another took the slots), or open at the end of the capture.
+    /// won, lost (it retried, or another node claimed the slots), or open at the end of the capture.
     package var outcome: String
-    /// When that was seen.
+    /// Time of the outcome.
     package var endedAt: String?
     /// Its frame number.
     package var endedFrame: Int?
-    /// Seconds from the first request to that.
+    /// Seconds from the first request to the outcome.
     package var seconds: Double?
 }

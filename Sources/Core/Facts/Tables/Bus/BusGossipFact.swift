@@ -2,13 +2,13 @@
 package struct BusGossipFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
-    /// Client address of the member that says it.
+    /// Client address of the reporting member.
     package var reporter: String
-    /// Its node id.
+    /// Its node ID.
     package var reporterID: String
-    /// Client address of the other, or the start of its id.
+    /// Client address of the unhealthy member, or a prefix of its node ID.
     package var subject: String
-    /// Its node id.
+    /// Its node ID.
     package var subjectID: String
     /// Flags as CLUSTER NODES writes them: fail?, fail, handshake, noaddr.
     package var state: String

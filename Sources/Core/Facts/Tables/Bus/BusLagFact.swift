@@ -1,10 +1,10 @@
-/// How long a member took to answer pings.
+/// How long a member took to reply to pings.
 package struct BusLagFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
 
     /// Client address of the member.
     package var node: String
-    /// Its node id.
+    /// Its node ID.
     package var id: String  // node_id
     /// Pongs that were seen together with their pings.
     package var pongs: Int

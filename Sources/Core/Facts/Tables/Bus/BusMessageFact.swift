@@ -4,7 +4,7 @@ package struct BusMessageFact: Fact {
 
     /// Client address of the sender, or its host.
     package var sender: String
-    /// Its node id; NULL for light headers before any that names it.
+    /// Its node ID; NULL for light headers until a full header identifies the sender.
     package var senderID: String?
     /// Host that it came from.
     package var from: String  // source

@@ -4,7 +4,7 @@ package struct BusNodeFact: Fact {
 
     /// Its client address.
     package var node: String
-    /// Its node id.
+    /// Its node ID.
     package var id: String
     /// cluster-announce-ip, if it is set.
     package var announcedIP: String?
@@ -16,7 +16,7 @@ package struct BusNodeFact: Fact {
     package var busVersion: Int
     /// master or replica.
     package var role: String?
-    /// Node id of its master.
+    /// Node ID of its master.
     package var masterID: String?
     /// Its current epoch.
     package var currentEpoch: Int

@@ -1,10 +1,10 @@
-/// A server or Sentinel that does not answer, and why; rules and repairs share this classification.
+/// An unresponsive server or Sentinel, with the reason that rules and repairs use.
 package struct AbsentMemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
-    /// Its address, or a prefix of its id if the cluster has lost the address.
+    /// Its address, or a prefix of its ID if the cluster has lost the address.
     package var node: String
-    /// Its id, as in `member`; NULL for a Sentinel, and for a server that no other node lists.
+    /// Its ID, as in `member`; NULL for a Sentinel, and for a server that no other node lists.
     package var id: String?
     /// The host in its address.
     package var host: String?

@@ -1,8 +1,8 @@
-/// An address that is announced for a node id, with who announces it.
+/// An address that is announced for a node ID, with who announces it.
 package struct AddressClaimFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
-    /// Node id.
+    /// Node ID.
     package var id: String
     /// Address at which rcdoctor reached it.
     package var node: String
@@ -14,7 +14,7 @@ package struct AddressClaimFact: Fact {
     package var observers: Int
     /// 1 if the node announces it itself.
     package var own: Bool
-    /// Id that answers at the announced address; NULL if nothing does or nobody asked.
+    /// Node ID found at the announced address; NULL if there was no response or no attempt.
     package var answersID: String?
     /// open, refused, timed_out, unreachable; NULL if it was not tried.
     package var result: String?

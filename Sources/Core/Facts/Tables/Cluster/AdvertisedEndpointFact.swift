@@ -1,10 +1,10 @@
-/// Where nodes send clients: each distinct answer of CLUSTER SLOTS and CLUSTER SHARDS once.
+/// The endpoints that nodes advertise to clients, from each distinct reply to CLUSTER SLOTS and CLUSTER SHARDS.
 package struct AdvertisedEndpointFact: Fact {
     static let filledBy: [CollectorName] = [.clusterSlots, .clusterShards]
 
     /// CLUSTER SLOTS or CLUSTER SHARDS.
     package var source: String
-    /// Node id that it is about; NULL in answers of Redis 3.0.
+    /// Node ID of the endpoint; NULL in Redis 3.0.
     package var id: String?
     /// Address of that node as used elsewhere.
     package var node: String?
@@ -24,9 +24,9 @@ package struct AdvertisedEndpointFact: Fact {
     package var health: String?
     /// Replication offset as gossiped (SHARDS).
     package var replicationOffset: Int?
-    /// Number of the shard within that answer (SHARDS).
+    /// Number of the shard within that reply (SHARDS).
     package var shardNo: Int?
-    /// How many nodes gave this answer.
+    /// How many nodes gave this reply.
     package var observers: Int
     /// One of them.
     package var observer: String

@@ -1,9 +1,9 @@
-/// Other addresses of a node: host names, what others call it, and its second client port.
+/// Other addresses of a node: host names, addresses that other nodes use for it, and its second client port.
 package struct AliasFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// The address.
     package var address: String
-    /// Address by which all other tables call the node.
+    /// Address that identifies the node in all other tables.
     package var node: String
 }

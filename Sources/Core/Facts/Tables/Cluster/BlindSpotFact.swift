@@ -1,4 +1,4 @@
-/// A pair of nodes that both answer rcdoctor, of which one has no working bus link to the other.
+/// A pair of responding nodes, one of which has no working bus link to the other.
 package struct BlindSpotFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 

@@ -4,13 +4,13 @@ package struct BusLinkFact: Fact {
 
     /// Address of the node that shows it.
     package var observer: String
-    /// Node id of the other end.
+    /// Node ID of the other end.
     package var peerID: String
-    /// Address of the other end; NULL if nobody with that id is known.
+    /// Address of the other end; NULL if the node ID is unknown.
     package var peer: String?
     /// to (made by the observer) or from (accepted by it).
     package var direction: String
-    /// 1 once established, 0 while the observer waits for an answer to its SYN.
+    /// 1 once established, 0 while the observer waits for a response to its SYN.
     package var made: Bool?
     /// Age of the connection, milliseconds.
     package var ageMilliseconds: Int?  // age_ms

@@ -4,7 +4,7 @@ package struct BusSilenceFact: Fact {
 
     /// Node that sent the ping.
     package var observer: String
-    /// Node that does not answer it.
+    /// Node that has not replied.
     package var node: String
     /// Age of the unanswered ping, by the observer's clock.
     package var pingAgeMilliseconds: Int  // ping_age_ms

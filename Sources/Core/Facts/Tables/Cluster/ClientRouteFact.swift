@@ -1,10 +1,10 @@
-/// What a cluster client finds when it starts: the seed as it was typed, and each address in the slot map of that seed.
+/// The addresses that a cluster client uses at startup: the seed, and each address in the seed's slot map.
 package struct ClientRouteFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// seed, CLUSTER SLOTS or CLUSTER SHARDS; the latter only for addresses that CLUSTER SLOTS lacks.
     package var source: String
-    /// The node that answered at the seed.
+    /// The node that responded at the seed.
     package var observer: String
     /// The node that the address stands for; NULL if unknown.
     package var node: String?

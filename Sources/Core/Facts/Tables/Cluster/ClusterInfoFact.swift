@@ -8,9 +8,9 @@ package struct ClusterInfoFact: Fact {
     package var state: String
     /// Slots that have an owner in its view.
     package var slotsAssigned: Int
-    /// Slots whose owner is fine in its view.
+    /// Slots whose owner is healthy in its view.
     package var slotsOk: Int
-    /// Slots whose owner it suspects (fail?).
+    /// Slots whose owner is marked PFAIL (fail?).
     package var slotsPfail: Int
     /// Slots whose owner is marked fail.
     package var slotsFail: Int

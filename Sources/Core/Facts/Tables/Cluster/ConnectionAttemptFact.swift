@@ -1,6 +1,6 @@
-/// How far an attempt to reach and use a node gets.
+/// The results of attempts to connect to and use a node.
 ///
-/// Each row is one observation about one layer; all sources fill this table, see ConnectionAttemptSource.
+/// Each row is one observation about one layer, from any source.
 package struct ConnectionAttemptFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
@@ -22,7 +22,7 @@ package struct ConnectionAttemptFact: Fact {
     package var ageSeconds: Int?
     /// How often it was seen; NULL if not counted.
     package var count: Int?
-    /// Who reported it, in reply to what.
+    /// The node and command, or other source, that reported it.
     package var source: String
     /// Verbatim text.
     package var text: String?
@@ -52,11 +52,11 @@ package struct BrokenConnectionFact: Fact {
     package var count: Int?
     /// Highest layer that is known to work; NULL if none is.
     package var holds: ConnectionLayer?
-    /// The end whose machine has a firewall that drops these packets; NULL if none is known.
+    /// The end whose host has a firewall that drops these packets; NULL if none is known.
     package var filterNode: String?
     /// The firewall rule.
     package var filter: String?
-    /// Who reported it, in reply to what.
+    /// The node and command, or other source, that reported it.
     package var source: String
     /// Verbatim text.
     package var text: String?

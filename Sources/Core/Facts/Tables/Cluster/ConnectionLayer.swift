@@ -4,11 +4,11 @@ package enum ConnectionPurpose: String, Sendable, CaseIterable {
 
     private var meaning: String {
         switch self {
-        case .client: "to send it commands"
-        case .replication: "to copy its data, as its replica"
-        case .bus: "to exchange pings with it, as a member of the cluster"
-        case .redirect: "to reach it where the cluster sends clients"
-        case .watch: "to monitor it, as a Sentinel"
+        case .client: "to send commands"
+        case .replication: "to replicate from the target"
+        case .bus: "to exchange pings on the cluster bus"
+        case .redirect: "to follow a redirection"
+        case .watch: "Sentinel monitoring"
         }
     }
 
@@ -24,13 +24,13 @@ package enum ConnectionLayer: String, Sendable, CaseIterable, Comparable {
     private var meaning: String {
         switch self {
         case .name: "the host name resolves"
-        case .address: "the address is that node's"
+        case .address: "the address belongs to the node"
         case .packets: "packets arrive"
-        case .tls: "both agree on TLS"
-        case .server: "the server answers"
-        case .login: "it accepts user and password"
+        case .tls: "the TLS handshake succeeds"
+        case .server: "the server responds"
+        case .login: "authentication succeeds"
         case .permissions: "the user has permission"
-        case .step: "the protocol's own step is granted"
+        case .step: "the request is accepted"
         case .data: "data flows"
         }
     }

@@ -4,9 +4,9 @@
 package struct DisagreementFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
-    /// Address of the node that holds it.
+    /// Address of the node with the differing view.
     package var observer: String
-    /// Node id that it is about.
+    /// Node ID that it refers to.
     package var subjectID: String
     /// Number of the node view.
     package var nodeView: Int

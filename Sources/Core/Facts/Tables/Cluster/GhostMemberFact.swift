@@ -1,8 +1,8 @@
-/// A node id that no server has any more but some nodes still list.
+/// A stale node ID that some nodes still list, but no server uses.
 package struct GhostMemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
-    /// The id.
+    /// The ID.
     package var id: String
     /// Last address that the others give for it; NULL for none.
     package var address: String?
@@ -10,7 +10,7 @@ package struct GhostMemberFact: Fact {
     package var observers: Int
     /// Its flags in their views: fail, noaddr, handshake.
     package var flags: String
-    /// Id that answers at that address now.
+    /// ID that responds at that address now.
     package var newID: String?
     /// master or replica.
     package var role: String

@@ -3,13 +3,13 @@
 package struct MemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
-    /// Node id; outside a cluster the id of the process, or the address where none answered.
+    /// Node ID; outside a cluster the run ID, or the address if the server did not respond.
     package var id: String
     /// Its address.
     package var node: String
     /// master or replica, as self-reported or by consensus.
     package var role: String
-    /// Id of its master, for a replica.
+    /// ID of its master, for a replica.
     package var masterID: String?
     /// Address of its master, for a replica.
     package var master: String?
@@ -19,16 +19,16 @@ package struct MemberFact: Fact {
     package var slots: String
     /// Config epoch by consensus.
     package var configEpoch: Int64
-    /// How many other nodes that answered know it.
+    /// How many other nodes that responded know it.
     package var observers: Int
     /// How many of them mark it fail, or have lost its address.
     package var failVotes: Int
-    /// How many of them suspect it (fail?).
+    /// How many of them mark it PFAIL (fail?).
     package var pfailVotes: Int
     /// How many of them have no bus link to it.
     package var disconnectedVotes: Int
-    /// 1 if its process answered rcdoctor, even with an error; another id at its address does not count.
+    /// 1 if its process responded, even with an error; another ID at its address does not count.
     package var answered: Bool
-    /// 1 if nothing answers at its address but other nodes hear from it: it runs elsewhere.
+    /// 1 if nothing responds at its address but other nodes hear from it: it runs elsewhere.
     package var elsewhere: Bool?
 }

@@ -1,4 +1,4 @@
-/// Every known node: its address, whether it answered, and what it reports about itself.
+/// Every known node: its address, whether it responded, and what it reports about itself.
 package struct NodeFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
@@ -8,15 +8,15 @@ package struct NodeFact: Fact {
     package var host: String
     /// Client port.
     package var port: Int
-    /// Node id, 40 hex digits, as the node itself gives it, else as the others do; outside a cluster that of the process.
+    /// Node ID as reported by the node, or else by its peers; outside a cluster, the run ID.
     package var id: String?
-    /// answered; or why not: refused, timed_out (no TCP), unresponsive (TCP accepts, nothing answers), no_password,
+    /// answered; or why not: refused, timed_out (no TCP), unresponsive (TCP accepts, nothing responds), no_password,
     /// wrong_password, no_permission, protected, max_clients, busy, loading, not_cluster, tls, closed, not_redis,
     /// unsupported (a proxy, or Kvrocks), unresolvable, unreachable.
     package var state: String
     /// The verbatim server or system error.
     package var detail: String?
-    /// 1 if the operator named it, 0 if it was found through another node.
+    /// 1 if it was given as a target, 0 if it was found through another node.
     package var seed: Bool
     /// Time to connect, milliseconds.
     package var connectMilliseconds: Double?  // connect_ms
@@ -46,7 +46,7 @@ package struct NodeFact: Fact {
     package var uptimeSeconds: Int?
     /// Path of its config file, empty if it runs without one.
     package var configFile: String?
-    /// Cluster bus port that the others are told to use.
+    /// Announced cluster bus port.
     package var busPort: Int?
     /// Port on which its cluster bus listens; NULL if its settings could not be read.
     package var listeningBusPort: Int?
@@ -58,16 +58,16 @@ package struct NodeFact: Fact {
     package var nodeTimeoutMilliseconds: Int?  // node_timeout_ms
     /// ACL user of this scan (6.0+).
     package var user: String?
-    /// Id of its shard (7.2+).
+    /// ID of its shard (7.2+).
     package var shardID: String?
     /// Commands that it knows.
     package var commandCount: Int?
     /// The cloud service that manages it, if any: settings are changed there.
     package var service: String?
-    /// Why, if state is tls: tls_expired, tls_untrusted, tls_wrong_name, tls_distrusts (it refuses our certificate),
-    /// tls_only (the scan used no TLS), tls_off (it speaks plain text), or tls for any other reason.
+    /// Why, if state is tls: tls_expired, tls_untrusted, tls_wrong_name, tls_distrusts (it rejects the client
+    /// certificate), tls_only (the scan used no TLS), tls_off (the port does not use TLS), or tls for any other reason.
     package var tlsFailure: ConnectionResult?
-    /// 1 if rcdoctor reaches it through a tunnel, a proxy or NAT: what rcdoctor can't reach, its peers may.
+    /// 1 if rcdoctor reaches it through a tunnel, a proxy or NAT, so its peers may reach addresses that rcdoctor can't.
     package var forwarded: Bool?
     /// observed, predicted (from its files) or pasted: where the facts about it come from.
     package var origin: Origin?

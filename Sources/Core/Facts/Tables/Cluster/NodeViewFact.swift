@@ -4,7 +4,7 @@ package struct NodeViewFact: Fact {
 
     /// Number of the node view.
     package var nodeView: Int
-    /// Node id that it is about.
+    /// Node ID that it refers to.
     package var subjectID: String
     /// Address of that node.
     package var subject: String
@@ -14,7 +14,7 @@ package struct NodeViewFact: Fact {
     package var health: String
     /// 1 if the bus link is up.
     package var connected: Bool
-    /// Id of its master, for a replica.
+    /// ID of its master, for a replica.
     package var masterID: String?
     /// Config epoch.
     package var configEpoch: Int64

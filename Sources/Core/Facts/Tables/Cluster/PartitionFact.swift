@@ -1,4 +1,4 @@
-/// The partition that a node belongs to, based on who sees whom; no rows while all see one another.
+/// The network partition of each node; no rows while all nodes can reach each other.
 package struct PartitionFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 

@@ -1,15 +1,15 @@
-/// The machine that each member runs on, as far as is known.
+/// The host that each member runs on, as far as is known.
 package struct PlacementFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
     /// Address of the member.
     package var node: String
-    /// Name of the machine: its host name if it was examined locally or has a loopback address here, else the host of
-    /// its address; loopback if no machine was examined.
+    /// Name of the host: its host name if it was examined locally or has a loopback address here, else the host of its
+    /// address; loopback if no host was examined.
     package var machine: String
     /// 1 if it was examined locally; 0 if inferred from its address.
     package var certain: Bool
-    /// Availability zone that it announces (Valkey 8 on).
+    /// Availability zone that it announces (Valkey 8+).
     package var zone: String?
     /// master or replica.
     package var role: String

@@ -4,17 +4,17 @@ package struct ShardFact: Fact {
 
     /// Address of the master.
     package var master: String
-    /// Id of the master.
+    /// ID of the master.
     package var masterID: String
     /// Its slots, as ranges.
     package var slots: String
     /// How many slots it owns.
     package var slotCount: Int
-    /// Replicas that are members, dead ones included.
+    /// Replicas that are members, failed ones included.
     package var replicas: Int
-    /// Replicas that answered, or that no majority marks fail.
+    /// Replicas that responded, or that no majority marks fail.
     package var liveReplicas: Int
-    /// 1 if the master answered, or no majority marks it fail.
+    /// 1 if the master responded, or no majority marks it fail.
     package var masterAlive: Bool
     /// Number of its slot ranges.
     package var ranges: Int?

@@ -1,11 +1,11 @@
-/// A node whose view lacks an id that other views have.
+/// A node whose view lacks an ID that other views have.
 ///
-/// A node that knows nobody but itself has no row.
+/// A node that knows no other nodes has no row.
 package struct UnawareFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
-    /// Address of the node that does not list the id.
+    /// Address of the node that does not list the ID.
     package var observer: String
-    /// The node id.
+    /// The node ID.
     package var subjectID: String
 }

@@ -4,12 +4,12 @@ package struct UnknownMemberFact: Fact {
 
     /// Address of the node that lacks it.
     package var observer: String
-    /// Id of the member that it lacks.
+    /// ID of the member that it lacks.
     package var id: String
     /// Address of that member.
     package var node: String
     /// How many nodes know it.
     package var knownBy: Int
-    /// 1 if that member answers.
+    /// 1 if that member responds.
     package var answered: Bool
 }

@@ -1,4 +1,4 @@
-/// Anything a healthy server does not report, whatever the cause: a status that isn't ok, or ongoing errors.
+/// An abnormal status or ongoing error that a server reports, whatever the cause.
 package struct AnomalyFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -6,7 +6,7 @@ package struct AnomalyFact: Fact {
     package var node: String
     /// Field of INFO, or command.
     package var name: String
-    /// Who reported it, in reply to what.
+    /// The node and command, or other source, that reported it.
     package var source: String
     /// Verbatim text.
     package var text: String

@@ -2,7 +2,7 @@
 package struct CollectionFact: Fact {
     /// Address of the node.
     package var node: String
-    /// What was asked: connect, INFO, CONFIG GET, CLUSTER NODES and so on.
+    /// The query: connect, INFO, CONFIG GET, CLUSTER NODES and so on.
     package var collector: CollectorName
     /// ok, denied, unsupported, renamed, unreachable, timed_out or not_asked.
     package var status: CollectionStatus

@@ -2,7 +2,7 @@
 package struct FindingFact: Fact {
     /// Stable fingerprint.
     package var id: String
-    /// Rule id.
+    /// Rule ID.
     package var rule: String
     /// critical, error, warning or notice.
     package var severity: String
@@ -10,6 +10,6 @@ package struct FindingFact: Fact {
     package var message: String
     /// Addresses it is about, separated by spaces.
     package var nodes: String
-    /// Id of the finding that explains it.
+    /// ID of the finding that explains it.
     package var causedBy: String?
 }

@@ -1,12 +1,12 @@
-/// What can be done about a finding, as the scan reported it: a row for each step, or one without a step.
+/// The repair that the scan proposed for a finding: one row per step, or a single row if it has no steps.
 package struct FixFact: Fact {  // fix_step
-    /// Id of the finding.
+    /// ID of the finding.
     package var finding: String
     /// 1 if rcdoctor fix can do it.
     package var available: Bool
     /// safe, disruptive, destructive or manual.
     package var risk: String
-    /// What a person must do.
+    /// Manual steps for the operator.
     package var advice: String?
     /// Number of the step, from 1.
     package var step: Int?

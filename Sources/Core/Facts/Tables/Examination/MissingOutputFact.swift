@@ -1,4 +1,4 @@
-/// A command whose output would settle what pasted text leaves open.
+/// A command whose output would supply what the pasted text lacks.
 package struct MissingOutputFact: Fact {
     /// The command, for a shell.
     package var command: String

@@ -2,13 +2,13 @@
 package struct ProbeFact: Fact {
     static let filledBy: [CollectorName] = [.busProbe, .loginProbe, .addressProbe]
 
-    /// bus-port, replication-login, announced-address, replication-state (what a replica without a link does about it),
-    /// key-events (clients subscribe to keyspace notifications that are off),
-    /// same-server (whether new connections reach the same process; if not, detail is the role of the other one),
-    /// path (packet loss), pause (writes are paused), peer-client-port and peer-bus-port (from the machine of a node),
-    /// or replication-start (what would keep it from its master, based on the files of stopped servers).
+    /// bus-port, replication-login, announced-address, replication-state (the state of a disconnected replica),
+    /// key-events (clients subscribe to keyspace notifications that are off), same-server (whether new connections
+    /// reach the same process; if not, detail is the role of the other one), path (packet loss), pause (writes are
+    /// paused), peer-client-port and peer-bus-port (from the host of a node), or replication-start (what would prevent
+    /// replication, based on the files of stopped servers).
     package var kind: ProbeKind
-    /// For a login: the node whose password was tried.
+    /// For replication-login: the node whose password was tried.
     package var origin: String?
     /// Node that was tried.
     package var node: String
@@ -16,13 +16,13 @@ package struct ProbeFact: Fact {
     package var target: String
     /// 1 if it worked.
     package var ok: Bool
-    /// open, refused, timed_out, unreachable, unresolvable, or what the kind of probe adds.
+    /// open, refused, timed_out, unreachable, unresolvable, or a value specific to the probe.
     ///
-    /// For an address: same_node, other_node (then detail is the id that answers there), clone (another process with
-    /// the same id), or contradicted (a host name that the node itself does not announce; it is not looked up).
-    /// For a login: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error.
-    /// For a state: connect, connecting, handshake, sync or connected, as ROLE reports it.
-    /// For a path: clear, lossy, silent or large_lost. For a pause: write. For key events: off.
+    /// For an address: same_node, other_node (then detail is the ID that responds there), clone (another process with
+    /// the same ID), or contradicted (a host name that the node itself does not announce; it is not looked up). For
+    /// authentication: accepted, wrong_password, password_needed, no_password_wanted, no_permission, error. For a
+    /// state: connect, connecting, handshake, sync or connected, as ROLE reports it. For a path: clear, lossy, silent
+    /// or large_lost. For a pause: write. For key events: off.
     package var result: ProbeResult
     /// The verbatim server or system response.
     package var detail: String?

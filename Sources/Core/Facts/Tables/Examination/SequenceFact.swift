@@ -1,13 +1,13 @@
-/// Events of the timeline that mean something together, and that no later event has ended.
+/// A series of related timeline events that no later event has resolved.
 package struct SequenceFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog, .captureReplication]
 
-    /// sync-loop, empty-copy, tilt-loop, shared-id (Sentinels) or peers-unanswered (a Sentinel marks down each one that
-    /// it hears of).
+    /// sync-loop, empty-copy, tilt-loop, shared-id (Sentinels) or peers-unanswered (a Sentinel marks down every peer
+    /// that it discovers).
     package var kind: String
     /// The replica, or the Sentinel.
     package var node: String
-    /// Its master, the shared id, or the first of the other Sentinels.
+    /// Its master, the shared ID, or the first of the other Sentinels.
     package var peer: String?
     /// How many full syncs, TILTs or Sentinels.
     package var count: Int

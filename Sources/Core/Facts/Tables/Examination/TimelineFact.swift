@@ -1,21 +1,22 @@
-/// What logs and captures show to have happened, the oldest first.
+/// Events from logs and captures, oldest first.
 package struct TimelineFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog, .captureReplication]
 
     /// Address of the server.
     package var node: String
-    /// master, replica or sentinel: what it was then.
+    /// master, replica or sentinel: the role at that time.
     package var role: String
     /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed, saved,
     /// marked-down, marked-up, cluster-down, cluster-up, master-switched, sentinel-id, sentinel-found, tilt, new-id, or
     /// failed for any other warning.
     package var kind: String
-    /// Address or id of the other server.
+    /// Address or ID of the other server.
     package var peer: String?
     /// Why a link was lost: timeout, buffer, or dropped (by a replica that had acknowledged nothing); for failed, the kind
     /// of log_event.
     package var reason: String?
-    /// For a full sync from another history, the offset that the replica had; for its end, the keys loaded.
+    /// For a full sync with a different replication ID, the replica's previous offset; for a completed sync, the keys
+    /// loaded.
     package var amount: Int?
     /// Time, RFC 3339 as far as the source allows.
     package var at: String

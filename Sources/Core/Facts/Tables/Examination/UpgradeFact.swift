@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// The version that `rcdoctor upgrade --to` names: one row, and none in other examinations.
+/// The target version of `rcdoctor upgrade --to`: one row, and none in other scans.
 package struct UpgradeFact: Fact {
     /// redis or valkey.
     package var flavour: String

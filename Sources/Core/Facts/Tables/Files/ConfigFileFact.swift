@@ -6,7 +6,7 @@ package struct ConfigFileFact: Fact {
     package var node: String
     /// Path of the file that the server is started with; else what starts it, and its name there.
     package var file: String
-    /// Folder of that file, assumed to be the server's working directory.
+    /// Directory of that file, assumed to be the server's working directory.
     package var folder: String
     /// cluster-announce-ip, else the first address of bind that is neither loopback nor a wildcard, else 127.0.0.1.
     package var host: String?
@@ -20,7 +20,7 @@ package struct ConfigFileFact: Fact {
     package var nodesFile: String?
     /// 1 if it configures renamed commands for a Sentinel.
     package var renamesForSentinel: Bool?
-    /// Where nodes.conf and the data files are: dir, or the folder.
+    /// Where nodes.conf and the data files are: dir, or the directory.
     package var dataFolder: String?
     /// 1 if the file could be read.
     package var readable: Bool
@@ -30,18 +30,18 @@ package struct ConfigFileFact: Fact {
     package var problem: String?
     /// Seconds since it, or a file that it includes, was written.
     package var ageSeconds: Int?
-    /// What starts the servers that belong together: a compose file, a script, or a folder.
+    /// What starts this group of servers: a compose file, a script, or a directory.
     ///
     /// Servers of different deployments are never compared.
     package var deployment: String?
     /// 1 if the server runs in a container, whose paths are its own.
     package var inContainer: Bool?
-    /// 1 if the file belongs to this machine, so that the paths and programs here count for it.
+    /// 1 if the file belongs to this host, so that the paths and binaries here apply to it.
     package var isLocal: Bool?
-    /// 1 if data_folder rests on the assumption that the server is started in the folder of its file, or on a
+    /// 1 if data_folder relies on the assumption that the server is started in the directory of its file, or on a
     /// default of its image.
     package var folderAssumed: Bool?
-    /// 1 if something that was not understood may make it a replica when it starts.
+    /// 1 if unrecognized startup logic may make it a replica.
     package var roleUnknown: Bool?
     /// The server that will read it, as an image or --server names it.
     package var program: String?

@@ -1,4 +1,4 @@
-/// What is wrong in config files, line by line.
+/// Errors in config files, by line.
 package struct ConfigProblemFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 

@@ -29,9 +29,9 @@ package struct ContainerFact: Fact {
     package var announces: String?
     /// 1 if it saves data: an AOF, or save points that its settings name.
     package var persists: Bool?
-    /// Its data folder, inside the container.
+    /// Its data directory, inside the container.
     package var dataPath: String?
-    /// 1 if that folder is on a volume that outlives the container or pod.
+    /// 1 if that directory is on a volume that outlives the container or pod.
     package var dataKept: Bool?
     /// Its nodes.conf, inside the container; NULL without cluster mode.
     package var nodesPath: String?
@@ -49,7 +49,7 @@ package struct ContainerFact: Fact {
     package var replicated: Bool?
     /// A variable of Bitnami's image that is set, while the image is the official one and nothing reads it.
     package var ignoredVariable: String?
-    /// 1 if the server is the container's main process, so that the container ends when that process exits.
+    /// 1 if the server is the container's main process, so that the container stops when that process exits.
     package var isMainProcess: Bool?
     /// A host port or a static address of this service that another service of the compose file has too.
     package var conflict: String?

@@ -4,8 +4,8 @@ package struct DataFileFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, in its folder or
-    /// where its config file points.
+    /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, in its directory
+    /// or where its config file points.
     package var kind: String
     /// Path of the file.
     package var path: String
@@ -25,7 +25,7 @@ package struct DataFileFact: Fact {
     package var problem: String?
     /// Seconds since an RDB was created, by its header; copying the file does not change that.
     package var createdSeconds: Int?
-    /// Replication id in the header of an RDB.
+    /// Replication ID in the header of an RDB.
     package var replid: String?
     /// Replication offset in the header of an RDB, bytes.
     package var offset: Int?

@@ -12,11 +12,11 @@ package struct LogEntryFact: Fact {
     package var seconds: Int
     /// How long ago, or how long before the end of a log that was pasted.
     package var ageSeconds: Int?
-    /// master, replica or sentinel: what the node was then.
+    /// master, replica or sentinel: the role at that time.
     package var role: String
     /// See timeline.
     package var kind: String
-    /// Address or id of the other server.
+    /// Address or ID of the other server.
     package var peer: String?
     /// See timeline.
     package var reason: String?

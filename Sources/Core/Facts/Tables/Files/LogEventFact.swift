@@ -24,7 +24,7 @@ package struct LogEventFact: Fact {
     package var recentCount: Int?
     /// 1 if the last one came after the last start of the server that the log shows, NULL if it shows none.
     package var sinceStart: Bool?
-    /// Node id that the last one mentions.
+    /// Node ID that the last one mentions.
     package var subjectID: String?
     /// The last one, truncated to 200 characters, secrets and key names removed.
     package var text: String

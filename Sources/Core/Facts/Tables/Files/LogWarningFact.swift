@@ -1,4 +1,4 @@
-/// Lines of a log that are not known to be harmless: one row for all that differ only in numbers, ids and quoted text.
+/// Lines of a log that are not known to be harmless: one row for all that differ only in numbers, IDs and quoted text.
 package struct LogWarningFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog]
 
@@ -10,7 +10,7 @@ package struct LogWarningFact: Fact {
     package var kind: String
     /// What the server failed at, such as sync or start; NULL if the wording is not known.
     package var topic: String?
-    /// The message with # for each number and id.
+    /// The message with # for each number and ID.
     package var form: String
     /// Occurrences.
     package var count: Int
@@ -20,7 +20,7 @@ package struct LogWarningFact: Fact {
     package var lastAt: String?
     /// How long ago the last was, or how long before the end of a log that was pasted.
     package var ageSeconds: Int?
-    /// 1 if a later line shows that it has ended, or if it lies far before the end of the log.
+    /// 1 if a later line shows that it was resolved, or if it occurred long before the end of the log.
     package var isOver: Bool
     /// The last one, truncated to 200 characters, secrets and key names removed.
     package var text: String

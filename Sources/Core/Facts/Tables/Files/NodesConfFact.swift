@@ -16,7 +16,7 @@ package struct NodesConfFact: Fact {
     package var problem: String?
     /// How many things are wrong with it.
     package var problems: Int?
-    /// Node id of the node that wrote it.
+    /// Node ID of the node that wrote it.
     package var myID: String?
     /// Slots of that node, as ranges.
     package var slots: String?

@@ -6,7 +6,7 @@ package struct NodesConfMemberFact: Fact {
     package var node: String
     /// Path of the file.
     package var file: String
-    /// Node id.
+    /// Node ID.
     package var id: String
     /// Address in the file, host:port.
     package var address: String?
@@ -14,7 +14,7 @@ package struct NodesConfMemberFact: Fact {
     package var isSelf: Bool
     /// master or replica.
     package var role: String
-    /// Id of its master, for a replica.
+    /// ID of its master, for a replica.
     package var masterID: String?
     /// Flags as written.
     package var flags: String
@@ -24,6 +24,6 @@ package struct NodesConfMemberFact: Fact {
     package var slotCount: Int
     /// Config epoch.
     package var configEpoch: Int?
-    /// Shard id (7.2+).
+    /// Shard ID (7.2+).
     package var shardID: String?
 }

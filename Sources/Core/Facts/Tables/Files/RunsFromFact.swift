@@ -11,6 +11,6 @@ package struct RunsFromFact: Fact {
     package var origin: String?
     /// 1 if that file was read.
     package var read: Bool
-    /// Why not.
+    /// Why the file was not read.
     package var reason: String?
 }

@@ -1,4 +1,4 @@
-/// Each master that the config file of a Sentinel monitors, where that Sentinel was not asked.
+/// Each master that the config file of a Sentinel monitors, where that Sentinel was not queried.
 package struct SentinelMonitorFact: Fact {
     /// Address that the Sentinel would have.
     package var node: String
@@ -16,11 +16,11 @@ package struct SentinelMonitorFact: Fact {
     package var sentinels: Int
     /// 1 if a compose file or manifest starts the master and its Sentinels, so that there are no others.
     package var allKnown: Bool
-    /// accepted, no_password or wrong_password: what its login at the master would give.
+    /// accepted, no_password or wrong_password: the predicted result of authenticating to the master.
     package var login: String?
     /// 1 if it looks for the master at a loopback address, in a container in which no such server runs.
     package var looksAtItself: Bool
-    /// 1 if its config file is a mount of its own, which can't be replaced by a new file.
+    /// 1 if its config file is mounted as a single file, which can't be replaced.
     package var fileMountedAlone: Bool?
     /// File:line that publishes its port, if the master is a container that announces no other address.
     package var publishedAt: String?

@@ -1,5 +1,5 @@
-/// Who holds the most connections to a server that accepts no more, according to the kernel: CLIENT LIST is unavailable
-/// then.
+/// The client with the most connections to a server at its limit, according to the kernel, because CLIENT LIST is
+/// unavailable.
 package struct ConnectionHolderFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -7,7 +7,7 @@ package struct ConnectionHolderFact: Fact {
     package var node: String
     /// Host from which most connections come.
     package var clientHost: String  // client_host
-    /// Name of the program that holds them; NULL if it runs on another machine or is not visible.
+    /// Name of the process that holds them; NULL if it runs on another host or is not visible.
     package var program: String?
     /// How many connections it holds.
     package var connections: Int

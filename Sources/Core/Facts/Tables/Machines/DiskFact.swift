@@ -4,7 +4,7 @@ package struct DiskFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// Data folder.
+    /// Data directory.
     package var path: String
     /// Size of the file system.
     package var totalBytes: Int?
@@ -20,12 +20,12 @@ package struct DiskFact: Fact {
     package var readOnly: Bool?
     /// Mount point on the data path that is listed in /etc/fstab but not mounted.
     package var unmounted: String?
-    /// 1 if the server's user may write in that folder.
+    /// 1 if the server's user may write in that directory.
     package var writable: Bool?
     /// Path of the largest file there, where less than a tenth is free.
     package var largestFile: String?
     /// Its size.
     package var largestBytes: Int?
-    /// Program that holds it open although it was deleted, so its space is not freed; NULL if it is still there.
+    /// Process that holds it open although it was deleted, so its space is not freed; NULL if it is still there.
     package var largestHolder: String?
 }

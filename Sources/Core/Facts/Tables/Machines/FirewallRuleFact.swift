@@ -1,8 +1,8 @@
-/// A rule of a machine's firewall that drops or rejects packets; one row for each range of ports that it matches.
+/// A rule of a host's firewall that drops or rejects packets; one row for each range of ports that it matches.
 package struct FirewallRuleFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
     /// Chain that contains it.
     package var chain: String

@@ -1,4 +1,4 @@
-/// A machine that was examined locally.
+/// A host that was examined locally.
 package struct HostFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -8,7 +8,7 @@ package struct HostFact: Fact {
     package var nodes: Int
     /// Kernel release.
     package var kernel: String?
-    /// Processors that are online.
+    /// CPUs that are online.
     package var cpus: Int?
     /// Memory.
     package var memoryBytes: Int?
@@ -30,7 +30,7 @@ package struct HostFact: Fact {
     package var clocksources: String?
     /// Processes OOM-killed by the kernel since boot.
     package var oomKills: Int?
-    /// docker, podman, kubernetes, lxc …; NULL on a plain machine.
+    /// docker, podman, kubernetes, lxc …; NULL outside a container.
     package var container: String?
     /// Connections that its firewall keeps track of.
     package var trackedConnections: Int?
@@ -38,8 +38,8 @@ package struct HostFact: Fact {
     package var trackedConnectionsMax: Int?
     /// Ports for outgoing connections.
     package var localPorts: Int?
-    /// Seconds since the machine started.
+    /// Seconds since the host started.
     package var uptimeSeconds: Int?
-    /// Its addresses, separated by spaces; only for other machines.
+    /// Its addresses, separated by spaces; only for other hosts.
     package var addresses: String?
 }

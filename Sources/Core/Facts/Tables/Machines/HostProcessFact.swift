@@ -1,14 +1,14 @@
-/// The process of a node that runs on an examined machine.
+/// The process of a node that runs on an examined host.
 package struct HostProcessFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
     /// Address of the node.
     package var node: String
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
-    /// Process id.
+    /// Process ID.
     package var pid: Int
-    /// Path of the program.
+    /// Path of the executable.
     package var executable: String?
     /// User that it runs as.
     package var user: String?

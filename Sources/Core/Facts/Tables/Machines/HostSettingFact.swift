@@ -1,4 +1,4 @@
-/// A setting or state of a node's machine that is normally the same on all machines of a cluster.
+/// A setting or state of a node's host that is normally the same on all hosts of a cluster.
 package struct HostSettingFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -6,6 +6,6 @@ package struct HostSettingFact: Fact {
     package var node: String
     /// nat, route, netmask, sysctl, resolver, unit-limit, start-error, cpu-hog, io-limit, memory-high or disk-wait.
     package var kind: String
-    /// The setting, as the machine shows it.
+    /// The setting, as the host shows it.
     package var text: String
 }

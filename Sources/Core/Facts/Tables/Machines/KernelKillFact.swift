@@ -2,15 +2,15 @@
 package struct KernelKillFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
-    /// Process id.
+    /// Process ID.
     package var pid: Int
-    /// Name of the program.
+    /// Name of the process.
     package var program: String
     /// Address of the killed node; NULL for another process, or if unknown.
     package var node: String?
-    /// How long ago, if the line says.
+    /// How long ago, if the line has a timestamp.
     package var ageSeconds: Int?
     /// Source of the line: dmesg or a file.
     package var source: String

@@ -1,16 +1,16 @@
-/// A TCP port on which something listens on an examined machine.
+/// A TCP port on which something listens on an examined host.
 package struct ListenerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
     /// Address that it is bound to; 0.0.0.0 or :: for all.
     package var address: String
     /// Port.
     package var port: Int
-    /// Process id; NULL if not visible.
+    /// Process ID; NULL if not visible.
     package var pid: Int?
-    /// Name of the program.
+    /// Name of the process.
     package var program: String?
     /// Address of the node whose process it is; NULL for other processes.
     package var node: String?

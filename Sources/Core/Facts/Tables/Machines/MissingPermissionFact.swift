@@ -6,7 +6,7 @@ package struct MissingPermissionFact: Fact {
     package var node: String
     /// User that the server runs as.
     package var user: String
-    /// Path of the file or folder.
+    /// Path of the file or directory.
     package var path: String
     /// read or write.
     package var permission: String

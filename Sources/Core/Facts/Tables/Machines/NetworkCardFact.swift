@@ -1,4 +1,4 @@
-/// The network interface with the address of a node, on its machine.
+/// The network interface with the address of a node, on its host.
 package struct NetworkCardFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
@@ -14,7 +14,7 @@ package struct NetworkCardFact: Fact {
     package var queue: String?
     /// Packets with errors since it came up.
     package var errors: Int?
-    /// Packets that the machine retransmitted while probing the other nodes' ports.
+    /// Packets that the host retransmitted while probing the other nodes' ports.
     package var resent: Int?
     /// How often it has lost its link since it was created.
     package var linkLosses: Int?

@@ -1,8 +1,8 @@
-/// The network path from one node's machine to another node, according to its kernel.
+/// The network path from one node's host to another node, according to its kernel.
 package struct NetworkPathFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
-    /// Address of the node whose machine was asked.
+    /// Address of the node whose host was queried.
     package var node: String
     /// Address of the other node.
     package var peer: String
@@ -10,7 +10,7 @@ package struct NetworkPathFact: Fact {
     package var device: String?
     /// Interface with the node's own address.
     package var home: String?
-    /// Router that they are sent to; NULL if they go directly to the other machine.
+    /// Router that they are sent to; NULL if they go directly to the other host.
     package var gateway: String?
     /// 1 if both addresses are in one network, so that no router is needed.
     package var near: Bool?

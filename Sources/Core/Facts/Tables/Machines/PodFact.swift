@@ -8,7 +8,7 @@ package struct PodFact: Fact {
     package var pod: String
     /// Its namespace or Compose project; empty for a container without a project.
     package var namespace: String
-    /// Machine that it runs on.
+    /// Host that it runs on.
     package var machine: String?
     /// Container with the server.
     package var container: String
@@ -44,11 +44,11 @@ package struct PodFact: Fact {
     package var probeKills: Int?
     /// Name of its StatefulSet, Deployment or compose service.
     package var workload: String?
-    /// Pods that the workload wants.
+    /// Desired number of pods in the workload.
     package var wantedPods: Int?
     /// Pods of the workload that are ready.
     package var readyPods: Int?
-    /// Pods beyond the wanted number that have left their volume claims.
+    /// Volume claims left by pods beyond the desired number.
     package var spareClaims: Int?
     /// Names of the settings in the server's arguments, separated by spaces; NULL if a script starts it.
     package var arguments: String?

@@ -1,22 +1,22 @@
-/// A node that is not running, on a machine that could be examined.
+/// A node that is not running, on a host that could be examined.
 package struct StoppedServerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
     /// Address of the node.
     package var node: String
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
     /// Config file that it was started with, from --server-config, the last scan that saw it alive, or a search.
     package var configFile: String?
     /// Its log.
     package var logFile: String?
-    /// Folder of its data.
+    /// Directory of its data.
     package var folder: String?
-    /// Folder in which it is started; NULL if unknown, or if the config file is only a guess.
+    /// Directory in which it is started; NULL if unknown, or if the config file is only a guess.
     package var startFolder: String?
     /// User that it ran as, or that its unit names.
     package var user: String?
-    /// Its program, from the last scan that saw it alive or its unit.
+    /// Its executable, from the last scan that saw it alive or its unit.
     package var program: String?
     /// The version that it last ran, according to its log.
     package var version: String?
@@ -24,7 +24,7 @@ package struct StoppedServerFact: Fact {
     package var daemonize: Bool?
     /// 1 if AOF is enabled (appendonly), so that it restarts with all its data.
     package var appendonly: Bool?
-    /// Its last process id.
+    /// Its last process ID.
     package var pid: Int?
     /// Seconds since it last wrote to its log.
     package var silentSeconds: Int?
@@ -32,7 +32,7 @@ package struct StoppedServerFact: Fact {
     package var unit: String?
     /// active, inactive, failed and so on.
     package var unitState: String?
-    /// Why the unit ended: success, exit-code, signal, oom-kill, timeout and so on.
+    /// Why the unit stopped: success, exit-code, signal, oom-kill, timeout and so on.
     package var unitResult: String?
     /// enabled: starts at boot; disabled, masked and so on.
     package var unitEnabled: String?
@@ -42,9 +42,9 @@ package struct StoppedServerFact: Fact {
     package var dropIn: String?
     /// Which of its two ports is in use by another process.
     package var takenPort: Int?
-    /// Name of the program using it.
+    /// Name of the process using it.
     package var takenBy: String?
-    /// Its process id.
+    /// Its process ID.
     package var takenPID: Int?
     /// Remote address of that process's connection on the port; NULL if it is listening.
     package var takenFor: String?
@@ -52,6 +52,6 @@ package struct StoppedServerFact: Fact {
     package var unsavedSettings: String?
     /// 1 if its config file gives the default user a password, or names an aclfile.
     package var hasPassword: Bool?
-    /// 1 if its config file or its nodes.conf no longer exists, or if that nodes.conf has another node id now.
+    /// 1 if its config file or its nodes.conf no longer exists, or if that nodes.conf has another node ID now.
     package var filesMissing: Bool?
 }

@@ -2,13 +2,13 @@
 package struct SupervisorFact: Fact {
     static let filledBy: [CollectorName] = [.tools]
 
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
     /// Path of the unit.
     package var source: String
     /// Path of the config file in its ExecStart.
     package var config: String
-    /// Program in its ExecStart.
+    /// Executable in its ExecStart.
     package var program: String?
     /// Its Type; simple if it names none.
     package var type: String

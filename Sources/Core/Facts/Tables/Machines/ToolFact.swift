@@ -1,8 +1,8 @@
-/// A cluster administration tool, as found on an examined machine.
+/// A cluster administration tool, as found on an examined host.
 package struct ToolFact: Fact {
     static let filledBy: [CollectorName] = [.tools]
 
-    /// Host name of the machine.
+    /// Name of the host.
     package var machine: String
     /// redis-server, redis-cli, valkey-server, valkey-cli, redis-trib.rb, ruby, gem redis, ruby openssl, ruby zlib;
     /// apt-get, dnf, yum, apk, pacman or zypper only if installed.
@@ -15,6 +15,6 @@ package struct ToolFact: Fact {
     package var versionNum: Int?
     /// 1 if it ran, 0 if it failed, NULL if it was not tried.
     package var works: Bool?
-    /// Why not.
+    /// Why it failed or was not run.
     package var detail: String?
 }

@@ -1,10 +1,10 @@
-/// A copy of a shard's data, in the memory of a node or in the files of a stopped one, compared with its master's.
+/// The dataset of a node, in memory or in the files of a stopped node, compared with its master's.
 package struct CopyFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
     package var node: String
-    /// Address of the master whose data replaces this copy at the next full sync; NULL for that master itself.
+    /// Address of the master whose data replaces this dataset at the next full sync; NULL for that master itself.
     package var master: String?
     /// memory, rdb, aof, none (a stopped node without data), or unknown (it can't be examined).
     package var place: String
@@ -12,7 +12,7 @@ package struct CopyFact: Fact {
     package var keys: Int?
     /// Size of the data in memory, or of the files.
     package var bytes: Int?
-    /// Replication id; NULL for an AOF, which has none.
+    /// Replication ID; NULL for an AOF, which has none.
     package var replid: String?
     /// Replication offset, bytes.
     package var offset: Int?
@@ -20,11 +20,11 @@ package struct CopyFact: Fact {
     package var loaded: String?
     /// Seconds since the data last changed, at the least; NULL if unknown, or if it may change at any time.
     package var ageSeconds: Int?
-    /// Whether its master, or the master of another shard, holds all that it holds: contained, presumed, unknown or
+    /// Whether its master, or the master of another shard, has all of this data: contained, presumed, unknown or
     /// lacking.
     package var inMaster: String?
-    /// Whether it holds all that its master holds, in the same words.
+    /// Whether it has all of its master's data; same values as in_master.
     package var holdsMaster: String?
-    /// 1 if its master has run FLUSHALL or FLUSHDB, and lacks most of its lasting keys in some database.
+    /// 1 if its master has run FLUSHALL or FLUSHDB, and lacks most of its long-lived keys in some database.
     package var masterFlushed: Bool?
 }

@@ -4,7 +4,8 @@ package struct ReplicaLinkFact: Fact {
 
     /// Address of the replica.
     package var node: String
-    /// Address of the master it follows; the node's address as used elsewhere when that master is a known member.
+    /// Address of the master it replicates from; the node's address as used elsewhere when that master is a known
+    /// member.
     package var master: String
     /// up or down (master_link_status); NULL for a server that is known only from its files.
     package var status: String?
@@ -18,7 +19,7 @@ package struct ReplicaLinkFact: Fact {
     package var syncing: Bool
     /// Replication offset of the replica, bytes.
     package var offset: Int?
-    /// 1 if the master lists this replica in its INFO, 0 if not, NULL if the master could not be asked.
+    /// 1 if the master lists this replica in its INFO, 0 if not, NULL if the master could not be queried.
     package var attached: Bool?
     /// The state the master gives for it: wait_bgsave, send_bulk, online.
     package var attachedState: String?

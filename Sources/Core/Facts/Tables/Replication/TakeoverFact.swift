@@ -1,4 +1,4 @@
-/// What would prevent each replica from taking over from its master now.
+/// What would currently prevent each replica from being promoted.
 package struct TakeoverFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
@@ -9,7 +9,7 @@ package struct TakeoverFact: Fact {
     /// 1 if nothing prevents it.
     package var eligible: Bool
     /// The first obstacle: not-answering, failed-in-view, failover-disabled, syncing, no-data, too-old, no-majority,
-    /// no-election (its master has been gone for longer than an election takes).
+    /// no-election (its master has been down for longer than an election takes).
     package var obstacle: String?
     /// Seconds since it last heard from its master; 0 while the link is up.
     package var dataAgeSeconds: Int?

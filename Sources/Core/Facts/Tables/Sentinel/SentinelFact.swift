@@ -4,7 +4,7 @@ package struct SentinelFact: Fact {
 
     /// Address of the Sentinel.
     package var node: String
-    /// Id by which the other Sentinels know it.
+    /// ID by which the other Sentinels know it.
     package var id: String?
     /// How many masters it monitors.
     package var masters: Int

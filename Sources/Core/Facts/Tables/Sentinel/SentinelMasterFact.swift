@@ -6,7 +6,7 @@ package struct SentinelMasterFact: Fact {
     package var node: String
     /// Name under which it monitors the master.
     package var name: String
-    /// Address of the master, as other tables call it.
+    /// Address of the master, as used in other tables.
     package var master: String
     /// Host as the Sentinel has it.
     package var host: String
@@ -14,9 +14,9 @@ package struct SentinelMasterFact: Fact {
     package var port: Int
     /// All flags, for example `master,s_down`.
     package var flags: String
-    /// 1 if this Sentinel thinks that it is down.
+    /// 1 if this Sentinel reports that it is down.
     package var down: Bool
-    /// 1 if enough Sentinels think so.
+    /// 1 if a quorum of Sentinels agrees that it is down.
     package var agreedDown: Bool
     /// master or slave, as the server last reported.
     package var roleReported: String?
@@ -28,7 +28,7 @@ package struct SentinelMasterFact: Fact {
     package var replicas: Int
     /// 1 if a failover could be agreed upon now.
     package var hasQuorum: Bool?
-    /// The answer to SENTINEL CKQUORUM.
+    /// The reply to SENTINEL CKQUORUM.
     package var quorumWord: String?
     /// Milliseconds without a reply before it is considered down.
     package var downAfterMilliseconds: Int?  // down_after_ms
@@ -44,10 +44,10 @@ package struct SentinelMasterFact: Fact {
     package var replyAgeMilliseconds: Int?  // reply_age_ms
     /// Time since the last valid reply, milliseconds: if reply_age_ms is lower, the server is rejecting this Sentinel.
     package var okReplyAgeMilliseconds: Int?  // ok_reply_age_ms
-    /// For how long this Sentinel has thought that it is down, milliseconds; NULL while it does not.
+    /// How long this Sentinel has marked it down, milliseconds; NULL if it is up.
     package var downMilliseconds: Int?  // down_ms
-    /// Program that is called for events.
+    /// Script that is called for events.
     package var notificationScript: String?
-    /// Program that is called for a new master.
+    /// Script that is called for a new master.
     package var reconfigurationScript: String?
 }

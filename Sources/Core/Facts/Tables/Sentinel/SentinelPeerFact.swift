@@ -6,11 +6,11 @@ package struct SentinelPeerFact: Fact {
     package var node: String
     /// Name under which both monitor the master.
     package var name: String
-    /// Address of the other one, as other tables call it.
+    /// Address of the other one, as used in other tables.
     package var peer: String
-    /// Its id.
+    /// Its ID.
     package var peerID: String?
-    /// 1 if this Sentinel thinks that the other one is down.
+    /// 1 if this Sentinel reports that the other one is down.
     package var down: Bool
     /// Time since its last hello, milliseconds.
     package var helloAgeMilliseconds: Int?  // hello_age_ms

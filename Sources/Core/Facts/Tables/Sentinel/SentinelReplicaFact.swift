@@ -6,11 +6,11 @@ package struct SentinelReplicaFact: Fact {
     package var node: String
     /// Name under which it monitors the master.
     package var name: String
-    /// Address of the replica, as other tables call it.
+    /// Address of the replica, as used in other tables.
     package var replica: String
-    /// Address of the master that the replica follows, as self-reported.
+    /// Address of the master that the replica replicates from, as self-reported.
     package var master: String?
-    /// 1 if this Sentinel thinks that the replica is down.
+    /// 1 if this Sentinel reports that the replica is down.
     package var down: Bool
     /// ok or err: the replica's link to its master.
     package var linkStatus: String?
@@ -18,7 +18,7 @@ package struct SentinelReplicaFact: Fact {
     package var priority: Int?
     /// Replication offset, bytes.
     package var offset: Int?
-    /// 1 if it has answered this Sentinel at least once since the Sentinel started.
+    /// 1 if it has replied to this Sentinel at least once since the Sentinel started.
     package var heard: Bool?
     /// For how long the replica has had no link to its master, milliseconds: a stale replica is not promoted.
     package var linkDownMilliseconds: Int?  // link_down_ms

@@ -1,4 +1,4 @@
-/// An entry of ACL LOG: something that was refused.
+/// An entry of ACL LOG: a denied command or a failed authentication.
 package struct ACLLogFact: Fact {
     static let filledBy: [CollectorName] = [.aclLog]
 

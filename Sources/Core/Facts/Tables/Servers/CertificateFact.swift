@@ -6,7 +6,7 @@ package struct CertificateFact: Fact {
     package var node: String
     /// Expiry time, RFC 3339 in UTC.
     package var validUntil: String
-    /// Whole days until then when the scan was made; negative once it has expired.
+    /// Days until expiry at the time of the scan; negative once it has expired.
     package var daysLeft: Int
     /// 0 if its extended key usage lacks clientAuth, so that other nodes reject it as a client certificate.
     package var clientAuth: Bool?

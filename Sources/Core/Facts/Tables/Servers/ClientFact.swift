@@ -12,7 +12,7 @@ package struct ClientFact: Fact {
     package var port: Int?
     /// Name that the client gave itself; only with --include-user-data.
     package var name: UserText?
-    /// First digits of its id, for a connection of a Sentinel; each has two, for commands and for messages.
+    /// First digits of its ID, for a connection of a Sentinel; each has two, for commands and for messages.
     package var sentinel: String?
     /// ACL user (6.0+).
     package var user: String?

@@ -1,12 +1,12 @@
-/// The clock of a node (TIME) compared with that of the machine that the scan ran on.
+/// The clock of a node (TIME) compared with that of the host that the scan ran on.
 package struct ClockFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// Address of the node.
     package var node: String
-    /// Unix time of the node when it answered.
+    /// Unix time of the node when it responded.
     package var unixSeconds: Int
-    /// How far it is ahead of this machine's clock, milliseconds; negative if behind.
+    /// How far it is ahead of this host's clock, milliseconds; negative if behind.
     package var skewMilliseconds: Int  // skew_ms
     /// Margin of error of the skew, due to the reply's transit time.
     package var uncertaintyMilliseconds: Int  // uncertainty_ms

@@ -14,7 +14,7 @@ package struct ConsumerGroupFact: Fact {
     package var lag: Int?
     /// Entries that were trimmed before the group read them, at least (7.0+).
     package var missed: Int?
-    /// 1 if the last entry that it has read is gone from the stream, with all before it.
+    /// 1 if the last entry that it has read and all earlier entries were removed from the stream.
     package var beforeStart: Bool?
     /// Entries that were delivered and not acknowledged.
     package var pending: Int
@@ -26,6 +26,7 @@ package struct ConsumerGroupFact: Fact {
     package var pendingSeconds: Int?
     /// Highest number of deliveries among them.
     package var deliveries: Int?
-    /// The last id that it has delivered, as Unix time; the server makes ids from its clock, unless the writer chooses them.
+    /// The last ID that it has delivered, as Unix time; the server makes IDs from its clock, unless the writer chooses
+    /// them.
     package var positionSeconds: Int?
 }

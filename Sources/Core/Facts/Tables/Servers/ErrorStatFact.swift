@@ -1,4 +1,4 @@
-/// How often a node answered with an error, by its first word (6.2+).
+/// How often a node responded with an error, by its first word (6.2+).
 package struct ErrorStatFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 

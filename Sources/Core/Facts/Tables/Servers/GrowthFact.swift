@@ -18,8 +18,8 @@ package struct GrowthFact: Fact {
     package var secondsLeft: Int?
     /// For how long it was observed, seconds.
     package var seconds: Int
-    /// Of a buffer: the host of its client.
+    /// For a buffer: the host of its client.
     package var clientHost: String?
-    /// Of a buffer: the kind of its client, as in `client`.
+    /// For a buffer: the kind of its client, as in `client`.
     package var clientKind: String?
 }

@@ -8,6 +8,6 @@ package struct InfoFact: Fact {
     package var section: String
     /// Field name.
     package var field: String
-    /// Value, untouched.
+    /// Verbatim value.
     package var value: String
 }

@@ -6,7 +6,7 @@ package struct KeyGroupFact: Fact {
 
     /// Address of the node.
     package var node: String
-    /// The program that is known to name its keys like this.
+    /// The application or library that is known to use this prefix.
     package var writer: String?
     /// Sampled keys of the group.
     package var keys: Int

@@ -1,6 +1,6 @@
-/// Where a node's time, memory, bytes and connections went during a measurement, and who is behind each share.
+/// A breakdown of a node's time, memory, traffic and connections during a measurement, with the responsible clients.
 ///
-/// Only `rcdoctor why` measures. Its own commands and connections are left out.
+/// Only `rcdoctor why` measures. Its own commands and connections are excluded.
 package struct LoadShareFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -24,7 +24,7 @@ package struct LoadShareFact: Fact {
     package var count: Int?
     /// The longest of these calls in the slow log, milliseconds.
     package var longestMilliseconds: Int?  // longest_ms
-    /// Host of the client behind most of it; NULL if nothing tells it from the others.
+    /// Host of the client responsible for most of it; NULL if it can't be identified.
     package var clientHost: String?
     /// Its pod or container.
     package var pod: String?

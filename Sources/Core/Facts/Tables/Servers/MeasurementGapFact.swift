@@ -1,4 +1,4 @@
-/// What a measurement of the load could not see, and why.
+/// Data missing from a load measurement, with the reason.
 package struct MeasurementGapFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 

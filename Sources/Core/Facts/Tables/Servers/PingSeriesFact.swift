@@ -1,6 +1,6 @@
-/// How promptly a node answered a series of PINGs; only `rcdoctor why` sends one.
+/// The latency of a series of PINGs, which only `rcdoctor why` sends.
 ///
-/// Time in which rcdoctor itself did not run is left out.
+/// Time during which rcdoctor itself was paused is excluded.
 package struct PingSeriesFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 

@@ -1,5 +1,6 @@
-/// A list, or a consumer group of a stream, during a measurement of `why`; of the ten longest lists and streams in a
-/// sample on each master.
+/// A list or a stream's consumer group, as measured by `why`.
+///
+/// Covers the ten longest lists and streams sampled on each master.
 package struct QueueFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
@@ -16,7 +17,7 @@ package struct QueueFact: Fact {
     /// Increase during it; for a stream the entries added, even if others were trimmed (7.0+).
     package var growth: Int
     /// 1 if entries left the list, or the group read or acknowledged any; 0 if entries waited and none was taken; NULL
-    /// where that can't be told.
+    /// if unknown.
     package var consumed: Bool?
     /// Length of the measurement, seconds.
     package var seconds: Int

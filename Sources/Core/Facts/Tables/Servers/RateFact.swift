@@ -12,7 +12,7 @@ package struct RateFact: Fact {
     package var name: String
     /// Increase between the two samples, including the scan's own commands.
     package var difference: Double
-    /// The same per second; for CPU time the share of one processor.
+    /// The same per second; for CPU time the share of one CPU.
     package var perSecond: Double
     /// Time between the two samples, milliseconds.
     package var windowMilliseconds: Int  // window_ms

@@ -12,7 +12,8 @@ package struct SlowEntryFact: Fact {
     package var ageSeconds: Int?
     /// Time that the command took in the server, microseconds; for slow entries.
     package var durationMicroseconds: Int?  // duration_us
-    /// Size of a large one, less what may be earlier replies of its transaction; NULL if those are unknown.
+    /// Size of a large request or reply, excluding possible earlier replies in its transaction; NULL if those are
+    /// unknown.
     package var bytes: Int?
     /// Name of the command, lower case, with the subcommand where it has one; never an argument.
     package var command: String

@@ -12,7 +12,7 @@ package struct ACLUserFact: Fact {
     package var line: Int?
     /// Name of the user.
     package var user: String
-    /// 1 if it may log in.
+    /// 1 if the user is enabled.
     package var isOn: Bool?
     /// 1 if any password is accepted.
     package var nopass: Bool?

@@ -12,7 +12,7 @@ package struct ConfigDriftFact: Fact {
     package var usual: String
     /// How many nodes have the usual value.
     package var nodesUsual: Int
-    /// How many nodes were asked.
+    /// How many nodes were queried.
     package var nodes: Int
     /// danger (it changes how the cluster behaves in a failure), capacity (memory, buffers), persistence, format
     /// (encodings) or other.

@@ -1,6 +1,6 @@
 /// Whether a node's ACL user has the password that some node would replicate with, by the hashes in ACL LIST (6.0+).
 ///
-/// requirepass does not tell: it keeps its value when ACL SETUSER revokes that password or adds another.
+/// requirepass is not conclusive: it keeps its value when ACL SETUSER revokes that password or adds another.
 package struct PasswordCheckFact: Fact {
     static let filledBy: [CollectorName] = [.aclUsers]
 

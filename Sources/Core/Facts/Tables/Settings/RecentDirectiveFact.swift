@@ -1,4 +1,4 @@
-/// A directive in a config file that not every server version knows.
+/// A directive in a config file that not every server version supports.
 package struct RecentDirectiveFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 

@@ -1,10 +1,10 @@
-/// A setting that the version of `rcdoctor upgrade --to` does not know.
+/// A setting that the version of `rcdoctor upgrade --to` does not support.
 package struct UpgradeSettingFact: Fact {
     /// Address of the node.
     package var node: String
     /// Directive, under its modern name.
     package var name: String
-    /// File that sets it; NULL if no config file of the node could be read, and the node only says that it has the
+    /// File that sets it; NULL if no config file of the node could be read, and the node only reports that it has the
     /// setting.
     package var file: String?
     /// Line in that file.

@@ -8,6 +8,6 @@ package struct OpenHalfFact: Fact {
     package var slot: Int
     /// migrating (leaves this node) or importing (comes to it).
     package var direction: String
-    /// Id of the other side.
+    /// ID of the other side.
     package var peerID: String
 }

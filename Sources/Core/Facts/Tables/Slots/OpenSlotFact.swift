@@ -8,11 +8,11 @@ package struct OpenSlotFact: Fact {
     package var slot: Int
     /// migrating (leaves this node) or importing (comes to it).
     package var direction: String
-    /// Id of the other side.
+    /// ID of the other side.
     package var peerID: String
-    /// Address of the other side; NULL if no member has that id.
+    /// Address of the other side; NULL if no member has that ID.
     package var peer: String?
-    /// 1 if the other side shows the matching half, 0 if not, NULL if it could not be asked.
+    /// 1 if the other side shows the matching half, 0 if not, NULL if it could not be queried.
     package var partnerOpen: Bool?
     /// 1 if the other side, from which this node imports the slot, names this node as its owner already.
     package var handedOver: Bool

@@ -8,7 +8,7 @@ package struct SlotDisagreementFact: Fact {
     package var slots: String
     /// Slot count.
     package var slotCount: Int
-    /// Address of the owner in its map; NULL for nobody.
+    /// Address of the owner in its map; NULL if unassigned.
     package var seenOwner: String?
     /// Address of the master that claims them and that most others name.
     package var owner: String

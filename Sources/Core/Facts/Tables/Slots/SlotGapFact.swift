@@ -1,4 +1,4 @@
-/// Slots that nobody owns in any view, with the owner that the evidence suggests.
+/// Slots that are unassigned in every view, with the owner that the evidence suggests.
 package struct SlotGapFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 

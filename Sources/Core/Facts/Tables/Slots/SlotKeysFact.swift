@@ -2,7 +2,7 @@
 package struct SlotKeysFact: Fact {
     static let filledBy: [CollectorName] = [.slotKeys]
 
-    /// Node that was asked.
+    /// Node that was queried.
     package var node: String
     /// The slot.
     package var slot: Int

@@ -12,7 +12,7 @@ package struct SlotMigrationFact: Fact {
     package var direction: String
     /// Slots as ranges.
     package var slots: String
-    /// Node id of the other end.
+    /// Node ID of the other end.
     package var peerID: String?
     /// running, done or failed.
     package var result: String

@@ -12,7 +12,7 @@ package struct StrayKeysFact: Fact {
     package var keys: Int
     /// Address of the owner of these slots; NULL if there are several or none.
     package var owner: String?
-    /// 1 if these slots are being moved: this node imports them, or their owner is migrating them.
+    /// 1 if these slots are being migrated: this node imports them, or their owner is migrating them.
     package var importing: Bool
     /// 1 if the server hides them: they are somewhere in these slots.
     package var hidden: Bool?

@@ -12,7 +12,7 @@ package struct CaptureFileFact: Fact {
     package var interfaces: Int
     /// Snap length, bytes; NULL in pcapng.
     package var snapLength: Int?
-    /// Packets that the capturing host says it lost (pcapng).
+    /// Packets that the capturing host reports as dropped (pcapng).
     package var dropped: Int?
     /// Packets that could not be used.
     package var unusable: Int

@@ -22,6 +22,6 @@ package struct ClearPasswordFact: Fact {
     package var stream: Int
     /// Seconds from the first to the last.
     package var seconds: Double
-    /// 1 if it did not leave its machine.
+    /// 1 if it did not leave its host.
     package var isLoopback: Bool  // loopback
 }

@@ -10,7 +10,7 @@ package struct ConnectFailureFact: Fact {
     package var outcome: String
     /// Occurrences.
     package var count: Int
-    /// Total SYN packets: more than one each where nobody answered for a second or more.
+    /// Total SYN packets: more than one each where there was no response for a second or more.
     package var syns: Int
     /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String

@@ -44,7 +44,7 @@ package struct FlowFact: Fact {
     package var deepestPipeline: Int
     /// 2 or 3; NULL where there is no RESP.
     package var protocolVersion: Int?  // protocol
-    /// answered, requested (nobody answered), refused, or missed: its start is not in the capture.
+    /// answered, requested (no response), refused, or missed: its start is not in the capture.
     package var handshake: String
     /// SYN to SYN-ACK, milliseconds.
     package var handshakeMilliseconds: Double?  // handshake_ms
@@ -80,7 +80,7 @@ package struct FlowFact: Fact {
     package var idleSeconds: Double?
     /// TCP keep-alive probes in a row without any packet from the other side.
     package var unansweredProbes: Int
-    /// 1 if the server answered a request in plain text with a TLS record.
+    /// 1 if the server replied to a request in plain text with a TLS record.
     package var answeredTLS: Bool
     /// 1 if the client sent QUIT.
     package var saidQuit: Bool
@@ -94,7 +94,7 @@ package struct FlowFact: Fact {
     package var tlsAlert: String?
     /// Who refused it: client or server.
     package var tlsRefusedBy: String?
-    /// Requests for keys that were answered without an error.
+    /// Requests for keys that succeeded.
     package var served: Int?
     /// The command that got the last reply, if that reply was an error.
     package var lastRefused: String?

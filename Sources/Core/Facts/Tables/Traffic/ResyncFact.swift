@@ -9,21 +9,22 @@ package struct ResyncFact: Fact {
     /// Address of the master.
     package var master: String
     /// full, partial, refused, sync, second_channel (the RDB file comes on a connection of its own, which has a row
-    /// with full), slots (slots move, asked for with CLUSTER SYNCSLOTS), or unknown if the start is not in the capture.
+    /// with full), slots (a slot migration, requested with CLUSTER SYNCSLOTS), or unknown if the start is not in the
+    /// capture.
     package var answer: String
     /// Code of the error.
     package var refusal: String?
-    /// Replication id that the replica had; a question mark for none.
+    /// Replication ID that the replica had; a question mark for none.
     package var askedReplicationID: String?  // asked_replid
     /// Offset that it asked for.
     package var askedOffset: Int?
-    /// Replication id of the master.
+    /// Replication ID of the master.
     package var replicationID: String?  // replid
     /// Offset at the start.
     package var offset: Int?
     /// Time, RFC 3339 in UTC.
     package var at: String
-    /// Frame of the answer.
+    /// Frame of the reply.
     package var frame: Int
     /// The connection.
     package var stream: Int
@@ -33,7 +34,7 @@ package struct ResyncFact: Fact {
     package var transferSeen: Int
     /// 1 if the transfer completed, 0 if the connection ended first.
     package var transferFinished: Bool?
-    /// Seconds from the answer to the end of the file.
+    /// Seconds from the reply to the end of the file.
     package var transferSeconds: Double?
     /// Seconds from the request to the start of the file, or how long keepalive newlines were sent; NULL where neither
     /// was seen.

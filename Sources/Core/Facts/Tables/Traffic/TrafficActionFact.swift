@@ -14,7 +14,7 @@ package struct TrafficActionFact: Fact {
     package var value: String?
     /// Address that it names.
     package var target: String?
-    /// Node id that it names.
+    /// Node ID that it names.
     package var subjectID: String?
     /// ACL user that it changes.
     package var user: String?

@@ -35,6 +35,6 @@ package struct TrafficErrorFact: Fact {
     package var isOptional: Bool?  // optional
     /// For NOPERM, what the user may not use: command, key or channel.
     package var denied: String?
-    /// For NOPERM, the ACL user, if the error or the login names it.
+    /// For NOPERM, the ACL user, if the error or AUTH names it.
     package var user: String?
 }

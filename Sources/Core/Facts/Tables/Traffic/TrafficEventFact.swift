@@ -17,11 +17,11 @@ package struct TrafficEventFact: Fact {
     package var kind: String
     /// The node that reports or acts.
     package var node: String
-    /// About whom, or to whom.
+    /// The node that the event concerns.
     package var subject: String?
-    /// Epoch that it is about.
+    /// Epoch that it refers to.
     package var epoch: Int?
-    /// Slots that it is about.
+    /// Slots that it refers to.
     package var slots: String?
     /// Seconds from the start of the capture.
     package var seconds: Double

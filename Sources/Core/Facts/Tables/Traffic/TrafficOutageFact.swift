@@ -1,4 +1,4 @@
-/// A period when a node's machine responded but nothing listened on its ports: the process was down.
+/// A period when a node's host responded but nothing listened on its ports: the process was down.
 package struct TrafficOutageFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
 
@@ -26,6 +26,6 @@ package struct TrafficOutageFact: Fact {
     package var requests: Int
     /// Frame of the first attempt that was refused.
     package var frame: Int
-    /// The connection of that.
+    /// Connection of that attempt.
     package var stream: Int
 }

@@ -1,4 +1,4 @@
-/// A way in which a client uses connections or keys that shows only in the order and timing of requests.
+/// A client's usage pattern, detected from the order and timing of its requests.
 package struct TrafficPatternFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
 

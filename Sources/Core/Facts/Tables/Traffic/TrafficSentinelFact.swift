@@ -4,9 +4,9 @@ package struct TrafficSentinelFact: Fact {
 
     /// Address of the Sentinel.
     package var sentinel: String
-    /// Its own id, which no other Sentinel may have; NULL in old snapshots.
+    /// Its own ID, which no other Sentinel may have; NULL in old snapshots.
     package var runID: String?
-    /// Another address from which the same id had spoken to the same server just before.
+    /// Another address from which the same ID had sent a message to the same server just before.
     package var twin: String?
     /// Name under which it monitors the master.
     package var name: String
@@ -18,11 +18,11 @@ package struct TrafficSentinelFact: Fact {
     package var firstEpoch: Int
     /// Epoch of the last failover that succeeded.
     package var configEpoch: Int
-    /// How often Sentinels asked each other whether the master is down, which they do while they think so.
+    /// How often Sentinels asked each other whether the master is down, which they do while they mark it down.
     package var downQueries: Int
     /// How many of these requested a vote.
     package var voteRequests: Int
-    /// How often it said so.
+    /// Number of such messages.
     package var count: Int
     /// Time first seen, RFC 3339 in UTC.
     package var firstAt: String

@@ -4,7 +4,7 @@ package struct TrafficSlotMapFact: Fact {
 
     /// Host of the client.
     package var client: String
-    /// Node that answered.
+    /// Node that responded.
     package var node: String
     /// Where it sends the client, host:port; NULL where it names no host.
     package var target: String?

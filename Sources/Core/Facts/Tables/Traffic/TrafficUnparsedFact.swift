@@ -6,7 +6,7 @@ package struct TrafficUnparsedFact: Fact {
     package var client: String
     /// Address that it went to.
     package var server: String
-    /// resp (asked, no answer), tls, http, text (lines without an answer) or other.
+    /// resp (requests without a reply), tls, http, text (lines without a reply) or other.
     package var kind: String
     /// 1 if it is the bus port of a member.
     package var isBus: Bool  // bus

@@ -5,7 +5,7 @@ import Hosts
 import RuleFormat
 import Rules
 
-/// Corrects a line of a config file on the node's machine, and starts the server that failed to start with it.
+/// Corrects a line of a config file on the node's host, and starts the server that failed to start with it.
 struct CorrectFile: Procedure {
     static let name = "correct-file"
     static let stage = RepairStage.answers
@@ -33,7 +33,7 @@ struct CorrectFile: Procedure {
         }
         return finding.edit(
             .rename(line: Int(line), from: name, to: nearest),
-            title: "the directive that was probably meant"
+            title: "correct a probable typo in the directive"
         )
     }
 }

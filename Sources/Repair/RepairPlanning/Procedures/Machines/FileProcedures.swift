@@ -17,7 +17,7 @@ struct EnableClusterMode: FileProcedure {
     static let columns = [["file"]]
 
     func edits(_ finding: Finding) -> [FileStep] {
-        finding.edit(.set(name: "cluster-enabled", value: "yes"), title: "switch cluster mode on, as in the others")
+        finding.edit(.set(name: "cluster-enabled", value: "yes"), title: "enable cluster mode, as on the other nodes")
     }
 }
 
@@ -32,7 +32,7 @@ struct CompletePasswords: FileProcedure {
             return []
         }
         let place = row["place"]?.text.map { String($0[..<($0.lastIndex(of: ":") ?? $0.endIndex)]) } ?? file
-        let title = "the same password for both, since a master may become a replica"
+        let title = "make requirepass and masterauth match, because a master may become a replica"
         return finding.edit(.copySecret(name: absent, from: present, ofFile: place), title: title)
     }
 }
@@ -43,7 +43,7 @@ struct RebuildNodesConf: FileProcedure {
 
     func edits(_ finding: Finding) -> [FileStep] {
         guard let peer = finding.row["peer_file"]?.text, let port = finding.row["port"]?.integer else { return [] }
-        let title = "a peer's view, adapted to this node; the peer's config epochs apply"
+        let title = "rebuild the file from another node's nodes.conf, including its config epochs"
         return finding.edit(.rebuild(peer: peer, port: Int(port)), title: title)
     }
 }

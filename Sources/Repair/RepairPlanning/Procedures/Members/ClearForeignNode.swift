@@ -35,12 +35,12 @@ struct ClearForeignNode: Procedure {
         var empty = RepairStep(
             finding,
             on: node.name,
-            title: "drop its copy; it belonged to the shard of \(master.name), which owns these slots",
+            title: "delete the node's old data, because \(master.name) now owns these slots",
             action: .erase(.plain("FLUSHALL")),
             risk: .destructive
         )
         empty.loses = finding.rule.language.localized(
-            "its \(keys)keys; \(master.name) has them, unless it lost some since"
+            "the node's \(keys)keys are deleted, including any that are missing on \(master.name)"
         )
         if let id = master.id {
             empty.guards = [Condition(master.name, kind: .slotsBelong(own.slots, to: id))]
@@ -59,7 +59,7 @@ struct ClearForeignNode: Procedure {
         )
         guard !introduction.steps.isEmpty else { return introduction }
         steps += introduction.steps
-        steps += Replicate(examination).stepsForNewNode(finding, node: node, master: master, why: "it was one before")
+        steps += Replicate(examination).stepsForNewNode(finding, node: node, master: master, why: "its previous master")
         return ProcedureResult(steps: steps)
     }
 
@@ -88,7 +88,7 @@ struct ClearForeignNode: Procedure {
                 && (line.flags.contains(.noaddr) || [own.endpoint, node.endpoint].contains(line.endpoint))
         }
         guard let lost else { return [] }
-        let why = "which came back as another node"
+        let why = "which restarted with a new node ID"
         return PromoteReplica.takeover(from: lost, why: why, for: finding, in: examination).map { [$0] }
             ?? RejoinNodes(finding, examination: examination).steps(replacing: lost)
     }
@@ -97,7 +97,7 @@ struct ClearForeignNode: Procedure {
         var step = RepairStep(
             finding,
             on: node.name,
-            title: "give up its stale slot claims; it is empty",
+            title: "clear the stale slot claims of this empty node",
             action: .flushSlots,
             risk: .disruptive
         )

@@ -27,7 +27,8 @@ struct ForgetNode: Procedure {
             successor.nodes?.myself?.slots.isEmpty == false
         {
             return ProcedureResult(advice: [
-                "\(successor.name) came back under a new id with the old data; it is forgotten as part of that repair."
+                "\(successor.name) restarted with a new node ID and its old data. Repairing that node also "
+                    + "removes the old ID."
             ])
         }
         // A member that can't be told would bring the id back.
@@ -36,7 +37,7 @@ struct ForgetNode: Procedure {
         }
         guard !hasAbsentMembers, examination.lockedNodes.isEmpty else {
             return ProcedureResult(advice: [
-                examination.language.localized("rcdoctor removes this id last, when all members can be reached.")
+                examination.language.localized("rcdoctor can remove this node ID once all members are reachable.")
             ])
         }
         let steps = Self.steps(id, for: finding, in: examination)
@@ -74,7 +75,7 @@ struct ForgetNode: Procedure {
             RepairStep(
                 finding,
                 on: node.name,
-                title: "forget the node id that no server has any more",
+                title: "remove the stale node ID",
                 action: .forget(id)
             )
         }

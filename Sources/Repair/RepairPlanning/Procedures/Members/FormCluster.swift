@@ -26,7 +26,7 @@ struct FormCluster: Procedure {
         for (index, endpoint) in layout.nodes.enumerated() {
             guard let node = samples[endpoint] else { continue }
             var step = base(
-                "a unique config epoch",
+                "set a unique config epoch",
                 node.name,
                 .setEpoch(index + 1)
             )
@@ -43,11 +43,11 @@ struct FormCluster: Procedure {
             guard let first = samples[layout.nodes[0]], let node = samples[endpoint] else { continue }
             guard let address = examination.address(of: node, for: first) else {
                 return ProcedureResult(advice: [
-                    "\(first.name) can't reach \(node.name) at this address. Name every node by the address that the "
-                        + "others reach it at."
+                    "\(first.name) can't reach \(node.name) at this address. Specify the addresses that the "
+                        + "nodes use to reach each other."
                 ])
             }
-            meeting.append(base("introduce the node", first.name, .meet(node, at: address)))
+            meeting.append(base("add the node to the cluster", first.name, .meet(node, at: address)))
         }
         meeting = meeting.checked(by: names.map { .init($0, kind: .knows(ids)) })
         return ProcedureResult(
@@ -76,7 +76,14 @@ struct FormCluster: Procedure {
         var steps = epochs
         for shard in layout.shards {
             guard let master = samples[shard.master] else { continue }
-            steps.append(assign(SlotSet(range: shard.slots), to: master, title: "its share of the slots", for: finding))
+            steps.append(
+                assign(
+                    SlotSet(range: shard.slots),
+                    to: master,
+                    title: "assign a share of the slots to this master",
+                    for: finding
+                )
+            )
         }
         steps += meeting
         var links: [Condition] = []
@@ -88,7 +95,7 @@ struct FormCluster: Procedure {
             var step = RepairStep(
                 finding,
                 on: replica.name,
-                title: "a copy of \(master.name)",
+                title: "make the node a replica of \(master.name)",
                 action: .replicate(masterID),
                 risk: .disruptive
             )
@@ -113,18 +120,18 @@ struct FormCluster: Procedure {
 
     private func objection(_ nodes: [NodeSample], in examination: Examination) -> String? {
         guard nodes.count >= 3 else {
-            return "a cluster needs at least three nodes for its masters; \(nodes.count) answered. Name all of them: "
-                + "rcdoctor fix HOST:PORT HOST:PORT HOST:PORT … (six give each master a replica). "
-                + "For a standalone server, set cluster-enabled no in its config file and restart it."
+            return "A cluster needs at least three nodes, but only \(nodes.count) responded. Specify all nodes: "
+                + "rcdoctor fix HOST:PORT HOST:PORT HOST:PORT … (six nodes for one replica per master). For a "
+                + "standalone server, set cluster-enabled no in its config file and restart it."
         }
         let silent = examination.sample.nodes.filter { $0.state != .answered }.map(\.name)
-        guard silent.isEmpty else { return "these nodes did not answer: \(silent.joined(separator: ", "))" }
+        guard silent.isEmpty else { return "These nodes did not respond: \(silent.joined(separator: ", "))" }
         let full = nodes.filter { node in
             node.info?.entries(in: "keyspace").isEmpty == false
         }
         guard full.isEmpty else {
-            return "\(full.map(\.name).joined(separator: ", ")) already hold keys. Empty them, or leave them out: "
-                + "forming a cluster gives every slot a new owner"
+            return "There are already keys on \(full.map(\.name).joined(separator: ", ")). Creating a cluster "
+                + "reassigns every slot, so empty these nodes or leave them out."
         }
         return nil
     }

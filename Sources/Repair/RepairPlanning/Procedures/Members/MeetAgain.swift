@@ -21,14 +21,14 @@ struct MeetAgain: Procedure {
         }
         var result = ProcedureResult()
         for observer in observers {
-            var forget = RepairStep(finding, on: observer.name, title: "drop the old mark", action: .forget(id))
+            var forget = RepairStep(finding, on: observer.name, title: "clear the stale FAIL flag", action: .forget(id))
             forget.checks = [Condition(observer.name, kind: .forgotten(id))]
             let introduction = MeetNode().meet(finding, node: node, id: id, from: [observer], in: examination)
             result.advice += introduction.advice
             guard var meet = introduction.steps.first else { continue }
             forget.undo = meet.action
             forget.successor = node.name
-            meet.title = "meet it again"
+            meet.title = "add the node again"
             // Undoing the MEET would leave the node forgotten.
             meet.undo = nil
             meet.undoNodes = nil

@@ -23,8 +23,9 @@ struct MeetNode: Procedure {
         for claimant in introduced {
             guard let rival = examination.rival(of: claimant) else { continue }
             return ProcedureResult(advice: [
-                "\(claimant.name) and \(rival.node.name) both claim slots \(rival.slots). They must not meet before that is "
-                    + "settled: the one with the lower config epoch would drop the slots with all its keys."
+                "\(claimant.name) and \(rival.node.name) both claim slots \(rival.slots). Resolve this before "
+                    + "running CLUSTER MEET, or the node with the lower config epoch will delete its keys in these "
+                    + "slots."
             ])
         }
         let isForeignNode = (node.nodes?.nodes.count ?? 0) <= 1
@@ -51,14 +52,14 @@ struct MeetNode: Procedure {
                 return ProcedureResult(steps: steps)
             }
             return ProcedureResult(advice: [
-                "\(node.name) holds keys and belongs to no cluster. Save them first: it joins only when it is empty."
+                "\(node.name) holds keys, and only an empty node can join the cluster. Back up the keys first."
             ])
         }
         let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
         // A master with a new id will not come back for its slots, and the others may never mark it fail.
         if let old, let lost = examination.clusterMembers.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty
         {
-            let why = "which came back as another node"
+            let why = "which restarted with a new node ID"
             let takeover = PromoteReplica.takeover(from: lost, why: why, for: finding, in: examination)
             return ProcedureResult(steps: takeover.map { [$0] } ?? [])
         }
@@ -74,14 +75,14 @@ struct MeetNode: Procedure {
                 finding,
                 node: node,
                 master: former,
-                why: "it was one before"
+                why: "its previous master"
             )
         } else if let master = master(for: finding, in: examination) {
             result.steps += Replicate(examination).stepsForNewNode(
                 finding,
                 node: node,
                 master: master,
-                why: "it has the fewest replicas"
+                why: "which has the fewest replicas"
             )
         }
         return result
@@ -146,15 +147,15 @@ struct MeetNode: Procedure {
         for introducer in introducers {
             guard let address = examination.address(of: node, for: introducer) else {
                 result.advice.append(
-                    "\(node.name) has no address that \(introducer.name) could reach. Let it listen on one that the other "
-                        + "machines reach (bind), or set cluster-announce-ip there, then run rcdoctor fix again."
+                    "\(node.name) has no address that \(introducer.name) can reach. Set bind or "
+                        + "cluster-announce-ip to a reachable address, then run rcdoctor fix again."
                 )
                 continue
             }
             var step = RepairStep(
                 finding,
                 on: introducer.name,
-                title: "make \(node.name) known",
+                title: "introduce \(node.name) to the cluster",
                 action: .meet(node, at: address)
             )
             step.undo = .forget(id)

@@ -8,7 +8,7 @@ import RuleFormat
 /// Brings back masters that have lost their nodes.conf and kept their data, where no replica can take their place.
 ///
 /// Such a node claims only the slots that its keys are in, and so does a former replica with the same keys. Of nodes with
-/// slots in common the best copy rejoins; the others stay outside, with their data.
+/// slots in common the newest dataset rejoins; the others stay outside, with their data.
 struct RejoinNodes {
     private let finding: Finding
     private let examination: Examination
@@ -23,7 +23,7 @@ struct RejoinNodes {
         var chosen: [NodeSample] = []
         for node in alone.sorted(by: { $0.name < $1.name }) {
             let rivals = alone.filter { $0.name != node.name && !$0.slots.intersection(node.slots).isEmpty }
-            // The others keep their data, so nothing is lost where no history tells which is newer.
+            // The others keep their data, so nothing is lost where no replication ID shows which is newer.
             let isBest = rivals.allSatisfy {
                 $0.slots.subtracting(node.slots).isEmpty
                     && copies[node.name].containment(of: copies[$0.name]) > .lacking
@@ -83,7 +83,7 @@ struct RejoinNodes {
         var step = RepairStep(
             finding,
             on: node.name,
-            title: "claim the slots between those of its keys",
+            title: "assign the empty slots in the node's slot range",
             action: .addSlots(missing)
         )
         step.risk = .disruptive

@@ -36,7 +36,13 @@ struct ResetAnnouncedAddress: Procedure {
         result: inout ProcedureResult
     ) {
         guard let value = node.config?[name]?.text, value != empty else { return }
-        var step = RepairStep(finding, on: node, title: "announce what it really uses", set: name, to: empty)
+        var step = RepairStep(
+            finding,
+            on: node,
+            title: "announce the node's actual address and ports",
+            set: name,
+            to: empty
+        )
         step.goneWithin = 20_000
         let keep = RepairStep.persist(for: finding, on: node)
         result.steps += [step, keep]

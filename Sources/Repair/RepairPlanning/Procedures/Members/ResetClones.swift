@@ -24,7 +24,7 @@ struct ResetClones: Procedure {
                 var step = RepairStep(
                     finding,
                     on: server.name,
-                    title: "get a new node id, and drop the slots and members of the copied nodes.conf",
+                    title: "generate a new node ID, and discard the slots and members of the copied nodes.conf",
                     action: .reset(isHard: true),
                     risk: .disruptive
                 )

@@ -26,7 +26,7 @@ struct AddReplica: Procedure {
         // Valkey's peers pull a replica that was reset back in, as a master without slots.
         if let former = empty.first(where: { $0.sharesHistory(with: master) }) {
             return ProcedureResult(
-                steps: Replicate(examination).steps(finding, node: former, master: master, why: "it was one before")
+                steps: Replicate(examination).steps(finding, node: former, master: master, why: "its previous master")
             )
         }
         // The shard with the most replicas gives one, as long as it keeps more than the recipient will have.
@@ -44,10 +44,10 @@ struct AddReplica: Procedure {
             let title = examination.language.localized(
                 "make \(node.name), which has no slots, a replica of \(master.name)"
             )
-            let steps = Replicate(examination).steps(finding, node: node, master: master, why: "it has no replica")
+            let steps = Replicate(examination).steps(finding, node: node, master: master, why: "which has no replica")
             return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
         }
-        let why = "\(best.donor.name) has \(best.replicas.count) replicas, it has \(own)"
+        let why = "which has fewer replicas (\(own)) than \(best.donor.name) (\(best.replicas.count))"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: spare, master: master, why: why))
     }
 
@@ -57,7 +57,7 @@ struct AddReplica: Procedure {
             examination.sample.nodes.count == examination.clusterMembers.count
         else { return [] }
         let text = examination.language.localized(
-            "No node is free to become a replica. Start a new, empty server with the same configuration, then add it:"
+            "No spare node can become a replica. Start a new, empty server with the same configuration, then add it:"
         )
         let arguments = ["fix"] + examination.targets + ["NEW_HOST:PORT", "--apply"]
         return [Instruction(text, actions: [.init(.rcdoctor, arguments: arguments)])]

@@ -8,7 +8,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Resolves a replication loop by choosing one master: the shard's existing one, or else the best copy.
+/// Resolves a replication loop by choosing one master: the shard's existing one, or else the newest dataset.
 struct ChooseMaster: Procedure {
     static let name = "choose-master"
     static let stage = RepairStage.roles
@@ -22,7 +22,10 @@ struct ChooseMaster: Procedure {
         if let silent = watched.first(where: { $0.place != .memory }) {
             return ProcedureResult(advice: [
                 language.localized(
-                    "The Sentinels name \(silent.node) as the master. Bring it back, then run rcdoctor fix again."
+                    """
+                    The Sentinels report \(silent.node) as the master. Bring it back online, then run rcdoctor fix \
+                    again.
+                    """
                 )
             ])
         }
@@ -39,24 +42,36 @@ struct ChooseMaster: Procedure {
         else { return ProcedureResult() }
         var steps: [RepairStep] = []
         if masters.isEmpty {
-            steps = [RepairStep(finding, on: master.name, title: "it has the best copy", action: .promote)]
+            steps = [
+                RepairStep(
+                    finding,
+                    on: master.name,
+                    title: "promote the replica with the most recent data",
+                    action: .promote
+                )
+            ]
             steps[0].checks = [Condition(master.name, kind: .leads)]
         }
         for copy in adrift where copy.node != master.name {
             let address = master.replicationEndpoint(from: examination.member(copy.node))
-            var step = RepairStep(finding, on: copy.node, title: "follow \(master.name)", action: .follow(address))
+            var step = RepairStep(
+                finding,
+                on: copy.node,
+                title: "replicate from \(master.name)",
+                action: .follow(address)
+            )
             (step.checks, step.checkWithin) = ([Condition(copy.node, kind: .linkUp)], 120_000)
             steps.append(step)
         }
-        steps += steps.map { RepairStep(finding, on: $0.node, title: "persist its role", action: .rewriteConfig) }
+        steps += steps.map { RepairStep(finding, on: $0.node, title: "persist the new role", action: .rewriteConfig) }
         let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node
         let title =
             !masters.isEmpty && adrift.count == 1
-            ? language.localized("have \(node) follow the current master \(name)")
-            : language.localized("have \(name) as the only master")
+            ? language.localized("make \(node) a replica of the current master \(name)")
+            : language.localized("make \(name) the only master")
         return ProcedureResult(
             options: [RepairOption(title: title, steps: steps)],
-            advice: [language.localized("Also correct what has set replicaof, such as a start script.")]
+            advice: [language.localized("Also correct the source of the replicaof setting, such as a start script.")]
         )
     }
 }

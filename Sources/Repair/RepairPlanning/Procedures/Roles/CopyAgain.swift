@@ -32,13 +32,13 @@ struct CopyAgain: Procedure {
         var copy = RepairStep(
             finding,
             on: replica.name,
-            title: "do a full sync from its master",
+            title: "force a full sync from the master",
             action: .follow(master),
             risk: .disruptive
         )
-        // With its own replication history, it can't get a partial sync.
+        // With its own replication ID, it can't get a partial sync.
         copy.first = [.promote]
-        copy.loses = finding.rule.language.localized("it serves no reads while it loads the data")
+        copy.loses = finding.rule.language.localized("the replica serves no reads while it loads the data")
         copy.settle = 1000
         copy.checks = [Condition(replica.name, kind: .linkUp)]
         copy.checkWithin = 120_000

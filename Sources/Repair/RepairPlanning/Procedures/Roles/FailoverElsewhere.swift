@@ -19,17 +19,17 @@ struct FailoverElsewhere: Procedure {
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         // The count of masters would be wrong, and a failover needs their votes.
         guard owners.count >= finding.row["owners"]?.integer ?? 0 else {
-            return ProcedureResult(advice: ["Bring back the masters that do not answer, then run rcdoctor fix again."])
+            return ProcedureResult(advice: ["Recover the unresponsive masters, then run rcdoctor fix again."])
         }
         let here = owners.filter { examination.host(of: $0) == host }
-        // The most masters that a machine may have so that the others are a majority without it.
+        // The most masters that a host may have so that the others are a majority without it.
         let most = owners.count - (owners.count / 2 + 1)
         let machines = Set(examination.clusterMembers.map(examination.host)).count
         guard machines * most >= owners.count else {
             return ProcedureResult(advice: [
-                "\(owners.count) masters run on \(machines) machines, and on so few one of them always holds the majority. "
-                    + "Start replicas of \(here.map(\.name).joined(separator: ", ")) on another machine, then run rcdoctor "
-                    + "fix again."
+                "\(machines) hosts are too few for \(owners.count) masters to keep a majority when a host "
+                    + "fails. Start replicas of \(here.map(\.name).joined(separator: ", ")) on another host, then run "
+                    + "rcdoctor fix again."
             ])
         }
         do {

@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Makes a replica whose master is unknown, gone, or a replica itself follow a master that owns slots.
+/// Makes a replica whose master is unknown, lost, or a replica itself follow a master that owns slots.
 struct FollowOwner: Procedure {
     static let name = "follow-owner"
     static let stage = RepairStage.roles
@@ -21,7 +21,7 @@ struct FollowOwner: Procedure {
         let upstream = finding.row["upstream"]?.text.flatMap { name in owners.first { $0.name == name } }
         let neediest = owners.min { replicas(of: $0, in: examination) < replicas(of: $1, in: examination) }
         guard let master = upstream ?? neediest else { return ProcedureResult() }
-        let why = upstream == nil ? "of the masters with slots it has the fewest replicas" : "the master of this chain"
+        let why = upstream == nil ? "which has the fewest replicas" : "the master at the top of the replication chain"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: node, master: master, why: why))
     }
 

@@ -29,10 +29,11 @@ struct PromoteBestCopy: Procedure {
         let own = copies[replica]
         let save = Self.save(replica, for: finding)
         let choice =
-            "\(replica) (\(own.summary)) and \(master) (\(copies[master].summary)) each have data or changes that the other lacks. "
-            + "Decide which to keep. To keep those of \(master), repair the link with --allow destructive; fix saves the keys "
-            + "of \(replica) first, and prints a command that adds them to the master's. To save them by hand, "
-            + "run this command, and copy the RDB file to another directory."
+            "Decide which dataset to keep: \(replica) (\(own.summary)) and \(master) "
+            + "(\(copies[master].summary)) each have changes that the other lacks. To keep the master's data, "
+            + "repair replication with --allow destructive. rcdoctor first backs up the replica, and prints a "
+            + "command that adds its keys to the master. For a manual backup, run this command and copy the RDB "
+            + "file to another directory."
         let advice = Instruction(choice, actions: [.init(.run, arguments: ["BGSAVE"], on: [replica])])
         return ProcedureResult(steps: copies.sentinels.isEmpty ? [] : [save], instructions: [advice])
     }
@@ -52,7 +53,7 @@ struct PromoteBestCopy: Procedure {
         }
         let best = preferred ?? best
         guard let replica = examination.member(best) else { return ProcedureResult() }
-        let why = "which lacks data that this replica has"
+        let why = "which is missing some of the replica's data"
         if let id = replica.nodes?.myself?.masterID, let line = replica.nodes?[id] {
             // A master that has come back under another id is not a part of this shard.
             guard examination.member(master)?.id ?? id == id,
@@ -70,16 +71,16 @@ struct PromoteBestCopy: Procedure {
             return ProcedureResult(
                 steps: [save],
                 advice: [
-                    "\(best) has data that \(master) lacks, but the Sentinels would not promote it now. Don't start \(master), "
-                        + "and don't repair the link, until that data is safe: fix --apply saves its keys, and prints a command "
-                        + "that writes them to whichever server is the master then."
+                    "Don't start \(master) or repair replication yet. \(best) has data that the master lacks, "
+                        + "and the Sentinels would not promote this replica now. fix --apply backs up its keys, and "
+                        + "prints a command that restores them to the master."
                 ]
             )
         }
         var step = RepairStep(
             finding,
             on: sentinel.node,
-            title: "let \(best) take over from \(master), \(why)",
+            title: "promote \(best) in place of \(master), \(why)",
             action: .sentinelFailover(sentinel.group)
         )
         step.checks =
@@ -92,7 +93,7 @@ struct PromoteBestCopy: Procedure {
         let follow = RepairStep(
             finding,
             on: master,
-            title: "follow the master that the Sentinels have chosen",
+            title: "replicate from the master that the Sentinels elected",
             action: .follow(replica.replicationEndpoint())
         )
         return ProcedureResult(steps: [save, step] + starting + [follow])
@@ -119,24 +120,34 @@ struct PromoteBestCopy: Procedure {
                 $0.isEmpty ? .text("") : .secret(node: node, name: "requirepass", shown: "masterauth")
             }
         }
-        let promote = step(replica.name, title: "it has the best copy", action: .promote)
+        let promote = step(replica.name, title: "promote the replica with the most recent data", action: .promote)
         let follow = step(
             master,
-            title: "copy the data of \(replica.name)",
+            title: "sync the data from \(replica.name)",
             action: .follow(replica.replicationEndpoint())
         )
         // Its other replicas would sync from the old files as soon as the master is started.
         let others = examination.copies.followers(of: master).filter { !starting.isEmpty && !chain.contains($0.node) }
             .compactMap { examination.member($0.node) }
         let detour = others.map {
-            step($0.name, title: "follow \(replica.name) meanwhile", action: .follow(replica.replicationEndpoint()))
+            step(
+                $0.name,
+                title: "temporarily replicate from \(replica.name)",
+                action: .follow(replica.replicationEndpoint())
+            )
         }
         let starting = detour + starting
         // If the master takes a write in between, the gate stops the repair; both copies are kept.
         var steps = [promote] + starting + [follow]
         let usesDefault = replica.replicationUser == nil
         if usesDefault, let password = masterauth(for: replica.name) {
-            steps.append(step(master, title: "let it log in to \(replica.name)", action: .set("masterauth", password)))
+            steps.append(
+                step(
+                    master,
+                    title: "set the password for replicating from \(replica.name)",
+                    action: .set("masterauth", password)
+                )
+            )
         }
         // FAILOVER is refused until both ends regard the sync as done.
         steps[steps.count - 1].checks += [
@@ -150,15 +161,21 @@ struct PromoteBestCopy: Procedure {
             }
             return ProcedureResult(
                 steps: steps,
-                advice: ["\(replica.name) is the master afterwards: point the clients at it."]
+                advice: ["Point your clients at \(replica.name), which will be the new master."]
             )
         }
         if usesDefault {
-            steps.append(step(replica.name, title: "let it log in to \(master)", action: .set("masterauth", password)))
+            steps.append(
+                step(
+                    replica.name,
+                    title: "set the password for replicating from \(master)",
+                    action: .set("masterauth", password)
+                )
+            )
         }
         var back = step(
             replica.name,
-            title: "give \(master) its role back",
+            title: "make \(master) the master again",
             action: .switchOver(address)
         )
         back.guards = [Condition(master, kind: .linkUp)]
@@ -166,16 +183,16 @@ struct PromoteBestCopy: Procedure {
         back.checkWithin = 30_000
         steps.append(back)
         steps += others.map {
-            step($0.name, title: "follow \(master) again", action: .follow($0.masterAddress ?? address))
+            step($0.name, title: "replicate from \(master) again", action: .follow($0.masterAddress ?? address))
         }
         if chain.count > 2, examination.copies[chain[1]].process?.linkIsUp == true, let former = replica.masterAddress {
-            var follow = step(replica.name, title: "take its place in the chain again", action: .follow(former))
+            var follow = step(replica.name, title: "restore the original replication chain", action: .follow(former))
             if usesDefault { follow.first = masterauth(for: chain[1]).map { [.set("masterauth", $0)] } }
             (follow.checks, follow.checkWithin) = ([Condition(replica.name, kind: .linkUp)], 120_000)
             steps.append(follow)
         }
         steps.append(step(replica.name, title: "persist the change", action: .rewriteConfig))
-        // Each must log in to the other, and granting access is the operator's choice.
+        // Each must authenticate to the other, and granting access is the operator's choice.
         let logins = examination.logins
         let users = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
             .compactMap { examination.member($0.0)?.replicationUser }
@@ -183,7 +200,7 @@ struct PromoteBestCopy: Procedure {
         let grants = Set(users).sorted().flatMap { GrantReplication.steps(for: $0, finding: finding, in: examination) }
         let list = Set(users).sorted().joined(separator: ", ")
         let title = finding.rule.language.localized(
-            "let the user \(list) replicate, and give \(master) the data of \(replica.name)"
+            "allow the user \(list) to replicate, and sync the data from \(replica.name) to \(master)"
         )
         guard grants.isEmpty else {
             // Only after the roles have changed: with the user, a replica would sync at once.
@@ -195,8 +212,8 @@ struct PromoteBestCopy: Procedure {
             advice: [
                 finding.rule.language.localized(
                     """
-                    \(replica.name) and \(master) can't log in to each other as \(list). Correct that only after fix --apply has \
-                    saved the replica's data: the next sync replaces it.
+                    \(replica.name) and \(master) can't authenticate to each other as \(list). Back up the replica \
+                    with fix --apply before you correct this, because the next sync overwrites its data.
                     """
                 )
             ]
@@ -204,7 +221,12 @@ struct PromoteBestCopy: Procedure {
     }
 
     static func save(_ node: String, for finding: Finding) -> RepairStep {
-        RepairStep(finding, on: node, title: "keep its data, which the next full sync replaces", action: .saveCopy)
+        RepairStep(
+            finding,
+            on: node,
+            title: "back up the data before the next full sync overwrites it",
+            action: .saveCopy
+        )
     }
 }
 

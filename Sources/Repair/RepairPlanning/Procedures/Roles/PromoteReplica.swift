@@ -26,12 +26,15 @@ enum PromoteReplica {
         var step = RepairStep(
             finding,
             on: best.name,
-            title: "take over from \(master), \(why)",
+            title: "promote this replica in place of \(master), \(why)",
             action: .failover(hasMajority ? .force : .takeover)
         )
         if !hasMajority {
             step.loses = finding.rule.language.localized(
-                "no vote is taken: never while the other side of a network partition may serve clients"
+                """
+                TAKEOVER skips the election. Don't use it if the old master may still serve clients behind a network \
+                partition
+                """
             )
         }
         step.guards = [Condition(best.name, kind: .follows(replica: id, master: line.id))]

@@ -19,7 +19,7 @@ struct Replicate {
         var step = RepairStep(
             finding,
             on: node.name,
-            title: "make it a replica of \(master.name): \(why)",
+            title: "make the node a replica of \(master.name), \(why)",
             action: .replicate(masterID),
             risk: .disruptive
         )

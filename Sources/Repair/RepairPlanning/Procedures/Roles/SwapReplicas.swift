@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Exchanges the replicas of two shards, so that neither shares the machine of its master.
+/// Exchanges the replicas of two shards, so that neither shares the host of its master.
 struct SwapReplicas: Procedure {
     static let name = "swap-replicas"
     static let stage = RepairStage.layout
@@ -30,10 +30,15 @@ struct SwapReplicas: Procedure {
         }
         guard let best else { return ProcedureResult() }
         let replicate = Replicate(examination)
-        let why = "its replicas are all on \(host), as it is"
+        let why = "which shares the host \(host) with all its replicas"
         return ProcedureResult(
             steps: replicate.steps(finding, node: best.replica, master: master, why: why)
-                + replicate.steps(finding, node: near, master: best.master, why: "it gave its replica away")
+                + replicate.steps(
+                    finding,
+                    node: near,
+                    master: best.master,
+                    why: "to replace the replica that was reassigned"
+                )
         )
     }
 }

@@ -14,7 +14,7 @@ import Rules
 /// files. A node without a password refuses a replica that sends one, so masterauth alone would only move the fault.
 ///
 /// That is a repair only as far as the masters agree on the password and no client is locked out. Where they differ, a
-/// replica that can't log in gets the password of its own master, and the rest is a choice.
+/// replica that can't authenticate gets the password of its own master, and the rest is a choice.
 struct AlignPasswords: Procedure {
     static let name = "align-passwords"
     static let stage = RepairStage.settings
@@ -36,7 +36,7 @@ struct AlignPasswords: Procedure {
         let all = steps(toward: reference, isChosen: true, for: finding, in: examination)
         if all != result.steps, examination.lockedNodes.isEmpty {
             let title = finding.rule.language.localized(
-                "give every node the password of \(reference.holder), and refuse clients that lack it"
+                "set the password of \(reference.holder) on every node (clients without it will be rejected)"
             )
             result.options = [RepairOption(title: title, steps: all)]
         }
@@ -136,7 +136,7 @@ struct AlignPasswords: Procedure {
                 RepairStep(
                     finding,
                     on: change.sample,
-                    title: "log in as the user whose password it has",
+                    title: "set masteruser to the user that masterauth belongs to",
                     set: "masteruser",
                     to: user
                 )
@@ -147,7 +147,7 @@ struct AlignPasswords: Procedure {
             steps += tellSentinels(of: servers, reference: reference, for: finding, in: examination)
         }
         steps += changes.filter(\.needsRequirepass).map { setRequirepass($0, reference: reference, for: finding) }
-        let title = "apply the password in its requirepass; its default user has a different one"
+        let title = "make the default user accept the password in requirepass"
         steps += changes.filter(\.refusesReference).map {
             addPassword($0, reference: reference, for: finding, title: title)
         }
@@ -179,7 +179,7 @@ struct AlignPasswords: Procedure {
                 return RepairStep(
                     finding,
                     on: sentinel.name,
-                    title: "tell it the password of \(reference.holder)",
+                    title: "set auth-pass to the password of \(reference.holder)",
                     action: .sentinelSet(group: name, name: "auth-pass", reference.word("requirepass"))
                 )
             }
@@ -191,10 +191,10 @@ struct AlignPasswords: Procedure {
         // A replica without a password would refuse the others' masterauth once it is promoted.
         let names = finding.row["has_password"]?.integer == 1 ? ["masterauth"] : ["masterauth", "requirepass"]
         return names.flatMap { name in
-            let remark = name == "requirepass" ? "; an unrestricted 'user default on nopass' line is commented out" : ""
+            let remark = name == "requirepass" ? ", and comment out any unrestricted 'user default on nopass' line" : ""
             return finding.edit(
                 .copySecret(name: name, from: "requirepass", ofFile: master),
-                title: "the password of its master" + remark
+                title: "use the master's password" + remark
             )
         }
     }
@@ -204,7 +204,7 @@ struct AlignPasswords: Procedure {
         var step = RepairStep(
             finding,
             on: change.name,
-            title: "let it log in to any master",
+            title: "let the node authenticate to any master",
             action: .set("masterauth", word)
         )
         step.undo = .set("masterauth", change.previous("masterauth"))
@@ -226,7 +226,7 @@ struct AlignPasswords: Procedure {
         _ change: NodeChange,
         reference: ReferencePassword,
         for finding: Finding,
-        title: String = "accept the common password and its own, until all have it"
+        title: String = "accept both the old and the new password during the change"
     ) -> RepairStep {
         var step = RepairStep(
             finding,
@@ -245,7 +245,7 @@ struct AlignPasswords: Procedure {
         var step = RepairStep(
             finding,
             on: change.name,
-            title: "require the same password as the others",
+            title: "require the same password as the other nodes",
             action: action,
             risk: .disruptive
         )
@@ -261,25 +261,27 @@ struct AlignPasswords: Procedure {
         let nodes = examination.sample.nodes
         if case let closed = examination.lockedNodes.map(\.name), !closed.isEmpty {
             return
-                "rcdoctor does not have the password of \(closed.joined(separator: ", ")); --node-password supplies it."
+                "rcdoctor does not have the password of \(closed.joined(separator: ", ")). Supply it with "
+                + "--node-password."
         }
         let locked = nodes.filter { examination.vault[$0.name, "requirepass"]?.isEmpty == false }.map(\.name)
         let open = nodes.filter { examination.vault[$0.name, "requirepass"]?.isEmpty == true }.map(\.name)
         let count = examination.vault.passwords(for: "requirepass").count
         guard count < 2, !open.isEmpty else {
             return
-                "the nodes have \(count) different passwords. Choose one for all of them: run again with it in "
-                + "REDISCLI_AUTH, without --user, and with --node-password HOST:PORT=FILE for each node that has another one."
+                "The nodes have \(count) different passwords. Put the one to keep in REDISCLI_AUTH, and run the "
+                + "command again without --user. Add --node-password HOST:PORT=FILE for each node with a "
+                + "different password."
         }
         guard !locked.isEmpty else {
             return
-                "no node has a requirepass, so replicas log in as an ACL user. Set masteruser and masterauth on each to a "
-                + "user that its master accepts."
+                "No node has requirepass set, so replicas must authenticate as an ACL user. On each replica, "
+                + "set masteruser and masterauth to credentials that its master accepts."
         }
-        let (asks, does) = (open.count == 1 ? "asks" : "ask", locked.count == 1 ? "does" : "do")
         return
-            "\(open.joined(separator: ", ")) \(asks) for no password, \(locked.joined(separator: ", ")) \(does). Choose "
-            + "one: the same requirepass and masterauth on every node, or none on any."
+            "A password is required on \(locked.joined(separator: ", ")), but not on "
+            + "\(open.joined(separator: ", ")). Set the same requirepass and masterauth on every node, or remove "
+            + "them from all nodes."
     }
 }
 

@@ -33,12 +33,12 @@ struct AlignSetting: Procedure {
         let options = [
             RepairOption(
                 value: "\(name):\(usual)",
-                title: finding.rule.language.localized("give \(node.name) the \(name) of the others"),
+                title: finding.rule.language.localized("set \(name) on \(node.name) to match the other nodes"),
                 steps: steps(on: node, from: value, to: usual)
             ),
             RepairOption(
                 value: "\(name):\(value)",
-                title: finding.rule.language.localized("give the others the \(name) of \(node.name)"),
+                title: finding.rule.language.localized("set \(name) on the other nodes to match \(node.name)"),
                 steps: others.flatMap { steps(on: $0, from: usual, to: value) }
             ),
         ]
@@ -69,7 +69,7 @@ struct AlignSetting: Procedure {
         var step = RepairStep(
             finding,
             on: node.name,
-            title: "and the password of that user",
+            title: "set masterauth to the password of the new masteruser",
             action: .set("masterauth", usual.word),
             risk: .disruptive
         )

@@ -19,7 +19,7 @@ struct AllowFailover: Procedure {
             guard let node = examination.member(finding.row[column]?.text), node.config?[setting]?.text == "yes" else {
                 continue
             }
-            var step = RepairStep(finding, on: node, title: "allow it to fail over", set: setting, to: "no")
+            var step = RepairStep(finding, on: node, title: "allow automatic failover", set: setting, to: "no")
             step.goneWithin = 5_000
             result.steps += [step, .persist(for: finding, on: node)]
         }

@@ -32,8 +32,8 @@ struct CopyLibrary: Procedure {
             result.steps[result.steps.count - 1].goneWithin = 10_000
         } else if finding.row["different"]?.integer != 0 {
             result.advice.append(
-                "some masters have different code under the name \(library). Decide which one is right and load it on "
-                    + "every master: FUNCTION LOAD REPLACE"
+                "The masters have different versions of the library \(library). Load the correct version on "
+                    + "every master with FUNCTION LOAD REPLACE."
             )
         }
         return result

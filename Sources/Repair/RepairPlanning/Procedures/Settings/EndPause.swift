@@ -20,7 +20,7 @@ struct EndPause: Procedure {
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
             node.info?["master_failover_state"] ?? "no-failover" == "no-failover"
         else { return ProcedureResult() }
-        var step = RepairStep(finding, on: node.name, title: "unpause its clients", action: .unpause)
+        var step = RepairStep(finding, on: node.name, title: "unpause the clients", action: .unpause)
         step.goneWithin = 10_000
         return ProcedureResult(steps: [step])
     }

@@ -48,8 +48,8 @@ struct KeepRunning: Procedure {
             vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"]
         else {
             return ProcedureResult(advice: [
-                "\(place) sets the \(name) of \(node) at its next start, and CONFIG REWRITE does not change included files. "
-                    + "Correct that line."
+                "Correct \(name) in \(place). \(node) will load that value at its next start, and CONFIG "
+                    + "REWRITE does not update included files."
             ])
         }
         let title = "this included file overrides the config file"

@@ -10,7 +10,7 @@ import Rules
 /// Lowers min-replicas-to-write to the shard's replica count, if it is higher.
 ///
 /// If one of the shard's replicas is down, it should be restored instead. Outside of clusters only Sentinels remember
-/// one that is gone.
+/// a lost one.
 struct LowerMinReplicas: Procedure {
     static let name = "lower-min-replicas"
     static let stage = RepairStage.thresholds
@@ -26,12 +26,12 @@ struct LowerMinReplicas: Procedure {
         var step = RepairStep(
             finding,
             on: node.name,
-            title: "require the \(replicas) replicas that the shard has",
+            title: "require only as many replicas as the shard has (\(replicas))",
             action: .set(name, .text(String(replicas)))
         )
         step.undo = .set(name, .text(String(wanted)))
         step.risk = .disruptive
-        step.loses = finding.rule.language.localized("writes are acknowledged with fewer copies than were asked for")
+        step.loses = finding.rule.language.localized("writes will be accepted with fewer replicas than before")
         step.goneWithin = 10_000
         let keep = RepairStep.persist(for: finding, on: node)
         return ProcedureResult(steps: [step, keep])

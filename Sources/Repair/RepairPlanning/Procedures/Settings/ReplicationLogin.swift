@@ -45,7 +45,7 @@ struct ReplicationLogin {
 }
 
 extension NodeSample {
-    /// Nil if it logs in as the default user.
+    /// Nil if it authenticates as the default user.
     var replicationUser: String? {
         guard let user = config?["masteruser"]?.text, !user.isEmpty, user != "default" else { return nil }
         return user

@@ -26,7 +26,7 @@ struct SaveLikeOthers: Procedure {
             for name in ["save", "appendonly"] {
                 let wanted = example.map { $0.config?[name]?.text ?? "" } ?? (name == "appendonly" ? "yes" : nil)
                 guard let wanted, let value = node.config?[name]?.text, value != wanted else { continue }
-                let title = example.map { "save as \($0.name) does" } ?? "turn on the AOF"
+                let title = example.map { "use the same persistence settings as \($0.name)" } ?? "enable AOF"
                 var step = RepairStep(finding, on: node, title: title, set: name, to: wanted)
                 step.checks = [Condition(node.name, kind: .config(name: name, oneOf: [.text(wanted)]))]
                 result.steps.append(step)

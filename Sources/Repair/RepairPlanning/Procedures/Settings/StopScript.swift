@@ -19,13 +19,13 @@ struct StopScript: Procedure {
         else { return ProcedureResult() }
         let action = Action.killScript(isFunction: kill == "FUNCTION KILL")
         var step = RepairStep(finding, on: node, title: "kill the script", action: action, risk: .disruptive)
-        step.loses = finding.rule.language.localized("its client gets an error")
+        step.loses = finding.rule.language.localized("the client that runs the script gets an error")
         step.checks = [Condition(node, kind: .answers)]
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
         let line = examination.clusterMembers.lazy.compactMap { other in
             other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
         }.first
-        let why = "if its script has written and can't be killed"
+        let why = "if the script can't be killed because it has written data"
         guard let line, var takeover = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination),
             takeover.action == .failover(.force)
         else {

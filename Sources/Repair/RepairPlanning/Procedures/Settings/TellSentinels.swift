@@ -26,15 +26,21 @@ struct TellSentinels: Procedure {
             let step = RepairStep(
                 finding,
                 on: sentinel.name,
-                title: "tell it the password of \(master)",
+                title: "set auth-pass to the password of \(master)",
                 action: action
             )
-            // Before 7.0 it keeps its connections, and never logs in. After a reset it finds the replicas again at once.
+            // Before 7.0 it keeps its connections, and never authenticates. After a reset it finds the replicas again
+            // at once.
             let version = sentinel.info.flatMap { ServerVersion(info: $0) }
             guard let version, version.number < 70_000 else { return [step] }
             return [
                 step,
-                RepairStep(finding, on: sentinel.name, title: "make it reconnect", action: .sentinelReset(group: name)),
+                RepairStep(
+                    finding,
+                    on: sentinel.name,
+                    title: "make the Sentinel reconnect",
+                    action: .sentinelReset(group: name)
+                ),
             ]
         }
         guard !steps.isEmpty else { return ProcedureResult() }

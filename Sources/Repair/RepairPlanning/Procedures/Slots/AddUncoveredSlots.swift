@@ -32,14 +32,16 @@ struct AddUncoveredSlots: Procedure {
             }
         } catch {
             return ProcedureResult(advice: [
-                "slots \(finding.slots.shortened): their owners can't be read from the scan (\(error)). Run rcdoctor fix again."
+                "The owners of slots \(finding.slots.shortened) can't be read from the scan (\(error)). Run "
+                    + "rcdoctor fix again."
             ])
         }
         let unseen = examination.unseenMasters
         guard unseen.isEmpty else {
             return ProcedureResult(advice: [
-                "slots \(finding.slots.shortened): \(unseen.joined(separator: ", ")) can't be queried and may own them. "
-                    + "Bring it back, or remove it from the cluster, then run rcdoctor fix again."
+                "\(unseen.joined(separator: ", ")) can't be queried and may own slots "
+                    + "\(finding.slots.shortened). Recover or remove each unavailable master, then run rcdoctor fix "
+                    + "again."
             ])
         }
         var result = ProcedureResult()
@@ -66,16 +68,16 @@ struct AddUncoveredSlots: Procedure {
             let step = RepairStep(
                 finding,
                 on: owner,
-                title: "it is the only node",
+                title: "assign the slots to the only node",
                 action: .addSlots(SlotSet(gaps.map(\.slots))),
                 risk: .disruptive
             )
-            let title = finding.rule.language.localized("make \(owner) a cluster of its own, with all slots")
+            let title = finding.rule.language.localized("make \(owner) a single-node cluster with all slots")
             return ProcedureResult(
                 options: examination.namesWithClusterView.count == 1 ? [RepairOption(title: title, steps: [step])] : [],
                 advice: [
-                    "\(owner) knows no other node, so it gets no slots. If these nodes were a cluster and have lost "
-                        + "their nodes.conf, name all of them as targets."
+                    "\(owner) knows no other node, so rcdoctor will not assign slots to it. If the nodes of a "
+                        + "cluster have lost their nodes.conf, specify all of them as targets."
                 ]
             )
         }
@@ -83,9 +85,9 @@ struct AddUncoveredSlots: Procedure {
         let masters = max(1, examination.masters.count)
         let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.reason.hasSuffix("keys") }
         let advice = shares.map { gap in
-            "slots \(SlotSet(range: gap.slots)): as many as a master has. If it still runs and the others have forgotten it, name it as well, "
-                + "as a further target.  Whoever gets its slots meanwhile gets them without their keys, and it "
-                + "deletes those when it finds out. If it is gone for good: CLUSTER ADDSLOTSRANGE on a master."
+            "Slots \(SlotSet(range: gap.slots)) may belong to a master that was removed from the cluster. If "
+                + "that master is still running, add its address to the targets, because reassigning the slots would "
+                + "make it delete their keys. If it is permanently lost, run CLUSTER ADDSLOTSRANGE on another master."
         }
         let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
         if slots.isEmpty { return ProcedureResult(advice: advice) }
@@ -116,7 +118,7 @@ struct AddUncoveredSlots: Procedure {
             let held = examination.sample.slotKeys.filter { $0.node == name && $0.keys > 0 && slots.contains($0.slot) }
             let set = SlotSet(held.map { $0.slot...$0.slot })
             return examination.move(.keys, slots: set, from: holder, to: owner).map {
-                examination.moveStep(finding, title: "move its keys in these slots to \(owner.name)", move: $0)
+                examination.moveStep(finding, title: "migrate the keys in these slots to \(owner.name)", move: $0)
             }
         }
     }
@@ -128,11 +130,11 @@ struct AddUncoveredSlots: Procedure {
 
     private func reason(_ code: String) -> String {
         switch code {
-        case "keys": "it holds keys in these slots"
-        case "hidden_keys": "it alone has keys that no slot shows"
-        case "neighbours": "it owns the slots on both sides"
-        case "one_neighbour": "it owns adjacent slots"
-        default: "it has the fewest slots"
+        case "keys": "this master holds keys in these slots"
+        case "hidden_keys": "only this master has keys outside its own slots"
+        case "neighbours": "this master owns the slots on both sides of the gap"
+        case "one_neighbour": "this master owns adjacent slots"
+        default: "this master has the fewest slots"
         }
     }
 }

@@ -40,21 +40,21 @@ struct CloseOpenSlot: Procedure {
         }
         var result = ProcedureResult()
         if let importer, !unmoved.isEmpty {
-            var step = Self.close(unmoved, at: node, emptyAt: [importer], why: "no key was moved", for: finding)
+            var step = Self.close(unmoved, at: node, emptyAt: [importer], why: "no key was migrated", for: finding)
             step.undo = .openSlots(unmoved, isImporting: isImporting, peer: half.peer)
             result.steps.append(step)
         }
         if !left.isEmpty {
             result.steps.append(
-                Self.close(left, at: node, emptyAt: [node], why: "its owner has all its keys", for: finding)
+                Self.close(left, at: node, emptyAt: [node], why: "the owner has all of its keys", for: finding)
             )
         }
         result += MigrateStrayKeys.steps(stray, at: node, for: finding, in: examination)
         if let peer { result += FinishMove.steps(started, from: node, to: peer, for: finding, in: examination) }
         if !unknown.isEmpty {
             result.advice.append(
-                "\(unknown.named): \(importer?.name ?? half.peer.text) could not be asked whether it holds keys of it. Bring it "
-                    + "back, then run rcdoctor fix again: closing the slot would hide the keys that it holds."
+                "\(importer?.name ?? half.peer.text) can't be queried and may hold keys in \(unknown.named). "
+                    + "Closing a slot would make such keys unreachable. Recover the node, then run rcdoctor fix again."
             )
         }
         return result
@@ -68,7 +68,12 @@ struct CloseOpenSlot: Procedure {
         why: String,
         for finding: Finding
     ) -> RepairStep {
-        var step = RepairStep(finding, on: node.name, title: "close the slot; \(why)", action: .closeSlots(slots))
+        var step = RepairStep(
+            finding,
+            on: node.name,
+            title: "close the slot, because \(why)",
+            action: .closeSlots(slots)
+        )
         step.guards =
             [Condition(node.name, kind: .slotOpen(slots))]
             + empty.map { Condition($0.name, kind: .keysInSlot(slots, 0)) }

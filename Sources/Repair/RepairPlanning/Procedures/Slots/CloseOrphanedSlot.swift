@@ -7,7 +7,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Resolves an open slot whose migration peer is gone.
+/// Resolves an open slot whose migration peer is lost.
 ///
 /// The node that took over from the lost side has the keys that had moved, and the move is finished with it: closing
 /// the slot would hide them. Where no other master has a key of it, the slot is closed.
@@ -25,8 +25,8 @@ struct CloseOrphanedSlot: Procedure {
         let masters = examination.masters
         guard masters.reduce(SlotSet(), { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }) == .all else {
             return ProcedureResult(advice: [
-                "\(open.named): \(half.peer.short) is gone and nobody serves its slots. Start it again with its data; it may "
-                    + "hold keys of this slot."
+                "Node \(half.peer.short) is down, and its slots are not served. Restart it with its data, "
+                    + "because it may hold keys in \(open.named)."
             ])
         }
         var result = ProcedureResult()
@@ -40,7 +40,7 @@ struct CloseOrphanedSlot: Procedure {
                 unmoved = unmoved.subtracting(started)
             }
             if unmoved.isEmpty { continue }
-            let why = "no live master but its owner holds keys of it"
+            let why = "no running master other than its owner holds keys in it"
             var step = CloseOpenSlot.close(
                 unmoved,
                 at: node,
@@ -50,7 +50,7 @@ struct CloseOrphanedSlot: Procedure {
             )
             if half.direction == .migrating, node.nodes?[half.peer] != nil {
                 step.loses = finding.rule.language.localized(
-                    "keys that had moved to the lost node stay unreachable until it returns"
+                    "keys that were already migrated to the lost node stay unreachable until it returns"
                 )
             }
             result.steps.append(step)

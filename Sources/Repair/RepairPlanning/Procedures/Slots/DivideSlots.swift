@@ -23,13 +23,16 @@ struct DivideSlots: Procedure {
             let name = silent.endpoint?.description ?? silent.id.short
             return ProcedureResult(advice: [
                 finding.rule.language.localized(
-                    "\(name) does not answer, and may have slots or keys. Bring it back, then run rcdoctor fix again."
+                    """
+                    \(name) does not respond, and may have slots or keys. Bring it back online, then run rcdoctor fix \
+                    again.
+                    """
                 )
             ])
         }
         guard members.allSatisfy({ $0.info?.databases.isEmpty == true }) else {
             let steps = sharesByKeys(in: examination).map { node, slots in
-                FormCluster.assign(slots, to: node, title: "it has the keys of these slots", for: finding)
+                FormCluster.assign(slots, to: node, title: "this master holds keys in these slots", for: finding)
             }
             return ProcedureResult(steps: steps.checked(by: members.map { Condition($0.name, kind: .stateOK) }))
         }

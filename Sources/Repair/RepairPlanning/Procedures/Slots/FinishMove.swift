@@ -38,8 +38,8 @@ struct FinishMove: Procedure {
         var result = ProcedureResult()
         if movable != slots {
             result.advice.append(
-                "\(slots.subtracting(movable).named): \(source.name) does not own it, or \(target.name) is not a master, so "
-                    + "there is no move to finish."
+                "The migration of \(slots.subtracting(movable).named) can't be finished, because \(source.name) "
+                    + "is not the owner or \(target.name) is not a master."
             )
         }
         guard !movable.isEmpty, let move = examination.move(.slots, slots: movable, from: source, to: target) else {
@@ -52,7 +52,7 @@ struct FinishMove: Procedure {
                 var step = RepairStep(
                     finding,
                     on: node.name,
-                    title: "call the move off: \(refusal)",
+                    title: "abort the migration: \(refusal)",
                     action: .closeSlots(unstarted)
                 )
                 step.checks = [Condition(node.name, kind: .slotClosed(unstarted))]
@@ -62,7 +62,11 @@ struct FinishMove: Procedure {
             return result
         }
         result.steps.append(
-            examination.moveStep(finding, title: "finish the move: the keys that are left, then the slot", move: move)
+            examination.moveStep(
+                finding,
+                title: "finish the migration: move the remaining keys, then reassign the slot",
+                move: move
+            )
         )
         return result
     }

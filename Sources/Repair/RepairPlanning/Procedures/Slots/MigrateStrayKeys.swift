@@ -27,7 +27,7 @@ struct MigrateStrayKeys: Procedure {
     {
         if slots.isEmpty { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["slots \(slots): \(objection)"])
+            return ProcedureResult(advice: ["Slots \(slots) can't be repaired yet. \(objection)"])
         }
         var result = ProcedureResult()
         var left = slots
@@ -42,7 +42,7 @@ struct MigrateStrayKeys: Procedure {
                 move: move
             )
             step.loses = finding.rule.language.localized(
-                "keys that clients have deleted at the owner since then come back"
+                "keys that clients have since deleted on the slot's owner will reappear"
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= ShareSlots.stepSize {
@@ -50,7 +50,7 @@ struct MigrateStrayKeys: Procedure {
             }
             result.steps.append(step)
         }
-        if !left.isEmpty { result.advice.append("slots \(left): nobody owns them; give them an owner first.") }
+        if !left.isEmpty { result.advice.append("Slots \(left) have no owner. Assign them first.") }
         return result
     }
 

@@ -22,14 +22,15 @@ struct ReclaimSlots: Procedure {
             let node = examination.member(name), let id = node.id
         else { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["slots \(text): \(objection)"])
+            return ProcedureResult(advice: ["Slots \(text) can't be repaired yet. \(objection)"])
         }
         let claimants = examination.sample.nodes.filter { node in
             node.id != id && node.nodes?.myself.map { !$0.slots.intersection(slots).isEmpty } == true
         }
         guard claimants.isEmpty else {
             return ProcedureResult(advice: [
-                "slots \(text): \(claimants.map(\.name).joined(separator: ", ")) claims them too; settle that first."
+                "Slots \(text) are also claimed by \(claimants.map(\.name).joined(separator: ", ")). Resolve "
+                    + "that conflict first."
             ])
         }
         let rival = examination.diagnosis.findings.first { other in
@@ -37,11 +38,13 @@ struct ReclaimSlots: Procedure {
                 && other.row["slots"]?.text.flatMap { SlotSet(text: $0) }?.intersection(slots).isEmpty == false
         }
         if let winner = rival?.row["node"]?.text {
-            return ProcedureResult(advice: ["slots \(text): more nodes name \(winner), so it gets them."])
+            return ProcedureResult(advice: [
+                "Slots \(text) will be assigned to \(winner), which more nodes list as the owner."
+            ])
         }
         // If it thinks that another node owns them, correct that without ever leaving them unowned.
         let unowned = (node.nodes?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
-        let title = "claim the slots that the others give to this node anyway"
+        let title = "claim the slots that the other nodes already attribute to this node"
         var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
         var own = slots
         for slot in slots.subtracting(unowned) {
@@ -88,7 +91,7 @@ struct ReclaimSlots: Procedure {
         var step = RepairStep(
             finding,
             on: successor.name,
-            title: "take the slot whose keys it already has",
+            title: "assign the slot to the node that already holds its keys",
             action: .assignSlot(slot, id)
         )
         step.checks = views(examination).map { Condition($0, kind: .slotsBelong(SlotSet(range: slot...slot), to: id)) }

@@ -21,7 +21,7 @@ struct SettleOwners: Procedure {
         let views = finding.nodes.compactMap { examination.member($0)?.nodes }
         if views.contains(where: { $0.nodes.count == 1 && $0.myself?.slots != .all }) { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["slots \(slots.shortened): \(objection)"])
+            return ProcedureResult(advice: ["Slots \(slots.shortened) can't be repaired yet. \(objection)"])
         }
         if let owner = examination.member(finding.row["owner"]?.text) {
             return agree(finding, in: examination, slots: slots, owner: owner)
@@ -50,7 +50,7 @@ struct SettleOwners: Procedure {
             if !held.isEmpty, let move = examination.move(.keys, slots: held, from: observer, to: owner) {
                 var step = examination.moveStep(
                     finding,
-                    title: "move its keys in these slots to \(owner.name)",
+                    title: "migrate the keys in these slots to \(owner.name)",
                     move: move
                 )
                 step.checks = [Condition(observer.name, kind: .keysInSlot(SlotSet(slots: held), 0))]
@@ -60,7 +60,7 @@ struct SettleOwners: Procedure {
                 var step = RepairStep(
                     finding,
                     on: observer.name,
-                    title: "believe \(owner.name)",
+                    title: "record \(owner.name) as the owner of the slot",
                     action: .assignSlot(slot, id),
                     risk: .disruptive
                 )
@@ -99,7 +99,7 @@ struct SettleOwners: Procedure {
         let held = (keys(of: slots, at: winner, in: examination), keys(of: slots, at: loser, in: examination))
         guard let winning = removed == nil ? held.0 : 1, let losing = removed == nil ? held.1 : 1 else {
             return ProcedureResult(advice: [
-                "slots \(slots.shortened): nobody has counted the keys that \(node.name) and \(other.name) hold of them."
+                "The keys in slots \(slots.shortened) could not be counted on \(node.name) and \(other.name)."
             ])
         }
         var result = ProcedureResult()
@@ -110,7 +110,7 @@ struct SettleOwners: Procedure {
         if let move = examination.move(.keys, slots: slots, from: loser, to: winner), let id = winner.id {
             var step = examination.moveStep(
                 finding,
-                title: "move its keys to \(winner.name), then give way",
+                title: "migrate the keys to \(winner.name), then release the slots",
                 move: move
             )
             // Only nodes that know the winner can confirm the result; the rivals may not know each other.
@@ -138,7 +138,7 @@ struct SettleOwners: Procedure {
         let step = RepairStep(
             finding,
             on: node.name,
-            title: "a new config epoch, which all nodes must accept",
+            title: "raise the config epoch so that all nodes accept this node's slot claims",
             action: .bumpEpoch,
             risk: .disruptive
         )

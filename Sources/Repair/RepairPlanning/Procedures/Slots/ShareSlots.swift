@@ -20,7 +20,7 @@ struct ShareSlots: Procedure {
         let open = masters.contains { $0.nodes?.myself?.openSlots.isEmpty == false }
         guard !open, masters.count > 1 else {
             return ProcedureResult(
-                advice: open ? ["Slots are open. Finish their moves first, then run rcdoctor fix again."] : []
+                advice: open ? ["Finish the open slot migrations first, then run rcdoctor fix again."] : []
             )
         }
         var result = ProcedureResult()
@@ -31,7 +31,7 @@ struct ShareSlots: Procedure {
                 else {
                     continue
                 }
-                let title = "give \(target.name) its share of the slots: \(transfer.slots.count) of \(source.name)"
+                let title = "rebalance \(transfer.slots.count) slots from \(source.name) to \(target.name)"
                 var step = examination.moveStep(finding, title: title, move: move)
                 step.guards = [
                     Condition(source.name, kind: .slotsBelong(part, to: owner)),

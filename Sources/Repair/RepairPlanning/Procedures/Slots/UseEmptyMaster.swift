@@ -24,7 +24,7 @@ struct UseEmptyMaster: Procedure {
             let master = examination.member(row)
         {
             return ProcedureResult(
-                steps: Replicate(examination).steps(finding, node: node, master: master, why: "it has no replica")
+                steps: Replicate(examination).steps(finding, node: node, master: master, why: "which has no replica")
             )
         }
         return ShareSlots().plan(finding, in: examination)
