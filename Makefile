@@ -1,9 +1,9 @@
 # Every target works from a fresh clone. `make help` lists them, from the comments that begin with ##.
 
-SWIFT_FOLDERS = Package.swift Plugins Sources Tests Benchmarks
+SWIFT_PATHS = Package.swift Plugins Sources Tests Benchmarks
 PROGRAM = $(CURDIR)/.build/debug/rcdoctor
 PREFIX = /usr/local
-SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos machines fuzz sanitizers try-deb
+SLOW = variants clients applications containers deployments captures scale faults repairs watched histories chaos hosts fuzz sanitizers try-deb
 
 .PHONY: build build-tests tools help demo test integration test-rule golden format lint clean test-full $(SLOW) bench \
 	reference dist install release image
@@ -44,11 +44,11 @@ golden: build-tests ## update fixtures/golden and fixtures/cases; then read git 
 	RCDOCTOR_UPDATE_GOLDEN=1 scripts/test all Golden
 
 format: ## format the code
-	swift format --in-place --parallel --recursive $(SWIFT_FOLDERS)
+	swift format --in-place --parallel --recursive $(SWIFT_PATHS)
 
 lint: ## check the format, the wording and the links
 	.ci/texts
-	swift format lint --strict --parallel --recursive $(SWIFT_FOLDERS)
+	swift format lint --strict --parallel --recursive $(SWIFT_PATHS)
 
 clean: ## remove build products
 	swift package clean
@@ -56,7 +56,7 @@ clean: ## remove build products
 ## Slow tests; with SHORT=1 each runs a sample
 
 # The cases of Tests/Support/TestSupport/SlowRun.swift.
-variants captures scale watched chaos machines: export RCDOCTOR_TEST_SLOW = $@
+variants captures scale watched chaos hosts: export RCDOCTOR_TEST_SLOW = $@
 
 test-full: test integration $(SLOW) ## make test, make integration and all slow tests; takes hours
 
@@ -125,9 +125,9 @@ chaos: build-tests ## kill rcdoctor before and after every step of a repair
 	RCDOCTOR_TEST_SERVER="$(CURDIR)/.build/servers/valkey-9.1.0/server" \
 		scripts/test all FixChaosEverywhereTests$(if $(SHORT),/killed)
 
-machines: build-tests ## simulated hosts, over SSH; needs root
+hosts: build-tests ## simulated hosts, over SSH; needs root
 	.ci/install iproute2 openssh-server openssh-client iptables nftables tcpdump
-	scripts/test all 'MachineScanTests$(if $(SHORT),/takenPort)'
+	scripts/test all 'HostScanTests$(if $(SHORT),/takenPort)'
 	.ci/install sudo ansible-core python3-redis
 	Tests/Clients/run-rolling-restart "$(PROGRAM)" $(if $(SHORT),cluster)
 

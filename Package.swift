@@ -17,7 +17,7 @@ let parsers: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replicati
 ///
 /// Release builds don't optimize them, which makes them five times faster to compile.
 let unoptimized: Set = [
-    "MachineAccess", "RuleCompiler", "Symptoms", "RepairPlanning", "History", "HTTP", "Watch", "MCP", "Lab",
+    "HostAccess", "RuleCompiler", "Symptoms", "RepairPlanning", "History", "HTTP", "Watch", "MCP", "Lab",
     "Commands",
 ]
 
@@ -55,7 +55,7 @@ func module(_ path: String, uses: [Target.Dependency] = [], plugins: [Target.Plu
     )
 }
 
-func program(_ path: String, uses: [Target.Dependency] = []) -> Target {
+func executable(_ path: String, uses: [Target.Dependency] = []) -> Target {
     .executableTarget(name: name(of: path), dependencies: uses, path: path, swiftSettings: settings)
 }
 
@@ -100,8 +100,8 @@ let modules: [Target] = [
     module("Protocols/Replication", uses: ["Keyspace"]),
     module("Protocols/ServerConnection", uses: ["ClusterModel", "RESP", nioCore, nioPosix, nioTLS, nioSSL, logging]),
 
-    module("Collect/MachineAccess", uses: ["Platform", "Facts", "ServerConnection"]),
-    module("Collect/Nodes", uses: ["Keyspace", "MachineAccess"]),
+    module("Collect/HostAccess", uses: ["Platform", "Facts", "ServerConnection"]),
+    module("Collect/Nodes", uses: ["Keyspace", "HostAccess"]),
     module("Collect/Deployments", uses: ["Platform", "Keyspace", yams]),
     module("Collect/PastedText", uses: ["ClusterModel", "RESP"]),
     module("Collect/ConfigFiles", uses: ["Nodes", "Deployments", "PastedText"]),
@@ -133,16 +133,16 @@ let modules: [Target] = [
         "CLI/Commands",
         uses: ["CBuild", "CSQLite", "RuleLoading", "RepairExecution", "Watch", "MCP", "Lab", arguments]
     ),
-    program("Sources/CLI/rcdoctor", uses: ["Commands"]),
+    executable("Sources/CLI/rcdoctor", uses: ["Commands"]),
 ]
 
 let plugins: [Target] = [
-    program("Plugins/RuleEmbedder", uses: ["RuleFormat"]),
+    executable("Plugins/RuleEmbedder", uses: ["RuleFormat"]),
     // SwiftPM notices added and removed files only below a target, so this one has a symbolic link to `rules`.
     .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"], exclude: ["rules"]),
-    program("Plugins/FileEmbedder"),
+    executable("Plugins/FileEmbedder"),
     .plugin(name: "EmbedFiles", capability: .buildTool(), dependencies: ["FileEmbedder"]),
-    program("Plugins/FactGenerator"),
+    executable("Plugins/FactGenerator"),
     .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
 ]
 
@@ -187,10 +187,10 @@ let fuzzTargets: [Target] =
     ] : [.testTarget(name: "Fuzzing", dependencies: fuzzed, swiftSettings: settings)]
 
 let benchmarks: [Target] = [
-    program("Benchmarks/CaptureBench", uses: ["Capture", arguments]),
-    program("Benchmarks/FaultBench", uses: ["Lab", "TestSupport", arguments]),
-    program("Benchmarks/RuleTimes", uses: ["StockRules", "RuleCompiler", arguments]),
-    program("Benchmarks/Simulator", uses: ["History", "TestSupport", arguments]),
+    executable("Benchmarks/CaptureBench", uses: ["Capture", arguments]),
+    executable("Benchmarks/FaultBench", uses: ["Lab", "TestSupport", arguments]),
+    executable("Benchmarks/RuleTimes", uses: ["StockRules", "RuleCompiler", arguments]),
+    executable("Benchmarks/Simulator", uses: ["History", "TestSupport", arguments]),
 ]
 
 /// SwiftPM compiles a module again only if a direct dependency has changed, so the indirect ones are made direct.

@@ -38,7 +38,7 @@ struct BenchResults: Codable, Sendable {
 }
 
 /// Results of single trials as files, so that a long benchmark can be run in slices.
-struct ResultFolder {
+struct ResultDirectory {
     private let path: String
 
     init(_ path: String) throws {

@@ -20,7 +20,7 @@ struct CheckResult: Codable, Sendable {
 
     init() {}
 
-    init(_ run: ProgramRun) {
+    init(_ run: ProcessRun) {
         exit = run.exit
         let words = ["[ERR]", "[WARNING]", "Could not connect", "Error"]
         complaints = run.text.split(separator: "\n").map { Self.plain(String($0)) }

@@ -15,7 +15,7 @@ struct ClusterProof: Sendable {
 
     init(_ lab: Lab, _ query: FaultQuery) {
         self.lab = lab
-        if case .fromAfar = query { staged = ["bind", "cluster-announce-ip"] } else { staged = [] }
+        if case .remote = query { staged = ["bind", "cluster-announce-ip"] } else { staged = [] }
     }
 
     mutating func noteHealthy() { healthy = settings() }
@@ -120,7 +120,7 @@ struct ClusterProof: Sendable {
 
     /// The value in the node's config file, comparable; nil where the file does not have it: then the default counts.
     private func written(_ name: String, on port: Int) -> String? {
-        let text = FileManager.default.contents(atPath: lab.folder.config(port)).map {
+        let text = FileManager.default.contents(atPath: lab.directory.config(port)).map {
             String(decoding: $0, as: UTF8.self)
         }
         let lines = text?.split(separator: "\n").map { $0.split(separator: " ", maxSplits: 1) } ?? []

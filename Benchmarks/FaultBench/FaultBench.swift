@@ -66,7 +66,7 @@ struct FaultBench: AsyncParsableCommand {
     func run() async throws {
         setenv("RCDOCTOR", rcdoctor, 1)
         signal(SIGPIPE, SIG_IGN)
-        var results = try keep.map(ResultFolder.init)?.read() ?? BenchResults()
+        var results = try keep.map(ResultDirectory.init)?.read() ?? BenchResults()
         let trials: [Trial]
         if !pair.isEmpty {
             trials = try pair.map { name in
@@ -130,7 +130,7 @@ struct FaultBench: AsyncParsableCommand {
                 next(job)
                 progress(result)
                 // What could not be tried is tried again by the next run.
-                if let keep, result.isComplete { try ResultFolder(keep).write(result) }
+                if let keep, result.isComplete { try ResultDirectory(keep).write(result) }
             }
         }
     }

@@ -73,21 +73,21 @@ struct FaultPair: Sendable {
         settings.databases = databases
         let grade = faults.compactMap { RepairClass(of: $0.name) }.max { $0.rawValue < $1.rawValue } ?? .b
         guard let server else { return await RepairTrial.run(name, faults, grade, settings) }
-        guard let program = settings.server(server) else {
+        guard let executable = settings.server(server) else {
             var trial = RepairTrial(name: name, rules: faults.map(\.rule), grade: grade)
             trial.failure = "there is no server \(server)…, see --servers"
             return trial
         }
-        settings.server = program
-        guard databases > 1, let folder = try? TemporaryFolder("server") else {
+        settings.server = executable
+        guard databases > 1, let directory = try? TemporaryDirectory("server") else {
             return await RepairTrial.run(name, faults, grade, settings)
         }
-        defer { folder.remove() }
+        defer { directory.remove() }
         // The number of databases is fixed at the start.
-        let script = "#!/bin/sh\nexec '\(program)' \"$@\" --cluster-databases \(databases)\n"
-        try? folder.write(script, to: "valkey-server")
-        chmod(folder.file("valkey-server"), 0o755)
-        settings.server = folder.file("valkey-server")
+        let script = "#!/bin/sh\nexec '\(executable)' \"$@\" --cluster-databases \(databases)\n"
+        try? directory.write(script, to: "valkey-server")
+        chmod(directory.file("valkey-server"), 0o755)
+        settings.server = directory.file("valkey-server")
         return await RepairTrial.run(name, faults, grade, settings)
     }
 }

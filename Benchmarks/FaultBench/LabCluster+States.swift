@@ -42,7 +42,7 @@ extension LabCluster {
             }
             try await Task.sleep(for: .milliseconds(20))
         }
-        _ = try await Lab.start(in: lab.folder)
+        _ = try await Lab.start(in: lab.directory)
     }
 }
 

@@ -157,7 +157,7 @@ enum OddStates {
             return nil
         },
         OddState("rolling-upgrade", "replicas run the next version already, their masters do not yet") { cluster in
-            guard let next = Upgrade.program else { throw TestError("no later server in .build/servers") }
+            guard let next = Upgrade.executable else { throw TestError("no later server in .build/servers") }
             for node in cluster.replicas.prefix(2) {
                 _ = try? await cluster.run(RESPCommand("SHUTDOWN"), on: node)
                 for _ in 0..<200 where cluster.lab.process(node.port) != nil {
@@ -173,7 +173,7 @@ enum OddStates {
 
 /// What a lab of the installed 7.0 can be upgraded to.
 private enum Upgrade {
-    static var program: String? {
-        ServerProgram.redis88.isHere ? ServerProgram.redis88.path : nil
+    static var executable: String? {
+        ServerExecutable.redis88.isHere ? ServerExecutable.redis88.path : nil
     }
 }

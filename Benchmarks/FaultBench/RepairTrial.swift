@@ -206,7 +206,7 @@ struct RepairTrial: Codable, Sendable {
         errors.firstMatch(of: #/Add --confirm (\S+) once /#).map { String($0.1) }
     }
 
-    private static func tail(_ run: ProgramRun) -> String {
+    private static func tail(_ run: ProcessRun) -> String {
         let lines = run.text.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
         let telling = lines.filter { $0.contains("failed") || $0.contains("stopped") || $0.hasPrefix("rcdoctor:") }
         return "exit \(run.exit) \((telling.isEmpty ? lines.suffix(3) : telling.suffix(3)).joined(separator: " / "))"

@@ -56,7 +56,7 @@ struct ScanResult: Decodable {
 
     enum CodingKeys: String, CodingKey { case findings, rules }
 
-    init(_ run: ProgramRun) throws {
+    init(_ run: ProcessRun) throws {
         do {
             self = try JSONDecoder().decode(ScanResult.self, from: Data(run.output.utf8))
         } catch {

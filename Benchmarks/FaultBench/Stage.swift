@@ -35,14 +35,14 @@ struct View: Sendable {
 /// Where a trial happens: a fresh lab, with a state folder of its own.
 struct Stage: Sendable {
     private let settings: StageSettings
-    private let folder: TemporaryFolder
+    private let directory: TemporaryDirectory
 
     init(_ settings: StageSettings) throws {
         self.settings = settings
-        folder = try TemporaryFolder("faults")
+        directory = try TemporaryDirectory("faults")
     }
 
-    func remove() { folder.remove() }
+    func remove() { directory.remove() }
 
     /// Forms a cluster, lets the body do with it what it wants, and removes it.
     func withLab<Result>(_ body: (Lab) async throws -> Result) async throws -> Result {
@@ -50,7 +50,7 @@ struct Stage: Sendable {
         let up = try await doctor(["lab", "up", "--ports", ports] + (settings.server.map { ["--server", $0] } ?? []))
         do {
             guard up.exit == 0 else { throw TestError("lab up: \(up.text)") }
-            let result = try await body(try Lab.open(LabFolder(folder.path + "/rcdoctor/lab")))
+            let result = try await body(try Lab.open(LabDirectory(directory.path + "/rcdoctor/lab")))
             await down()
             return result
         } catch {
@@ -70,7 +70,7 @@ struct Stage: Sendable {
     func scan(_ view: View) async throws -> ScanResult {
         let (targets, password) = try await targets(view)
         var arguments = ["scan"] + targets + ["--format", "json", "--timeout", "3"]
-        if case .fromAfar = view.query { arguments.append("--no-host") }
+        if case .remote = view.query { arguments.append("--no-host") }
         var result = try ScanResult(await doctor(arguments, password: password))
         let list = try await doctor(["rules", "list"])
         result.known = Set(
@@ -86,7 +86,7 @@ struct Stage: Sendable {
         let (target, password) = try await firstTarget(view)
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        let running = try ProgramRun.start(
+        let running = try ProcessRun.start(
             "redis-cli",
             arguments: ["--cluster", "check", target],
             environment: environment
@@ -96,17 +96,17 @@ struct Stage: Sendable {
     }
 
     /// `rcdoctor fix` with further arguments.
-    func fix(_ view: View, arguments: [String]) async throws -> ProgramRun {
+    func fix(_ view: View, arguments: [String]) async throws -> ProcessRun {
         let (targets, password) = try await targets(view)
         var argv = arguments
-        if case .fromAfar = view.query { argv.append("--no-host") }
+        if case .remote = view.query { argv.append("--no-host") }
         return try await doctor(["fix"] + targets + argv, password: password, within: .seconds(240))
     }
 
     /// A file with the lab's other password.
     func passwordFile() throws -> String {
-        try folder.write(LabPassword.other.reveal() + "\n", to: "other-password")
-        return folder.file("other-password")
+        try directory.write(LabPassword.other.reveal() + "\n", to: "other-password")
+        return directory.file("other-password")
     }
 
     /// `redis-cli --cluster fix`, with yes to whatever it asks.
@@ -116,7 +116,7 @@ struct Stage: Sendable {
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
         let argv = ["-c", "yes yes | redis-cli --cluster fix \(target) --cluster-yes"]
-        let running = try ProgramRun.start("sh", arguments: argv, environment: environment)
+        let running = try ProcessRun.start("sh", arguments: argv, environment: environment)
         _ = try? await running.end(within: .seconds(60))
     }
 
@@ -124,10 +124,10 @@ struct Stage: Sendable {
         _ arguments: [String],
         password: String? = nil,
         within limit: Duration = .seconds(90)
-    ) async throws -> ProgramRun {
-        var environment = ["PATH": Self.path, "XDG_STATE_HOME": folder.path, "HOME": folder.path]
+    ) async throws -> ProcessRun {
+        var environment = ["PATH": Self.path, "XDG_STATE_HOME": directory.path, "HOME": directory.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        return try await ProgramRun.start(settings.rcdoctor, arguments: arguments, environment: environment).end(
+        return try await ProcessRun.start(settings.rcdoctor, arguments: arguments, environment: environment).end(
             within: limit
         )
     }
@@ -135,7 +135,7 @@ struct Stage: Sendable {
     /// Whom to ask: whoever needs help starts from a node that answers, and adds what the query adds.
     private func targets(_ view: View) async throws -> (names: [String], password: String?) {
         let lab = view.lab
-        if case .files = view.query { return ([lab.folder.path], nil) }
+        if case .files = view.query { return ([lab.directory.path], nil) }
         let first = try await firstTarget(view)
         switch view.query {
         case .also(.extra): return ([first.name] + lab.extraPorts.map { "\(lab.endpoint($0))" }, first.password)
@@ -169,7 +169,7 @@ struct Stage: Sendable {
         let port = target.split(separator: ":").last.map(String.init) ?? ""
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
-        let run = try? await ProgramRun.start("redis-cli", arguments: ["-p", port, "PING"], environment: environment)
+        let run = try? await ProcessRun.start("redis-cli", arguments: ["-p", port, "PING"], environment: environment)
             .end(within: .seconds(2))
         return run?.output.contains("PONG") ?? false
     }

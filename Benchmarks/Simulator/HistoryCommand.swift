@@ -27,7 +27,7 @@ struct HistoryCommand: AsyncParsableCommand {
     var snapshot: String?
 
     @Argument(help: "Where the history is written.")
-    var folder: String
+    var directory: String
 
     /// What comes and goes.
     private static let faults: [(rule: String, severity: Severity, message: String)] = [
@@ -45,10 +45,10 @@ struct HistoryCommand: AsyncParsableCommand {
             if fields.count > 7 { members[String(fields[0])] = fields[1].split(separator: "@").first.map(String.init) }
         }
         guard !members.isEmpty else { throw ValidationError("standard input must be what CLUSTER NODES says") }
-        let place = URL(filePath: folder)
+        let place = URL(filePath: directory)
         try FileManager.default.createDirectory(at: place, withIntermediateDirectories: true)
         let data = try snapshot.map { try FactStore(snapshot: URL(filePath: $0)).compactSnapshot(in: place) }
-        let history = try HistoryFolder(place).open(members.keys)
+        let history = try HistoryDirectory(place).open(members.keys)
         let end = Date.now
         let start = end - Double(days) * 86_400
         var episode: Episode?

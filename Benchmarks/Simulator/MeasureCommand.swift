@@ -55,41 +55,41 @@ struct MeasureCommand: AsyncParsableCommand {
     }
 
     private func measure(_ size: Int, delay: Int) async throws -> Measurement {
-        let folder = try TemporaryFolder("simulator")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("simulator")
+        defer { directory.remove() }
         let server = try SpawnedProcess(
             CommandLine.arguments[0],
             arguments: [
                 "serve", "--nodes", "\(size)", "--port", "\(options.port)", "--dissenters", "\(options.dissenters)",
                 "--delay", "\(delay)",
             ] + (options.sick ? ["--sick"] : []) + (options.busy ? ["--busy"] : []),
-            output: folder.file("output")
+            output: directory.file("output")
         )
         defer { server.signal(SIGKILL) }
         let deadline = ContinuousClock.now + .seconds(60)
-        while folder.read("output")?.hasPrefix("ready ") != true {
+        while directory.read("output")?.hasPrefix("ready ") != true {
             guard ContinuousClock.now < deadline, server.isRunning else {
-                throw TestError("the simulator does not start: \(folder.read("output") ?? "")")
+                throw TestError("the simulator does not start: \(directory.read("output") ?? "")")
             }
             try await Task.sleep(for: .milliseconds(20))
         }
-        let fields = (folder.read("output") ?? "").split(whereSeparator: \.isWhitespace)
-        let measurement = try await measure(size, seed: String(fields.last ?? ""), in: folder)
+        let fields = (directory.read("output") ?? "").split(whereSeparator: \.isWhitespace)
+        let measurement = try await measure(size, seed: String(fields.last ?? ""), in: directory)
         server.signal(SIGKILL)
         _ = await server.waitForEnd(.seconds(10))
         return measurement
     }
 
-    private func measure(_ size: Int, seed: String, in folder: TemporaryFolder) async throws -> Measurement {
+    private func measure(_ size: Int, seed: String, in directory: TemporaryDirectory) async throws -> Measurement {
         let before = try LoadSummary.counts(port: options.port)
-        var scans = [try await MeasuredScan(size, rcdoctor, from: seed, in: folder)]
+        var scans = [try await MeasuredScan(size, rcdoctor, from: seed, in: directory)]
         let load = LoadSummary(before: before, after: try LoadSummary.counts(port: options.port))
-        var checks = [try await RivalCheck(of: seed, limit: patience, in: folder)]
+        var checks = [try await RivalCheck(of: seed, limit: patience, in: directory)]
         for _ in 1..<runs {
-            scans.append(try await MeasuredScan(size, rcdoctor, from: seed, in: folder))
+            scans.append(try await MeasuredScan(size, rcdoctor, from: seed, in: directory))
             // What did not end once need not be waited for again.
             guard case .finished? = checks.last else { continue }
-            checks.append(try await RivalCheck(of: seed, limit: patience, in: folder))
+            checks.append(try await RivalCheck(of: seed, limit: patience, in: directory))
         }
         scans.sort { $0.seconds < $1.seconds }
         return Measurement(scan: scans[scans.count / 2], check: .median(checks), load: load)

@@ -5,23 +5,23 @@ import TestSupport
 struct MeasuredScan {
     let size: Int
     let seconds: Double
-    let processorSeconds: Double
+    let cpuSeconds: Double
     let peakKilobytes: Int
     let answered: Int
     let findings: Int
     let snapshotBytes: Int
 
-    init(_ size: Int, _ rcdoctor: String, from seed: String, in folder: TemporaryFolder) async throws {
+    init(_ size: Int, _ rcdoctor: String, from seed: String, in directory: TemporaryDirectory) async throws {
         let name = UUID().uuidString
         // A state folder of its own, so that the one snapshot in it is this scan's.
-        let state = folder.file(name)
+        let state = directory.file(name)
         let started = ContinuousClock.now
         let process = try SpawnedProcess(
             rcdoctor,
             arguments: ["scan", seed, "--format", "json", "--timeout", "60", "--no-host"],
-            output: folder.file("\(name).json"),
-            errors: folder.file("\(name).errors"),
-            environment: ["XDG_STATE_HOME": state, "HOME": folder.path]
+            output: directory.file("\(name).json"),
+            errors: directory.file("\(name).errors"),
+            environment: ["XDG_STATE_HOME": state, "HOME": directory.path]
         )
         // The kernel's own record of a child's peak would count this process's memory, too.
         var peak = 0
@@ -33,13 +33,13 @@ struct MeasuredScan {
         }
         seconds = (ContinuousClock.now - started) / .seconds(1)
         _ = process.status()
-        let data = FileManager.default.contents(atPath: folder.file("\(name).json")) ?? Data()
+        let data = FileManager.default.contents(atPath: directory.file("\(name).json")) ?? Data()
         guard let report = try? JSONDecoder().decode(Report.self, from: data) else {
-            throw TestError("the scan gave no report: \(folder.read("\(name).errors") ?? "")")
+            throw TestError("the scan gave no report: \(directory.read("\(name).errors") ?? "")")
         }
         self.size = size
         peakKilobytes = peak
-        processorSeconds = Double(ticks) / Double(sysconf(Int32(_SC_CLK_TCK)))
+        cpuSeconds = Double(ticks) / Double(sysconf(Int32(_SC_CLK_TCK)))
         answered = report.cluster.reachable
         findings = report.findings.count
         snapshotBytes = try Self.snapshotBytes(below: state)
@@ -54,7 +54,7 @@ struct MeasuredScan {
 
     var cells: [String] {
         [
-            "\(size)", String(format: "%.2f", seconds), String(format: "%.2f", processorSeconds),
+            "\(size)", String(format: "%.2f", seconds), String(format: "%.2f", cpuSeconds),
             "\(peakKilobytes / 1024)", "\(answered)", "\(findings)", "\(snapshotBytes / 1024)",
         ]
     }

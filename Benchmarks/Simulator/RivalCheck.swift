@@ -10,14 +10,14 @@ enum RivalCheck {
     case missing
 
     /// Throws unless it finds the simulated cluster in order, since its time would say nothing then.
-    init(of seed: String, limit: Int, in folder: TemporaryFolder) async throws {
+    init(of seed: String, limit: Int, in directory: TemporaryDirectory) async throws {
         let file = "check-\(UUID().uuidString)"
         let started = ContinuousClock.now
         guard
             let process = try? SpawnedProcess(
                 "redis-cli",
                 arguments: ["--cluster", "check", seed],
-                output: folder.file(file)
+                output: directory.file(file)
             )
         else {
             self = .missing
@@ -35,7 +35,7 @@ enum RivalCheck {
             return
         }
         self = .finished(seconds: (ContinuousClock.now - started) / .seconds(1), peakKilobytes: peak)
-        let said = folder.read(file) ?? ""
+        let said = directory.read(file) ?? ""
         guard status == 0, said.contains("All 16384 slots covered") else {
             throw TestError("redis-cli --cluster check of \(seed) ended with status \(status): \(said.suffix(500))")
         }

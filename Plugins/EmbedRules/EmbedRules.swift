@@ -24,11 +24,11 @@ struct EmbedRules: BuildToolPlugin {
         ]
     }
 
-    private func ruleFiles(below folder: URL) throws -> [URL] {
+    private func ruleFiles(below directory: URL) throws -> [URL] {
         let manager = FileManager.default
-        return try manager.subpathsOfDirectory(atPath: folder.path)
+        return try manager.subpathsOfDirectory(atPath: directory.path)
             .filter { $0.hasSuffix(".yaml") && !$0.hasSuffix(".tests.yaml") }
             .sorted()
-            .map { folder.appending(path: $0) }
+            .map { directory.appending(path: $0) }
     }
 }

@@ -10,8 +10,8 @@ struct RuleEmbedder {
         let arguments = CommandLine.arguments
         guard arguments.count == 3 else { fail("usage: RuleEmbedder RULES-FOLDER OUTPUT.swift") }
         do {
-            let folder = URL(fileURLWithPath: arguments[1])
-            let files = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
+            let directory = URL(fileURLWithPath: arguments[1])
+            let files = try FileManager.default.subpathsOfDirectory(atPath: directory.path)
                 .filter { $0.hasSuffix(".yaml") }
                 .sorted()
             var problems: [RuleFileError] = []
@@ -23,7 +23,7 @@ struct RuleEmbedder {
             for file in files {
                 let kind = RuleFileKind(file)
                 if kind == .tests { continue }
-                let path = folder.appending(path: file)
+                let path = directory.appending(path: file)
                 let text = try String(contentsOf: path, encoding: .utf8)
                 if kind == .symptoms {
                     symptoms[file] = text

@@ -5,22 +5,22 @@ import RESP
 
 /// A practice cluster: six servers on this machine, each run from within its own folder.
 ///
-/// Its state is in its ``LabFolder``, so any later process can open it. ``LabError`` says why it can't be started,
+/// Its state is in its ``LabDirectory``, so any later process can open it. ``LabError`` says why it can't be started,
 /// opened or stopped.
 package struct Lab: Sendable {
-    package let folder: LabFolder
+    package let directory: LabDirectory
     package let record: LabRecord
     package let ports: LabPorts
 
-    init(folder: LabFolder, record: LabRecord) throws(LabError) {
-        self.folder = folder
+    init(directory: LabDirectory, record: LabRecord) throws(LabError) {
+        self.directory = directory
         self.record = record
         ports = try record.ports
     }
 
     /// The lab in a folder, running or not.
-    package static func open(_ folder: LabFolder) throws(LabError) -> Lab {
-        try Lab(folder: folder, record: .read(folder))
+    package static func open(_ directory: LabDirectory) throws(LabError) -> Lab {
+        try Lab(directory: directory, record: .read(directory))
     }
 
     package var endpoints: [Endpoint] { ports.all.map(endpoint) }
@@ -30,24 +30,24 @@ package struct Lab: Sendable {
     package var kind: LabKind { record.kind ?? .cluster }
 
     /// Whether any node's config file sets `requirepass`.
-    package var requiresPassword: Bool { ports.all.contains { folder.password($0) != nil } }
+    package var requiresPassword: Bool { ports.all.contains { directory.password($0) != nil } }
 
     /// The server of a port; nil when it does not run.
     package func process(_ port: Int) -> ServerProcess? { processes(port).first }
 
     /// The server of a port and the children it has made.
     func processes(_ port: Int) -> [ServerProcess] {
-        ServerProcess.find(in: folder.node(port), program: program)
+        ServerProcess.find(in: directory.node(port), executable: executable)
     }
 
     /// Signals a server and its children; false when there is none.
     @discardableResult
     func signal(_ number: Int32, port: Int) -> Bool {
-        let sent = processes(port).map { $0.signal(number, folder: folder.node(port), program: program) }
+        let sent = processes(port).map { $0.signal(number, directory: directory.node(port), executable: executable) }
         return sent.contains(true)
     }
 
-    private var program: String { ServerBinary.resolved(record.server) }
+    private var executable: String { ServerBinary.resolved(record.server) }
 }
 
 extension Lab {
@@ -64,12 +64,12 @@ extension Lab {
     ///
     /// Forms no cluster. Servers that this very call started are stopped again when one of them does not come up.
     package static func start(
-        in folder: LabFolder,
+        in directory: LabDirectory,
         ports: LabPorts? = nil,
         server: String? = nil,
         kind: LabKind? = nil
     ) async throws -> Start {
-        let lab = try prepare(folder, ports: ports, server: server, kind: kind)
+        let lab = try prepare(directory, ports: ports, server: server, kind: kind)
         let resumed = lab.ports.all.filter { lab.process($0)?.isFrozen == true }
         for port in resumed { lab.signal(SIGCONT, port: port) }
         let missing = lab.ports.all.filter { lab.process($0) == nil }
@@ -87,16 +87,16 @@ extension Lab {
         }
         var record = lab.record
         record.nodes = lab.ports.all.map { LabRecord.Node(port: $0, pid: lab.process($0)?.pid) }
-        try record.write(folder)
-        return Start(lab: try Lab(folder: folder, record: record), started: missing, resumed: resumed)
+        try record.write(directory)
+        return Start(lab: try Lab(directory: directory, record: record), started: missing, resumed: resumed)
     }
 
-    private static func prepare(_ folder: LabFolder, ports: LabPorts?, server: String?, kind: LabKind?)
+    private static func prepare(_ directory: LabDirectory, ports: LabPorts?, server: String?, kind: LabKind?)
         throws(LabError) -> Lab
     {
         let lab: Lab
-        if folder.hasRecord {
-            lab = try open(folder)
+        if directory.hasRecord {
+            lab = try open(directory)
             if let kind, kind != lab.kind { throw LabError.otherKind(running: lab.kind, asked: kind) }
             if let ports, ports.first(lab.kind.servers) != lab.ports {
                 throw LabError.otherPorts(running: lab.ports.description, asked: ports.description)
@@ -106,18 +106,22 @@ extension Lab {
             let ports = (ports ?? .tutorial).first(kind.servers)
             let nodes = ports.all.map { LabRecord.Node(port: $0, pid: nil) }
             let record = LabRecord(server: try ServerBinary.locate(server), kind: kind, started: Date(), nodes: nodes)
-            lab = try Lab(folder: folder, record: record)
-            try folder.checkUnclaimed(ports)
+            lab = try Lab(directory: directory, record: record)
+            try directory.checkUnclaimed(ports)
             try PortCheck.requireFree(ports.all)
         }
-        try folder.prepare(lab.ports, kind: lab.kind)
+        try directory.prepare(lab.ports, kind: lab.kind)
         // Before the first server runs, so that `lab down` finds it whatever happens next.
-        try lab.record.write(folder)
+        try lab.record.write(directory)
         return lab
     }
 
     func launch(_ port: Int, prelude: String = "") async throws {
-        let errorOutput = try await ServerLauncher.start(record.server, folder: folder.node(port), prelude: prelude)
+        let errorOutput = try await ServerLauncher.start(
+            record.server,
+            directory: directory.node(port),
+            prelude: prelude
+        )
         if process(port) == nil, !errorOutput.isEmpty { throw didNotStart(port, said: errorOutput) }
     }
 
@@ -126,7 +130,7 @@ extension Lab {
         for port in ports {
             while await !LabSession.answers(endpoint(port)) {
                 guard ContinuousClock.now < deadline, process(port) != nil else {
-                    throw didNotStart(port, said: LabFile.lastLine(folder.log(port)))
+                    throw didNotStart(port, said: LabFile.lastLine(directory.log(port)))
                 }
                 try await Task.sleep(for: .milliseconds(20))
             }
@@ -135,20 +139,20 @@ extension Lab {
     }
 
     private func didNotStart(_ port: Int, said: String) -> LabError {
-        .didNotStart(port: port, log: folder.log(port), said: said)
+        .didNotStart(port: port, log: directory.log(port), said: said)
     }
 }
 
 extension Lab {
     /// Stops all servers and, unless the folder is kept, removes what the lab made; returns how many it stopped.
     @discardableResult
-    package func down(keepFolder: Bool = false) async throws -> Int {
+    package func down(keepDirectory: Bool = false) async throws -> Int {
         await endHelpers()
         let extras = extraPorts
         let running = (ports.all + extras).filter { process($0) != nil }
         try await stop(ports.all + extras)
         try removeExtras()
-        if !keepFolder { try folder.remove(ports) }
+        if !keepDirectory { try directory.remove(ports) }
         return running.count
     }
 
@@ -202,7 +206,7 @@ extension Lab {
 extension Lab {
     /// Sends commands to one node over a connection of their own; the replies come in order, errors among them.
     func send(_ commands: [RESPCommand], to port: Int) async throws(LabError) -> [RESPValue] {
-        let session = try await LabSession.open(endpoint(port), configured: folder.password(port))
+        let session = try await LabSession.open(endpoint(port), configured: directory.password(port))
         do throws(LabError) {
             let replies = try await session.send(commands)
             await session.close()
@@ -223,11 +227,11 @@ extension Lab {
 
 extension Lab {
     /// Extra servers beyond the six, as recorded now.
-    package var extraPorts: [Int] { (try? LabRecord.read(folder))?.extras ?? [] }
+    package var extraPorts: [Int] { (try? LabRecord.read(directory))?.extras ?? [] }
 
     /// Starts one more empty server of the same kind, with lines of its own in its config file.
     package func startExtra(lines: [String] = []) async throws -> LabMember {
-        var record = try LabRecord.read(folder)
+        var record = try LabRecord.read(directory)
         let taken = Set(ports.all + (record.extras ?? []))
         let first = (taken.max() ?? 9006) + 1
         let free = (first..<min(first + 200, 55_000)).first {
@@ -235,9 +239,9 @@ extension Lab {
         }
         guard let port = free else { throw LabError.portInUse(port: first, holder: nil) }
         record.extras = (record.extras ?? []) + [port]
-        try record.write(folder)
-        try LabFile.makeFolder(folder.node(port))
-        try LabFile.write(NodeConfig.text(port: port) + lines.map { $0 + "\n" }.joined(), to: folder.config(port))
+        try record.write(directory)
+        try LabFile.makeDirectory(directory.node(port))
+        try LabFile.write(NodeConfig.text(port: port) + lines.map { $0 + "\n" }.joined(), to: directory.config(port))
         try await launch(port)
         try await waitForAnswers([port])
         let id = try? await send([RESPCommand("CLUSTER", "MYID")], to: port).first?.string
@@ -250,19 +254,19 @@ extension Lab {
     }
 
     /// Starts a node with a different program than the lab's own, as an upgrade does.
-    package func launch(_ port: Int, with program: String) async throws {
-        _ = try await ServerLauncher.start(program, folder: folder.node(port))
+    package func launch(_ port: Int, with executable: String) async throws {
+        _ = try await ServerLauncher.start(executable, directory: directory.node(port))
         try await waitForAnswers([port])
     }
 
     /// Removes the folders and records of the extra servers, which must be stopped already.
     func removeExtras() throws {
-        guard folder.hasRecord else { return }
-        var record = try LabRecord.read(folder)
+        guard directory.hasRecord else { return }
+        var record = try LabRecord.read(directory)
         guard let extras = record.extras else { return }
-        for port in extras { try LabFile.remove(folder.node(port)) }
+        for port in extras { try LabFile.remove(directory.node(port)) }
         record.extras = nil
-        try record.write(folder)
+        try record.write(directory)
     }
 }
 

@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// Why something could not be done with the lab.
 package enum LabError: Error, Sendable {
-    case noLab(folder: String)
+    case noLab(directory: String)
     case notALab(path: String)
     case unreadableRecord(path: String, detail: String)
     case otherPorts(running: String, asked: String)
@@ -25,8 +25,8 @@ package enum LabError: Error, Sendable {
 extension LabError: CustomStringConvertible {
     package var description: String {
         switch self {
-        case .noLab(let folder):
-            "no lab in \(folder); start one with: rcdoctor lab up"
+        case .noLab(let directory):
+            "no lab in \(directory); start one with: rcdoctor lab up"
         case .notALab(let path):
             "\(path) exists and was not created by rcdoctor lab; choose another directory with --dir"
         case .unreadableRecord(let path, let detail):

@@ -17,7 +17,7 @@ struct LabUndo: Codable, Sendable, Equatable {
 }
 
 extension Lab {
-    private var undoPath: String { folder.path + "/undo.json" }
+    private var undoPath: String { directory.path + "/undo.json" }
 
     private func undoRecords() throws(LabError) -> [LabUndo] {
         try LabFile.read(json: [LabUndo].self, from: undoPath) ?? []
@@ -36,7 +36,7 @@ extension Lab {
 
     /// Keeps the text of a file, to put it back later.
     func backUpFile(_ port: Int, name: String) throws(LabError) {
-        guard let data = FileManager.default.contents(atPath: folder.node(port) + "/" + name) else { return }
+        guard let data = FileManager.default.contents(atPath: directory.node(port) + "/" + name) else { return }
         try recordUndo(LabUndo(port: port, file: name, text: String(decoding: data, as: UTF8.self)))
     }
 
@@ -75,7 +75,7 @@ extension Lab {
             try await stop(Array(Set(files.map(\.port))))
             for undo in files.reversed() {
                 guard let file = undo.file, let text = undo.text else { continue }
-                try LabFile.write(text, to: folder.node(undo.port) + "/" + file)
+                try LabFile.write(text, to: directory.node(undo.port) + "/" + file)
                 lines.append("\(endpoint(undo.port))  \(file) restored, restart")
             }
             for port in Set(files.map(\.port)).sorted() { try await launch(port) }

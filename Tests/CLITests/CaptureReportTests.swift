@@ -6,14 +6,14 @@ import Testing
 /// What `rcdoctor pcap` prints besides its findings.
 @Suite struct CaptureReportTests {
     private func report(_ capture: String, transformation: String? = nil, options: [String] = []) async throws
-        -> ProgramRun
+        -> ProcessRun
     {
-        let folder = try TemporaryFolder("capture")
-        defer { folder.remove() }
-        let path = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/\(capture).pcap.gz").path
+        let directory = try TemporaryDirectory("capture")
+        defer { directory.remove() }
+        let path = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/\(capture).pcap.gz").path
         var files = [path]
-        if let transformation { files = try await CaptureTransformation.apply(transformation, to: path, in: folder) }
-        return try await folder.run(["pcap"] + files + options)
+        if let transformation { files = try await CaptureTransformation.apply(transformation, to: path, in: directory) }
+        return try await directory.run(["pcap"] + files + options)
     }
 
     @Test("a reshard is one row, from commands, bus messages or both", arguments: ["port 7001", "port 17001", "tcp"])

@@ -17,32 +17,34 @@ import Testing
         ] as [(String, Int, String)]
     )
     func failure(command: String, exit: Int, message: String) async throws {
-        let folder = try TemporaryFolder("options")
-        defer { folder.remove() }
-        try folder.write("kept", to: "old")
-        try folder.write("REDIS0011", to: "dump")
-        try folder.write("clusters: [{ name: shop, nodes: [':1'] }]", to: "list")
-        try folder.write("clusters: [{ password: s3cr3t ]", to: "broken")
-        let run = try await folder.run(
-            command.split(separator: " ").map { String($0).replacing("@", with: folder.path + "/") }
+        let directory = try TemporaryDirectory("options")
+        defer { directory.remove() }
+        try directory.write("kept", to: "old")
+        try directory.write("REDIS0011", to: "dump")
+        try directory.write("clusters: [{ name: shop, nodes: [':1'] }]", to: "list")
+        try directory.write("clusters: [{ password: s3cr3t ]", to: "broken")
+        let run = try await directory.run(
+            command.split(separator: " ").map { String($0).replacing("@", with: directory.path + "/") }
         )
         #expect(run.exit == exit && run.errors.contains(message) && !run.text.contains("s3cr3t"), "\(run.text)")
-        #expect(folder.read("old") == "kept" && folder.read("dump") == "REDIS0011")
+        #expect(directory.read("old") == "kept" && directory.read("dump") == "REDIS0011")
     }
 
     @Test("-o takes the format from the extension, and prints the result if the file can't be written")
     func outputFile() async throws {
-        let folder = try TemporaryFolder("options")
-        defer { folder.remove() }
-        try folder.write("port 7000\n", to: "redis.conf")
-        let run = try await folder.run(["scan", folder.file("redis.conf"), "-o", folder.file("page.html")])
-        #expect(run.output.isEmpty && folder.read("page.html")?.hasPrefix("<!DOCTYPE") == true, "\(run.text)")
+        let directory = try TemporaryDirectory("options")
+        defer { directory.remove() }
+        try directory.write("port 7000\n", to: "redis.conf")
+        let run = try await directory.run(["scan", directory.file("redis.conf"), "-o", directory.file("page.html")])
+        #expect(run.output.isEmpty && directory.read("page.html")?.hasPrefix("<!DOCTYPE") == true, "\(run.text)")
         for name in ["redis.conf", "page.html"] {
-            let before = folder.read(name)
-            let refused = try await folder.run(["scan", folder.file("page.html"), "-o", folder.file(name)])
-            #expect(refused.exit == 64 && folder.read(name) == before, "\(refused.text)")
+            let before = directory.read(name)
+            let refused = try await directory.run(["scan", directory.file("page.html"), "-o", directory.file(name)])
+            #expect(refused.exit == 64 && directory.read(name) == before, "\(refused.text)")
         }
-        let failed = try await folder.run(["scan", folder.file("redis.conf"), "-o", folder.file("missing/a.json")])
+        let failed = try await directory.run([
+            "scan", directory.file("redis.conf"), "-o", directory.file("missing/a.json"),
+        ])
         #expect(failed.exit == 70 && failed.output.hasPrefix("{"), "\(failed.text)")
     }
 }

@@ -8,14 +8,14 @@ import Testing
 /// `make deployments` compares the same fixtures with the real tools.
 @Suite struct DeploymentTests {
     private func fixture(_ name: String) throws -> String {
-        try ProjectFolder.url().appending(path: "fixtures/deployments/\(name)").path
+        try ProjectDirectory.url().appending(path: "fixtures/deployments/\(name)").path
     }
 
     private func scan(_ targets: [String]) async throws -> ScanReport {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let snapshot = folder.file("scan.rcd")
-        let run = try await folder.run(["scan"] + targets + ["--format", "json", "--save", snapshot])
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let snapshot = directory.file("scan.rcd")
+        let run = try await directory.run(["scan"] + targets + ["--format", "json", "--save", snapshot])
         let saved = try #require(FileManager.default.contents(atPath: snapshot), "\(run.text)")
         #expect(!run.text.contains("fixture-secret") && saved.range(of: Data("fixture-secret".utf8)) == nil)
         return try ScanReport(run)
@@ -144,13 +144,13 @@ import Testing
 
     @Test("no state of a link is stored for servers that were not asked, and no login is quoted")
     func noRunningState() async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let snapshot = folder.file("scan.rcd")
-        let run = try await folder.run(["scan", try fixture("sentinels-built-here"), "--save", snapshot])
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let snapshot = directory.file("scan.rcd")
+        let run = try await directory.run(["scan", try fixture("sentinels-built-here"), "--save", snapshot])
         #expect(run.output.contains("masterauth <not set>") && !run.output.contains("AUTH to"), "\(run.text)")
         let sql = "SELECT count(*) || ':' || count(coalesce(link_status, good_replicas)) FROM replication"
-        #expect(try await folder.run(["query", snapshot, sql]).output.contains("2:0"))
+        #expect(try await directory.run(["query", snapshot, sql]).output.contains("2:0"))
     }
 
     @Test(
@@ -169,12 +169,12 @@ import Testing
 
     @Test("many small anchors are read", arguments: ["A=1", "[1, 2]", "{a: 1}"])
     func anchors(_ value: String) async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
         let anchors = (1...30).map { "  - &v\($0) \(value)\n" }.joined()
         let uses = (1...30).map { "  - [*v\($0), *v\($0)]\n" }.joined()
-        try folder.write("x-values:\n\(anchors)x-uses:\n\(uses)services: {a: {image: redis}}\n", to: "compose.yaml")
-        #expect(try await scan([folder.file("compose.yaml")]).inputs?.map(\.detail) == ["1 server"])
+        try directory.write("x-values:\n\(anchors)x-uses:\n\(uses)services: {a: {image: redis}}\n", to: "compose.yaml")
+        #expect(try await scan([directory.file("compose.yaml")]).inputs?.map(\.detail) == ["1 server"])
     }
 
     @Test(
@@ -182,23 +182,23 @@ import Testing
         arguments: zip([0, 0x0A, 0] as [UInt8], [4096, 1, 1_048_556])
     )
     func paddedDump(byte: UInt8, count: Int) async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
         let dump = try Data(contentsOf: URL(filePath: fixture("dump-with-transfer-mark/dump.rdb"))).dropLast(40)
-        try folder.write("bind 127.0.0.1\nport 7001\n", to: "redis.conf")
+        try directory.write("bind 127.0.0.1\nport 7001\n", to: "redis.conf")
         let padding = Data(repeating: byte, count: count)
-        try (dump + padding).write(to: URL(filePath: folder.file("dump.rdb")))
-        for name in ["dump.rdb", "redis.conf"] { #expect(try await scan([folder.file(name)]).serious == []) }
-        try (dump.dropLast(12) + padding).write(to: URL(filePath: folder.file("dump.rdb")))
-        #expect(try await scan([folder.file("redis.conf")]).serious == ["persistence/rdb-corrupt"])
+        try (dump + padding).write(to: URL(filePath: directory.file("dump.rdb")))
+        for name in ["dump.rdb", "redis.conf"] { #expect(try await scan([directory.file(name)]).serious == []) }
+        try (dump.dropLast(12) + padding).write(to: URL(filePath: directory.file("dump.rdb")))
+        #expect(try await scan([directory.file("redis.conf")]).serious == ["persistence/rdb-corrupt"])
     }
 
     @Test("a password that a script reads from a file is set, and a local variable ends with its function")
     func shell() async throws {
         let read = try await scan([try fixture("password-read-from-file-argument")])
         #expect(!read.findings.contains { $0.rule.hasPrefix("auth/") }, "\(read.findings)")
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
         let script = """
             #!/bin/sh
             port=7001
@@ -206,15 +206,15 @@ import Testing
             other
             redis-server --port $port
             """
-        try folder.write(script, to: "start.sh")
-        #expect(try await scan([folder.file("start.sh")]).inputs?.first?.detail == "2 servers")
+        try directory.write(script, to: "start.sh")
+        #expect(try await scan([directory.file("start.sh")]).inputs?.first?.detail == "2 servers")
     }
 
     @Test("advice names what can be edited, and sends no setting to a server that was never asked")
     func advice() async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let run = try await folder.run([
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let run = try await directory.run([
             "scan", try fixture("compose-features"), try fixture("replicas-within-reach"),
         ])
         #expect(!run.output.contains("/[") && !run.output.contains("CONFIG SET m"), "\(run.output)")
@@ -224,28 +224,30 @@ import Testing
 
     @Test("a config file that no mount provides makes the scan incomplete")
     func unread() async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let run = try await folder.run(["scan", try fixture("kubernetes-config-not-mounted")])
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let run = try await directory.run(["scan", try fixture("kubernetes-config-not-mounted")])
         #expect(!run.output.contains("No problems found") && run.output.contains("redis.conf"), "\(run.text)")
     }
 
     @Test("an anonymous snapshot has the same findings, and no names of services")
     func anonymous() async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let (path, hidden) = (try fixture("compose-features"), folder.file("hidden.rcd"))
-        let run = try await folder.run(["scan", path, "--save", hidden, "--anonymize", "--format", "json"])
-        let again = try await folder.run(["scan", hidden, "--format", "json"])
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let (path, hidden) = (try fixture("compose-features"), directory.file("hidden.rcd"))
+        let run = try await directory.run(["scan", path, "--save", hidden, "--anonymize", "--format", "json"])
+        let again = try await directory.run(["scan", hidden, "--format", "json"])
         #expect(try ScanReport(again).findings.map(\.rule).sorted() == ScanReport(run).findings.map(\.rule).sorted())
         #expect(!again.output.contains("third") && !again.output.contains("compose-features"), "\(again.output)")
     }
 
     @Test("--server names the version that will read a file")
     func server() async throws {
-        let folder = try fixture("valkey-file-old-redis-on-path")
-        #expect(try await scan([folder, "--server", "redis-7.2"]).findings(of: "config/refused-by-server").count == 2)
-        #expect(try await scan([folder, "--server", "valkey-8"]).serious.isEmpty)
+        let directory = try fixture("valkey-file-old-redis-on-path")
+        #expect(
+            try await scan([directory, "--server", "redis-7.2"]).findings(of: "config/refused-by-server").count == 2
+        )
+        #expect(try await scan([directory, "--server", "valkey-8"]).serious.isEmpty)
     }
 
     @Test("a file that is named is examined as what it is")
@@ -255,11 +257,11 @@ import Testing
         }
         #expect(try await errors("nodes-conf-without-vars/nodes.conf").isEmpty)
         #expect(try await errors("aof-line-ends-changed/appendonly.aof") == ["persistence/aof-corrupt"])
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        try folder.write("REDIS0009cut", to: "copy")
-        try folder.write("user app on nopas\n", to: "users")
-        let loose = try await scan(["--conf", folder.file("copy"), folder.file("users")])
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        try directory.write("REDIS0009cut", to: "copy")
+        try directory.write("user app on nopas\n", to: "users")
+        let loose = try await scan(["--conf", directory.file("copy"), directory.file("users")])
         #expect(loose.serious == ["persistence/rdb-corrupt", "config/bad-acl-file"])
         #expect(try await errors("kubernetes-init-container/store.yaml").contains("config/refused-by-server"))
     }
@@ -269,9 +271,9 @@ import Testing
         arguments: ["compose-features", "kubernetes-init-container", "unpacked-server-beside-nodes"]
     )
     func leftAlone(_ name: String) async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let run = try await folder.run(["fix", try fixture(name)])
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let run = try await directory.run(["fix", try fixture(name)])
         #expect(
             run.exit == (name == "unpacked-server-beside-nodes" ? 0 : 1) && !run.output.contains("--apply"),
             "\(run.text)"
@@ -280,9 +282,9 @@ import Testing
 
     @Test("nothing in a script is run, and scripts and YAML that never end are bounded")
     func hostile() async throws {
-        let folder = try TemporaryFolder("deployment")
-        defer { folder.remove() }
-        let trace = folder.file("trace")
+        let directory = try TemporaryDirectory("deployment")
+        defer { directory.remove() }
+        let trace = directory.file("trace")
         let aliases = (1...40).map { "a\($0): &a\($0) [*a\($0 - 1), *a\($0 - 1)]" }.joined(separator: "\n")
         let files = [
             "run.sh": "touch \(trace); echo x > \(trace); redis-server --port $(mkdir \(trace); date)",
@@ -293,8 +295,8 @@ import Testing
             "nested.yaml": "image: redis\na: " + String(repeating: "[", count: 100_000),
         ]
         for (name, text) in files {
-            try folder.write(text, to: name)
-            let run = try await folder.run(["scan", "--conf", folder.file(name)])
+            try directory.write(text, to: name)
+            let run = try await directory.run(["scan", "--conf", directory.file(name)])
             #expect(run.exit == (name == "run.sh" ? 2 : 66), "\(name): \(run.text)")
         }
         #expect(!FileManager.default.fileExists(atPath: trace))

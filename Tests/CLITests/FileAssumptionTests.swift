@@ -8,7 +8,7 @@ import Testing
     private typealias Files = [String: Data]
 
     private static func fixture(_ name: String) throws -> Files {
-        let root = try ProjectFolder.url().appending(path: "fixtures/deployments/\(name)").path
+        let root = try ProjectDirectory.url().appending(path: "fixtures/deployments/\(name)").path
         return try FileManager.default.subpathsOfDirectory(atPath: root).reduce(into: [:]) { files, path in
             files[path] = FileManager.default.contents(atPath: "\(root)/\(path)")
         }
@@ -16,22 +16,22 @@ import Testing
 
     private static func fixtureNames() throws -> [String] {
         try FileManager.default.contentsOfDirectory(
-            atPath: ProjectFolder.url().appending(path: "fixtures/deployments").path
+            atPath: ProjectDirectory.url().appending(path: "fixtures/deployments").path
         ).sorted()
     }
 
-    private func run(_ arguments: [String], on files: Files) async throws -> ProgramRun {
-        let folder = try TemporaryFolder("assumptions")
-        defer { folder.remove() }
+    private func run(_ arguments: [String], on files: Files) async throws -> ProcessRun {
+        let directory = try TemporaryDirectory("assumptions")
+        defer { directory.remove() }
         for (name, content) in files {
-            let url = URL(filePath: folder.file("project/\(name)"))
+            let url = URL(filePath: directory.file("project/\(name)"))
             try FileManager.default.createDirectory(
                 at: url.deletingLastPathComponent(),
                 withIntermediateDirectories: true
             )
             try content.write(to: url)
         }
-        return try await folder.run(arguments + [folder.file("project")])
+        return try await directory.run(arguments + [directory.file("project")])
     }
 
     private func scan(_ files: [String: String]) async throws -> ScanReport {
@@ -86,16 +86,16 @@ import Testing
 
     @Test("the tutorial's missing masterauth is found and repaired, also beside unrelated files")
     func tutorial() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.form()
-            try cluster.folder.write("port 6379\n", to: "redis-cluster/redis.conf")
+            try cluster.directory.write("port 6379\n", to: "redis-cluster/redis.conf")
             try cluster.write(9004, text: "port 9004\ncluster-enabled yes\n", to: "redis.conf~")
             for port in 9001...9003 { try cluster.append(port, line: "requirepass fixture-secret") }
             let missing = try await cluster.scan().report.findings(of: "replication/masterauth-missing")
             #expect(missing.map(\.severity) == ["critical", "critical", "critical"])
             let fix = try await cluster.doctor("fix", cluster.path, "--apply", "--yes")
             #expect(try await cluster.scan().report.serious == [], "\(fix.text)")
-            #expect(cluster.folder.read("redis-cluster/redis.conf") == "port 6379\n")
+            #expect(cluster.directory.read("redis-cluster/redis.conf") == "port 6379\n")
         }
     }
 
@@ -107,7 +107,7 @@ import Testing
 
     @Test("differing from the majority is an error only for a member of the cluster", arguments: [9006, 9007])
     func majority(port: Int) async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.form()
             try cluster.add(9007)
             try cluster.append(port, line: "tls-replication yes")
@@ -121,7 +121,8 @@ import Testing
         var files = ["a.conf": "port 7001\n", "b.conf": "port 7002\n"]
         let assumed = try await scan(files).findings
         #expect(
-            assumed.map(\.severity) == ["warning"] && assumed.allSatisfy { $0.message.hasPrefix("Assumption: both servers") }
+            assumed.map(\.severity) == ["warning"]
+                && assumed.allSatisfy { $0.message.hasPrefix("Assumption: both servers") }
         )
         files["start.sh"] = "redis-server a.conf &\nredis-server b.conf &\n"
         #expect(try await scan(files).serious == ["persistence/persistence-files-shared"])

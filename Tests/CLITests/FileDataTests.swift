@@ -7,7 +7,7 @@ import Testing
 @Suite struct FileDataTests {
     private static let rdb = Array("REDIS0010".utf8) + [0xFF, 1, 2, 3, 4, 5, 6, 7, 8]
 
-    private func write(_ bytes: [UInt8], in cluster: FileClusterFolder, port: Int, name: String) throws {
+    private func write(_ bytes: [UInt8], in cluster: FileClusterDirectory, port: Int, name: String) throws {
         let url = URL(fileURLWithPath: cluster.file(port, name: name))
         try FileManager.default.createDirectory(at: url.deletingLastPathComponent(), withIntermediateDirectories: true)
         try Data(bytes).write(to: url)
@@ -15,7 +15,7 @@ import Testing
 
     @Test("damaged AOFs and RDBs by their heads and ends; whole ones, cut ends and RDBs beside an AOF are fine")
     func data() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             let set = Array("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n".utf8)
             try write(set + set, in: cluster, port: 9001, name: "appendonly.aof")
             try write(set + Array("junk".utf8), in: cluster, port: 9002, name: "appendonly.aof")
@@ -39,7 +39,7 @@ import Testing
 
     @Test("two nodes with one folder: one problem, whatever collides in it")
     func shared() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9002, line: "dir \(cluster.path)/9001")
             let report = try await cluster.scan().report
             #expect(
@@ -52,7 +52,7 @@ import Testing
 
     @Test("logs tell why a node did not start; an older failure before the last start is past")
     func logs() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             let head = "7:M 22 Nov 2026 21:28:36.404 #"
             let start = "\(head) oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo\n"
             for port in 9001...9003 { try cluster.append(port, line: "logfile node.log") }
@@ -73,7 +73,7 @@ import Testing
 
     @Test("a log of 150 MB costs no more than its end, and what is in it is folded")
     func long() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "logfile node.log")
             let path = cluster.file(9001, name: "node.log")
             let line =
@@ -83,7 +83,7 @@ import Testing
             let file = try #require(FileHandle(forWritingAtPath: path))
             for _ in 0..<150 { try file.write(contentsOf: block) }
             try file.close()
-            let snapshot = cluster.folder.file("long.rcd")
+            let snapshot = cluster.directory.file("long.rcd")
             let run = try await cluster.doctor("scan", cluster.path, "--save", snapshot)
             #expect(run.exit == 0, "\(run.text)")
             let rows = try await cluster.doctor(
@@ -103,10 +103,10 @@ import Testing
 
     @Test("a wrong line in an aclfile is named, its passwords are not")
     func acl() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "aclfile users.acl")
             try cluster.write(9001, text: "user default on >S3cret-one ~* +@all\n# S3cret-two\n", to: "users.acl")
-            let snapshot = cluster.folder.file("acl.rcd")
+            let snapshot = cluster.directory.file("acl.rcd")
             let run = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", snapshot)
             let report = try ScanReport(run)
             let finding = try #require(report.findings(of: "config/bad-acl-file").first)

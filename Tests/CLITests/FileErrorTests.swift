@@ -7,7 +7,7 @@ import Testing
 @Suite struct FileErrorTests {
     @Test("a cyclic include ends, and is what the server refuses")
     func cycle() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "include more.conf")
             try cluster.write(9001, text: "include redis.conf\n", to: "more.conf")
             let run = try await cluster.doctor("scan", cluster.path)
@@ -18,7 +18,7 @@ import Testing
 
     @Test("a missing include, a pipe and a dangling link are reported; the other files are judged")
     func unreadable() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "include nowhere.conf")
             try FileManager.default.removeItem(atPath: cluster.file(9002))
             #expect(mkfifo(cluster.file(9002), 0o600) == 0)
@@ -37,7 +37,7 @@ import Testing
 
     @Test("bytes that are no text are no crash, and an error in the file that holds them")
     func junk() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             let bytes = Data((0..<20_000).map { UInt8(truncatingIfNeeded: ($0 &* 7919) >> 3) })
             try bytes.write(to: URL(fileURLWithPath: cluster.file(9001)))
             try bytes.write(to: URL(fileURLWithPath: cluster.file(9002, name: "nodes.conf")))
@@ -53,8 +53,8 @@ import Testing
 
     @Test("nothing to read exits with 66, what is neither a file nor a node with 64")
     func refused() async throws {
-        try await FileClusterFolder.with { cluster in
-            let empty = cluster.folder.file("empty")
+        try await FileClusterDirectory.with { cluster in
+            let empty = cluster.directory.file("empty")
             try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
             let none = try await cluster.doctor("scan", empty)
             #expect(none.exit == 66 && none.errors.contains("no config file under \(empty)"), "\(none.text)")
@@ -67,7 +67,7 @@ import Testing
 
     @Test("--conf takes several files and no others; fix does not take files for nodes")
     func named() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9003, line: "nonsense-directive 1")
             let files = [cluster.file(9001), cluster.file(9002)]
             let run = try await cluster.doctor("scan", "--conf", files[0], files[1], "--format", "json")
@@ -80,19 +80,21 @@ import Testing
     }
 
     @Test("a relative include is found from the working folder: where the server is started, or its dir")
-    func workingFolder() async throws {
-        let folder = try TemporaryFolder("include")
-        defer { folder.remove() }
-        for name in ["node", "data"] { #expect(mkdir(folder.file(name), 0o700) == 0) }
-        for name in ["above.conf", "node/beside.conf", "data/inside.conf"] { try folder.write("timeout 0\n", to: name) }
-        let dir = "dir \(folder.file("data"))"
+    func workingDirectory() async throws {
+        let directory = try TemporaryDirectory("include")
+        defer { directory.remove() }
+        for name in ["node", "data"] { #expect(mkdir(directory.file(name), 0o700) == 0) }
+        for name in ["above.conf", "node/beside.conf", "data/inside.conf"] {
+            try directory.write("timeout 0\n", to: name)
+        }
+        let dir = "dir \(directory.file("data"))"
         let cases = [
             ("include above.conf", true), ("include beside.conf\n\(dir)", true), ("\(dir)\ninclude inside.conf", true),
             ("\(dir)\ninclude beside.conf", false),
         ]
         for (lines, starts) in cases {
-            try folder.write("port 7100\n\(lines)\n", to: "node/redis.conf")
-            let run = try await folder.run(["scan", folder.file("node/redis.conf"), "--format", "json"])
+            try directory.write("port 7100\n\(lines)\n", to: "node/redis.conf")
+            let run = try await directory.run(["scan", directory.file("node/redis.conf"), "--format", "json"])
             #expect(try ScanReport(run).serious == (starts ? [] : ["config/refused-by-server"]), "\(lines)")
         }
     }

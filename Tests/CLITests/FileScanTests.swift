@@ -7,7 +7,7 @@ import Testing
 @Suite struct FileScanTests {
     @Test("the tutorial's folders, never started or well remembered, are healthy")
     func healthy() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             let (run, report) = try await cluster.scan()
             #expect(run.exit == 0, "\(run.text)")
             #expect(report.verdict == "healthy" && report.source.kind == "files")
@@ -25,7 +25,7 @@ import Testing
 
     @Test("rules that need running nodes are not evaluated; those about files are")
     func evaluated() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             let run = try await cluster.doctor("scan", cluster.path, "-v")
             #expect(run.output.contains("6 config files"))
             #expect(run.output.contains("topology/cluster-not-formed: running nodes are required"))
@@ -36,9 +36,9 @@ import Testing
 
     @Test("config files and a capture are judged together")
     func capture() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "requirepass S3cret")
-            let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz")
+            let capture = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz")
                 .path
             let run = try await cluster.doctor("scan", cluster.path, "--pcap", capture, "--format", "json")
             let report = try ScanReport(run)
@@ -50,8 +50,8 @@ import Testing
 
     @Test("what an operator's own rule finds is known in an anonymous snapshot, too")
     func ownRule() async throws {
-        try await FileClusterFolder.with { cluster in
-            let rules = cluster.folder.file("our-rules")
+        try await FileClusterDirectory.with { cluster in
+            let rules = cluster.directory.file("our-rules")
             try FileManager.default.createDirectory(atPath: "\(rules)/ours", withIntermediateDirectories: true)
             let rule = """
                 title: A node has a config file
@@ -64,8 +64,8 @@ import Testing
                 explain: Because we say so.
 
                 """
-            try cluster.folder.write(rule, to: "our-rules/ours/file.yaml")
-            let hidden = cluster.folder.file("hidden.rcd")
+            try cluster.directory.write(rule, to: "our-rules/ours/file.yaml")
+            let hidden = cluster.directory.file("hidden.rcd")
             let options = ["--rules", rules, "--format", "json"]
             let run = try await cluster.doctor(["scan", cluster.path, "--save", hidden, "--anonymize"] + options)
             #expect(try ScanReport(run).findings.map(\.rule) == ["ours/file"], "\(run.text)")
@@ -76,7 +76,7 @@ import Testing
 
     @Test("requirepass without masterauth and the reverse; no password reaches an output or the snapshot")
     func passwords() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "requirepass S3cret-one")
             try cluster.append(9002, line: "masterauth S3cret-two")
             try cluster.append(9003, line: "requirepass S3cret-one\nmasterauth S3cret-one")
@@ -84,7 +84,7 @@ import Testing
             try cluster.append(9004, line: "requirepas S3cret-three")
             try cluster.append(9005, line: "S3cret-four")
             try cluster.append(9006, line: "requirepassS3cret-five")
-            let snapshot = cluster.folder.file("files.rcd")
+            let snapshot = cluster.directory.file("files.rcd")
             let run = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", snapshot)
             let report = try ScanReport(run)
             #expect(report.subjects(of: "config/masterauth-missing-in-file") == ["127.0.0.1:9001", "127.0.0.1:9002"])
@@ -101,7 +101,7 @@ import Testing
 
     @Test("ports used twice, bus ports that collide or are too high")
     func ports() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9002, line: "port 9001")
             try cluster.append(9004, line: "port 19003")
             try cluster.append(9005, line: "port 60000")
@@ -115,7 +115,7 @@ import Testing
 
     @Test("a misspelt directive is named with file, line and the nearest known one, in an include as well")
     func misspelt() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "cluster-node-timeot 5000")
             try cluster.append(9002, line: "include ./more.conf")
             try cluster.write(
@@ -133,7 +133,7 @@ import Testing
 
     @Test("a damaged nodes.conf, one that two nodes share, and a node without cluster mode")
     func topology() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.remember(9001, bytes: 60)
             try cluster.remember(9003)
             try FileManager.default.createSymbolicLink(

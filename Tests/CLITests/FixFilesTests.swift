@@ -10,7 +10,7 @@ import Testing
         "misspelt directives, a missing password and cluster mode are repaired, the rest of each file stays; undo too"
     )
     func edits() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "# a comment stays\nappendonyl yes")
             try cluster.form()
             for port in 9001...9006 { try cluster.append(port, line: "requirepass s3cr3t-file") }
@@ -55,7 +55,7 @@ import Testing
 
     @Test("a replica gets the password of its master, also after CONFIG REWRITE; undo restores its file")
     func replica() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             let replica = "port 9002\nreplicaof 127.0.0.1 9001\nuser default on nopass ~* &* +@all\n"
             try cluster.write(9001, text: "port 9001\nrequirepass s3cr3t-file\nmasterauth s3cr3t-file\n")
             try cluster.write(9002, text: replica)
@@ -74,7 +74,7 @@ import Testing
 
     @Test("a file that was changed after the repair is not overwritten by undo")
     func changedSince() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "appendonyl yes")
             #expect(try await cluster.doctor("fix", cluster.path, "--apply", "--yes").exit == 0)
             try cluster.append(9001, line: "maxclients 100")

@@ -63,9 +63,9 @@ import Testing
         #expect(try await run(["facts", "--all"]).output.contains("down_seconds"))
     }
 
-    private func run(_ arguments: [String]) async throws -> ProgramRun {
-        let folder = try TemporaryFolder("help")
-        defer { folder.remove() }
-        return try await folder.run(arguments)
+    private func run(_ arguments: [String]) async throws -> ProcessRun {
+        let directory = try TemporaryDirectory("help")
+        defer { directory.remove() }
+        return try await directory.run(arguments)
     }
 }

@@ -12,11 +12,11 @@ import Testing
     ///
     /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let places = [
-        "Lab/", "Collect/MachineAccess/MachineAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
+        "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
-        "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProgram.swift",
-        "Collect/MachineAccess/Containers/Tunnel.swift", "Collect/MachineAccess/Containers/FileWriter.swift",
-        "Collect/MachineAccess/Containers/ContainerStart.swift",
+        "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProcess.swift",
+        "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",
+        "Collect/HostAccess/Containers/ContainerStart.swift",
         "Repair/RepairPlanning/Advice/CommandRenderer.swift",
     ]
 
@@ -25,8 +25,8 @@ import Testing
         // A case of an enumeration may have the name of a function.
         let forbidden =
             #"/bin/(ba|da|z)?sh\b|"(ba|da|z)?sh"|\.shell\(|\b((?<!\.|func )system|popen|wordexp|execlp?|execvp?e?)\s*\("#
-        let sources = try ProjectFolder.url().appending(path: "Sources").path + "/"
-        let search = try await ProgramRun.start(
+        let sources = try ProjectDirectory.url().appending(path: "Sources").path + "/"
+        let search = try await ProcessRun.start(
             "grep",
             arguments: ["-rnP", "--include=*.swift", "--include=*.[ch]", forbidden, sources]
         ).end()
@@ -38,17 +38,17 @@ import Testing
 
     @Test("a password among the arguments is warned about, and shown nowhere")
     func warning() async throws {
-        let folder = try TemporaryFolder("warning")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("warning")
+        defer { directory.remove() }
         for argv in [["-a", "hunter2"], ["--pass", "hunter2"], ["-u", "redis://:hunter2@127.0.0.1:1"]] {
-            let run = try await folder.run(["scan"] + (argv[0] == "-u" ? [] : ["127.0.0.1:1"]) + argv)
+            let run = try await directory.run(["scan"] + (argv[0] == "-u" ? [] : ["127.0.0.1:1"]) + argv)
             #expect(
                 run.errors.contains("is visible to other users") && run.errors.contains("REDISCLI_AUTH"),
                 "\(run.text)"
             )
             #expect(!run.text.contains("hunter2"))
         }
-        let quiet = try await folder.run(["scan", "127.0.0.1:1", "-a", "hunter2", "--no-auth-warning"])
+        let quiet = try await directory.run(["scan", "127.0.0.1:1", "-a", "hunter2", "--no-auth-warning"])
         #expect(!quiet.errors.contains("is visible to other users"))
     }
 }

@@ -6,11 +6,11 @@ import Testing
 /// What only a running cluster would show is found in its files: who could log in where, who knows whom, who owns which slot.
 @Suite struct OfflineClusterTests {
     /// Three masters with a replica each, stopped one after the other, with these lines added to the files of some.
-    private func scan(_ lines: [Int: String] = [:], changing change: (FileClusterFolder) throws -> Void = { _ in })
+    private func scan(_ lines: [Int: String] = [:], changing change: (FileClusterDirectory) throws -> Void = { _ in })
         async throws
         -> ScanReport
     {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             for port in 9001...9006 {
                 try cluster.write(port, text: Self.nodesConf(of: port), to: "nodes.conf")
                 try cluster.append(port, line: "appendonly no\nbind 127.0.0.1\nrequirepass One-1\nmasterauth One-1")
@@ -60,11 +60,11 @@ import Testing
     @Test("a key of another certificate, and a misspelt ACL category")
     func refusedFiles() async throws {
         let tls = try await TestCertificates(hosts: "IP:127.0.0.1", days: 90)
-        defer { tls.folder.remove() }
+        defer { tls.directory.remove() }
         let certificate = "tls-auth-clients no\ntls-cert-file \(tls.certificate)\ntls-key-file "
         let report = try await scan([
             9001: "tls-port 9011\n" + certificate + tls.key,
-            9002: "tls-port 9012\n" + certificate + tls.folder.file("ca.key"),
+            9002: "tls-port 9012\n" + certificate + tls.directory.file("ca.key"),
             9003: "aclfile users.acl",
         ]) {
             // The certificates are elsewhere on this machine, so the file must be known to belong here.

@@ -5,14 +5,14 @@ import Testing
 
 /// Pasted replies other than INFO and CLUSTER NODES, and logs in which only the order of the lines shows the fault.
 @Suite struct PastedSequenceTests {
-    private func fixture(_ name: String) throws -> String { try ProjectFolder.text("fixtures/pastes/\(name).txt") }
+    private func fixture(_ name: String) throws -> String { try ProjectDirectory.text("fixtures/pastes/\(name).txt") }
 
     private func scan(_ texts: [String]) async throws -> ScanReport {
-        let folder = try TemporaryFolder("pastes")
-        defer { folder.remove() }
-        for (index, text) in texts.enumerated() { try folder.write(text, to: "\(index).txt") }
-        let files = texts.indices.map { folder.file("\($0).txt") }
-        return try ScanReport(try await folder.run(["scan"] + files + ["--format", "json"]))
+        let directory = try TemporaryDirectory("pastes")
+        defer { directory.remove() }
+        for (index, text) in texts.enumerated() { try directory.write(text, to: "\(index).txt") }
+        let files = texts.indices.map { directory.file("\($0).txt") }
+        return try ScanReport(try await directory.run(["scan"] + files + ["--format", "json"]))
     }
 
     @Test(
@@ -75,13 +75,13 @@ import Testing
 
     @Test("scan passes an error message to why, and why examines the replies that come with a message")
     func errorMessage() async throws {
-        let folder = try TemporaryFolder("pastes")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("pastes")
+        defer { directory.remove() }
         let message = "(error) CLUSTERDOWN The cluster is down\n"
-        try folder.write(message, to: "error.txt")
-        let alone = try await folder.run(["scan", folder.file("error.txt")])
+        try directory.write(message, to: "error.txt")
+        let alone = try await directory.run(["scan", directory.file("error.txt")])
         #expect(alone.exit == 2 && alone.output.contains("The cluster is down (CLUSTERDOWN)"), "\(alone.text)")
-        let both = try await folder.run(["why", message + fixture("nodes-and-info-shell-prompts")])
+        let both = try await directory.run(["why", message + fixture("nodes-and-info-shell-prompts")])
         #expect(both.exit == 1 && both.output.contains("topology/shard-down"), "\(both.text)")
     }
 

@@ -8,17 +8,19 @@ import Testing
     private func logs(_ name: String) throws -> [String: String] {
         try Dictionary(
             uniqueKeysWithValues: (9001...9006).map {
-                ("\($0).log", try ProjectFolder.text("fixtures/logs/\(name)/\($0).log"))
+                ("\($0).log", try ProjectDirectory.text("fixtures/logs/\(name)/\($0).log"))
             }
         )
     }
 
     /// Without what the servers say about the kernel of the machine that recorded them.
     private func findings(in files: [String: String]) async throws -> [ScanReport.Finding] {
-        let folder = try TemporaryFolder("logs")
-        defer { folder.remove() }
-        for (name, text) in files { try folder.write(text, to: name) }
-        let run = try await folder.run(["scan"] + files.keys.sorted().map { folder.file($0) } + ["--format", "json"])
+        let directory = try TemporaryDirectory("logs")
+        defer { directory.remove() }
+        for (name, text) in files { try directory.write(text, to: name) }
+        let run = try await directory.run(
+            ["scan"] + files.keys.sorted().map { directory.file($0) } + ["--format", "json"]
+        )
         return try ScanReport(run).findings.filter { $0.rule != "host/overcommit-off" }
     }
 
@@ -66,7 +68,7 @@ import Testing
 
     @Test("a rotated file is continued by the next one")
     func rotated() async throws {
-        let old = try ProjectFolder.text("fixtures/pastes/log-replica-accepted-then-closed.txt")
+        let old = try ProjectDirectory.text("fixtures/pastes/log-replica-accepted-then-closed.txt")
         let new = "1:S 03 Mar 2026 09:00:06.000 * PRIMARY <-> REPLICA sync: Finished with success"
         #expect(try await findings(in: ["kv.log.1": old, "kv.log": new]).isEmpty)
         #expect(try await findings(in: ["other.log": old, "kv.log": new]).map(\.nodes.first) == ["other.log"])
@@ -83,7 +85,7 @@ import Testing
     )
     func history(name: String, rule: String, severity: String) async throws {
         let log =
-            try ProjectFolder.text("fixtures/pastes/\(name).txt") + "1:M 27 Sep 2027 09:00:00.000 * DB saved on disk"
+            try ProjectDirectory.text("fixtures/pastes/\(name).txt") + "1:M 27 Sep 2027 09:00:00.000 * DB saved on disk"
         let first = try #require(try await findings(in: ["kv.log": log]).first)
         #expect(first.rule == rule && first.severity == severity)
     }
@@ -91,7 +93,7 @@ import Testing
     @Test("an unknown warning is shown beside an error of the same server")
     func besideError() async throws {
         let log =
-            try ProjectFolder.text("fixtures/pastes/log-replica-accepted-then-closed.txt")
+            try ProjectDirectory.text("fixtures/pastes/log-replica-accepted-then-closed.txt")
             + "1:S 03 Mar 2026 09:00:05.000 # <search> The index is out of step"
         let rules = try await findings(in: ["kv.log": log]).map(\.rule)
         #expect(rules == ["replication/replication-link-down", "operations/unexplained"])

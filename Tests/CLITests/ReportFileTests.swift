@@ -7,43 +7,43 @@ import Testing
 @Suite struct ReportFileTests {
     private static let formats = ["terminal", "json", "jsonl", "html", "markdown", "sarif", "junit", "prometheus"]
 
-    private func withFolder(_ body: (TemporaryFolder) async throws -> Void) async throws {
-        let folder = try TemporaryFolder("report")
-        defer { folder.remove() }
-        try folder.write(
+    private func withDirectory(_ body: (TemporaryDirectory) async throws -> Void) async throws {
+        let directory = try TemporaryDirectory("report")
+        defer { directory.remove() }
+        try directory.write(
             "port 7001\ncluster-enabled yes\nrequirepas secret-in-a-typo\nbind 127.0.0.1\n",
             to: "redis.conf"
         )
-        try await body(folder)
+        try await body(directory)
     }
 
-    private func scan(_ folder: TemporaryFolder, arguments: [String], lang: String = "C.UTF-8") async throws
-        -> ProgramRun
+    private func scan(_ directory: TemporaryDirectory, arguments: [String], lang: String = "C.UTF-8") async throws
+        -> ProcessRun
     {
-        try await folder.run(
-            ["scan", "--conf", folder.file("redis.conf")] + arguments,
+        try await directory.run(
+            ["scan", "--conf", directory.file("redis.conf")] + arguments,
             environment: ["LANG": lang]
         )
     }
 
     @Test("each format goes into its file, whole, and no temporary file is left; the typo's secret is in none")
     func all() async throws {
-        try await withFolder { folder in
+        try await withDirectory { directory in
             let run = try await scan(
-                folder,
-                arguments: Self.formats.flatMap { ["--report", "\($0)=\(folder.file($0))"] }
+                directory,
+                arguments: Self.formats.flatMap { ["--report", "\($0)=\(directory.file($0))"] }
             )
             #expect(run.exit == 1, "\(run.text)")
             for format in Self.formats {
-                let text = try #require(folder.read(format))
+                let text = try #require(directory.read(format))
                 #expect(text.hasSuffix("\n") && text.contains("refused-by-server"), "\(format)")
                 #expect(!text.contains("secret-in-a-typo"), "\(format)")
-                let mode = try FileManager.default.attributesOfItem(atPath: folder.file(format))[.posixPermissions]
+                let mode = try FileManager.default.attributesOfItem(atPath: directory.file(format))[.posixPermissions]
                 #expect((mode as? Int).map { $0 & 0o044 } == 0o044, "node_exporter and others may read \(format)")
             }
-            let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+            let names = try FileManager.default.contentsOfDirectory(atPath: directory.path)
             #expect(Set(names).subtracting(Self.formats) == ["redis.conf", ".local"], "\(names)")
-            let sarif = try JSON(parsing: Data(try #require(folder.read("sarif")).utf8))
+            let sarif = try JSON(parsing: Data(try #require(directory.read("sarif")).utf8))
             let results = try #require(sarif["runs"]?[0]?["results"]?.array)
             let typo = try #require(results.first { $0["ruleId"]?.string == "config/refused-by-server" })
             let place = typo["locations"]?[0]?["physicalLocation"]
@@ -54,10 +54,13 @@ import Testing
 
     @Test("a file that can't be written is an error, and what stood there stands there still; a device stays a device")
     func unwritable() async throws {
-        try await withFolder { folder in
-            let run = try await scan(folder, arguments: ["--report", "json=\(folder.file("nowhere/report.json"))"])
+        try await withDirectory { directory in
+            let run = try await scan(
+                directory,
+                arguments: ["--report", "json=\(directory.file("nowhere/report.json"))"]
+            )
             #expect(run.exit == 70 && run.errors.contains("cannot write the report"), "\(run.text)")
-            let device = try await scan(folder, arguments: ["--report", "json=/dev/null"])
+            let device = try await scan(directory, arguments: ["--report", "json=/dev/null"])
             #expect(device.exit == 1, "\(device.text)")
             let type = try FileManager.default.attributesOfItem(atPath: "/dev/null")[.type] as? FileAttributeType
             #expect(type == .typeCharacterSpecial)
@@ -66,20 +69,20 @@ import Testing
 
     @Test("--lang and the locale choose the language; in few words or many")
     func language() async throws {
-        try await withFolder { folder in
-            let chinese = try await scan(folder, arguments: ["--lang", "zh", "--brief"])
+        try await withDirectory { directory in
+            let chinese = try await scan(directory, arguments: ["--lang", "zh", "--brief"])
             #expect(
                 chinese.output.contains("没有服务器认识指令 requirepas") && chinese.output.contains("   1 个配置文件   1 个错误"),
                 "\(chinese.text)"
             )
-            let locale = try await scan(folder, arguments: [], lang: "zh_CN.UTF-8")
+            let locale = try await scan(directory, arguments: [], lang: "zh_CN.UTF-8")
             #expect(locale.output.contains("没有服务器认识指令"))
-            let other = try await scan(folder, arguments: ["--lang", "en", "--brief"], lang: "zh_CN.UTF-8")
+            let other = try await scan(directory, arguments: ["--lang", "en", "--brief"], lang: "zh_CN.UTF-8")
             #expect(other.output.contains("ERROR config/refused-by-server  "), "\(other.text)")
             #expect(other.output.utf8.allSatisfy { $0 < 0x80 })
-            let wrong = try await scan(folder, arguments: ["--lang", "fr"])
+            let wrong = try await scan(directory, arguments: ["--lang", "fr"])
             #expect(wrong.exit == 64 && wrong.errors.contains("--lang"))
-            let both = try await scan(folder, arguments: ["--brief", "--verbose"])
+            let both = try await scan(directory, arguments: ["--brief", "--verbose"])
             #expect(both.exit == 64 && both.errors.contains("can't be combined"))
         }
     }

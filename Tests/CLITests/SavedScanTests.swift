@@ -11,9 +11,9 @@ import Testing
         ]
     )
     func moduleArguments(line: String) async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: line)
-            let file = cluster.folder.file("scan.rcd")
+            let file = cluster.directory.file("scan.rcd")
             let scan = try await cluster.doctor("scan", cluster.path, "--format", "json", "--save", file)
             #expect(try Data(contentsOf: URL(filePath: file)).range(of: Data("hunter2".utf8)) == nil)
             #expect(!scan.text.contains("hunter2"))
@@ -24,7 +24,7 @@ import Testing
 
     @Test("a query prints all its rows, also more than a rule may return")
     func manyRows() async throws {
-        try await FileClusterFolder.with { cluster in
+        try await FileClusterDirectory.with { cluster in
             _ = try await cluster.scan()
             let sql = "WITH RECURSIVE t(n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM t WHERE n < 10001) SELECT n FROM t"
             #expect(try await cluster.doctor("query", sql).output.hasSuffix("\n10000\n10001\n"))
@@ -42,27 +42,30 @@ import Testing
         ]
     )
     func damagedState(file: String, arguments: [String], message: String) async throws {
-        let folder = try TemporaryFolder("state")
-        defer { folder.remove() }
-        #expect(try await !folder.run(arguments).errors.contains(message))
+        let directory = try TemporaryDirectory("state")
+        defer { directory.remove() }
+        #expect(try await !directory.run(arguments).errors.contains(message))
         try FileManager.default.createDirectory(
-            atPath: URL(filePath: folder.file(file)).deletingLastPathComponent().path,
+            atPath: URL(filePath: directory.file(file)).deletingLastPathComponent().path,
             withIntermediateDirectories: true
         )
-        try folder.write("damaged", to: file)
-        let run = try await folder.run(arguments)
+        try directory.write("damaged", to: file)
+        let run = try await directory.run(arguments)
         #expect(run.errors.contains(message) && run.errors.contains(file), "\(run.text)")
     }
 
     @Test("an emptied journal does not make undo choose the repair before it", arguments: ["", #"{"at":"20"#])
     func emptiedJournal(remainder: String) async throws {
-        let folder = try TemporaryFolder("state")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("state")
+        defer { directory.remove() }
         let journals = ".local/state/rcdoctor/journals"
-        try FileManager.default.createDirectory(atPath: folder.file(journals), withIntermediateDirectories: true)
-        try folder.write(#"{"at":"2026-01-01T00:00:00Z","event":"begin","step":1}"# + "\n", to: "\(journals)/1.journal")
-        try folder.write(remainder, to: "\(journals)/2.journal")
-        let run = try await folder.run(["fix", "--undo", "--yes"])
+        try FileManager.default.createDirectory(atPath: directory.file(journals), withIntermediateDirectories: true)
+        try directory.write(
+            #"{"at":"2026-01-01T00:00:00Z","event":"begin","step":1}"# + "\n",
+            to: "\(journals)/1.journal"
+        )
+        try directory.write(remainder, to: "\(journals)/2.journal")
+        let run = try await directory.run(["fix", "--undo", "--yes"])
         #expect(run.errors.contains("2.journal has no entries") && !run.text.contains("1.journal"), "\(run.text)")
     }
 }

@@ -76,9 +76,9 @@ import Testing
         #expect(run.errors.hasPrefix("rcdoctor: "))
     }
 
-    private func run(_ arguments: [String]) async throws -> ProgramRun {
-        let folder = try TemporaryFolder("usage")
-        defer { folder.remove() }
-        return try await folder.run(arguments)
+    private func run(_ arguments: [String]) async throws -> ProcessRun {
+        let directory = try TemporaryDirectory("usage")
+        defer { directory.remove() }
+        return try await directory.run(arguments)
     }
 }

@@ -12,9 +12,9 @@ import Testing
         ]
     )
     func speaker(text: String, listed: String, omitted: String) async throws {
-        let folder = try TemporaryFolder("why")
-        defer { folder.remove() }
-        let answer = try await folder.run(["why", text, "--format", "json"]).output
+        let directory = try TemporaryDirectory("why")
+        defer { directory.remove() }
+        let answer = try await directory.run(["why", text, "--format", "json"]).output
         #expect(answer.contains(listed) && !answer.contains(omitted))
     }
 }

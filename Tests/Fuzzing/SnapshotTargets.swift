@@ -11,11 +11,13 @@ import Synchronization
 enum SnapshotTargets {
     /// The stock rules, as they stand in the folder `rules`.
     private static let rules: [Rule] = {
-        let folder = URL(fileURLWithPath: "rules")
-        let paths = (FileManager.default.enumerator(atPath: folder.path)?.allObjects ?? []).compactMap { $0 as? String }
+        let directory = URL(fileURLWithPath: "rules")
+        let paths = (FileManager.default.enumerator(atPath: directory.path)?.allObjects ?? []).compactMap {
+            $0 as? String
+        }
         return paths.sorted().compactMap { path in
             guard path.hasSuffix(".yaml"),
-                let text = try? String(contentsOf: folder.appending(path: path), encoding: .utf8)
+                let text = try? String(contentsOf: directory.appending(path: path), encoding: .utf8)
             else { return nil }
             return try? RuleReader.read(text, id: String(path.dropLast(".yaml".count)), file: path).rule
         }

@@ -37,11 +37,11 @@ import Testing
     func table() throws {
         let node = SlotMove.Party(node: "h:1", id: try #require(NodeID(Self.id)), host: "h", port: 1)
         let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
-        let server = ServerStart(program: "", config: "", folder: "")
+        let server = ServerStart(executable: "", config: "", directory: "")
         let others: [(String, Action)] = [
             ("move slots or keys", .move(SlotMove(.slots, slots: .all, source: node, target: node))),
-            ("edit a config file", .machine(.edit(edit, backup: nil))), ("start a server", .machine(.start(server))),
-            ("stop a server", .machine(.stop(server))), ("save a copy", .saveCopy),
+            ("edit a config file", .onHost(.edit(edit, backup: nil))), ("start a server", .onHost(.start(server))),
+            ("stop a server", .onHost(.stop(server))), ("save a copy", .saveCopy),
             ("any other command: destructive", .unknown([])),
         ]
         let rows = (Self.commands.map { ("`\($0.shown.replacing(Self.id, with: "ID"))`", Action($0)) } + others).map {
@@ -52,7 +52,7 @@ import Testing
             }
             return "| \(name) |\(marks.joined())\n"
         }
-        let file = try ProjectFolder.url().appending(path: "docs/repair.md")
+        let file = try ProjectDirectory.url().appending(path: "docs/repair.md")
         let page = try String(contentsOf: file, encoding: .utf8)
         let head = "| action | data | access | roles | files |\n|---|---|---|---|---|\n"
         let start = try #require(page.firstRange(of: head)).upperBound

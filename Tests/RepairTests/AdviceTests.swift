@@ -2,8 +2,8 @@ import ClusterModel
 import Derivations
 import Facts
 import GRDB
+import HostAccess
 import Localization
-import MachineAccess
 import Nodes
 import RuleFormat
 import Rules
@@ -131,8 +131,8 @@ extension AdviceGate {
     func options() throws {
         let yaml = "[{ text: A, rcdoctor: why slow --ssh }, { rcdoctor: keys }, { run: PING }, { shell: ls / }]"
         let steps = try render(yaml, node: "db:1") {
-            ($0.options, $0.machineOptions, $0.passwordVariable) = (["--tls"], ["--ssh-user", "ops"], "PASS")
-            $0.shell = MachineAccess(.ssh(user: "ops", config: nil))
+            ($0.options, $0.hostOptions, $0.passwordVariable) = (["--tls"], ["--ssh-user", "ops"], "PASS")
+            $0.shell = HostAccess(.ssh(user: "ops", config: nil))
         }
         #expect(
             steps.flatMap(\.commands) == [
@@ -149,11 +149,11 @@ extension AdviceGate {
     func quoting(value: String) async throws {
         let yaml = #"[{ text: A, shell: "printf '[%s]' {path} {NEW_NAME}" }]"#
         let steps = try render(yaml, node: "db:1", cells: ["path": .text(value)]) {
-            $0.shell = MachineAccess(.command(["env"]))
+            $0.shell = HostAccess(.command(["env"]))
         }
         let command = try #require(steps.first?.commands.first)
         for (prefix, output) in [("NEW_NAME='x $y'; ", "[\(value)][x $y]"), ("", "")] {
-            #expect(try await ProgramRun.start("/bin/sh", arguments: ["-c", prefix + command]).end().output == output)
+            #expect(try await ProcessRun.start("/bin/sh", arguments: ["-c", prefix + command]).end().output == output)
         }
     }
 

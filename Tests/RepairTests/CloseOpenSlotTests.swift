@@ -67,7 +67,7 @@ import Testing
     }
 
     @Test("a partner that is gone can't be asked, so nothing is closed")
-    func gone() throws {
+    func lost() throws {
         var cluster = try cluster(">")
         cluster[9002].answers = false
         let result = try Examining(cluster, row: row).plan(CloseOpenSlot())

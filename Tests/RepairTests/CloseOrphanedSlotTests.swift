@@ -7,11 +7,11 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct CloseOrphanedSlotTests {
-    private let gone = String(repeating: "f", count: 40)
+    private let lost = String(repeating: "f", count: 40)
 
     private func plan(_ port: Int, mark: String, keys: [Int: Int]) throws -> [RepairStep] {
         var cluster = try SampleCluster()
-        cluster[port].openSlots = ["[10-\(mark)-\(gone)]"]
+        cluster[port].openSlots = ["[10-\(mark)-\(lost)]"]
         let counted = keys.map { SlotKeysFact(node: "127.0.0.1:\($0)", slot: 10, keys: $1) }
         let row: [(String, FactValue)] = [("node", .text("127.0.0.1:\(port)")), ("slots", .text("10"))]
         return try Examining(cluster, row: row, slotKeys: counted).plan(CloseOrphanedSlot()).steps

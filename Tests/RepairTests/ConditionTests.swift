@@ -73,7 +73,7 @@ import Testing
 
     @Test("what a view says of slots, members and masters")
     func view() throws {
-        let (a, b, gone) = (try SampleCluster.id(9001), try SampleCluster.id(9004), try SampleCluster.id(9009))
+        let (a, b, lost) = (try SampleCluster.id(9001), try SampleCluster.id(9004), try SampleCluster.id(9009))
         let view = text(
             """
             \(a) 127.0.0.1:9001@19001 myself,master - 0 0 1 connected 0-9 [5->-\(b)]
@@ -92,11 +92,14 @@ import Testing
         )
         #expect(
             !holds(.slotsBelong(SlotSet(range: 9...10), to: a), for: view)
-                && !holds(.slotsBelong(SlotSet(), to: gone), for: view)
+                && !holds(.slotsBelong(SlotSet(), to: lost), for: view)
         )
-        #expect(holds(.knows([a, b]), for: view) && !holds(.knows([a, gone]), for: view))
+        #expect(holds(.knows([a, b]), for: view) && !holds(.knows([a, lost]), for: view))
         #expect(!holds(.knows([b]), for: text("\(b) 127.0.0.1:9004@19004 handshake - 0 0 0 disconnected")))
-        #expect(holds(.follows(replica: b, master: a), for: view) && !holds(.follows(replica: a, master: b), for: view))
+        #expect(
+            holds(.listsAsReplica(replica: b, master: a), for: view)
+                && !holds(.listsAsReplica(replica: a, master: b), for: view)
+        )
     }
 
     @Test("an error, a null and a view without the node meet no condition")
@@ -106,7 +109,8 @@ import Testing
             .config(name: "masterauth", oneOf: [.text("")]), .linkUp, .keysInSlot(SlotSet(slots: [5]), 0), .noKeys,
             .slotClosed(SlotSet(slots: [5])),
             .slotOpen(SlotSet(slots: [5])),
-            .slotsBelong(SlotSet(range: 1...2), to: id), .knows([id]), .follows(replica: id, master: id), .stateOK,
+            .slotsBelong(SlotSet(range: 1...2), to: id), .knows([id]), .listsAsReplica(replica: id, master: id),
+            .stateOK,
         ]
         for kind in kinds {
             #expect(

@@ -10,8 +10,8 @@ import Testing
 
 @testable import Diagnosis
 @testable import Examination
+@testable import HostAccess
 @testable import Hosts
-@testable import MachineAccess
 @testable import Nodes
 @testable import RepairPlanning
 
@@ -26,7 +26,7 @@ import Testing
     private func pod(_ name: String = "config-from-init-container", listsWorkloads: Bool = true) throws
         -> ServerContainer
     {
-        let json = Array(try ProjectFolder.text("fixtures/containers/kubernetes-\(name).json").utf8)
+        let json = Array(try ProjectDirectory.text("fixtures/containers/kubernetes-\(name).json").utf8)
         let objects = try ContainerTool.decode(KubernetesObject.List.self, bytes: json, from: "kubectl").items
         let listed = objects.filter { listsWorkloads || $0.kind == "Pod" }
         return try #require(
@@ -35,16 +35,16 @@ import Testing
     }
 
     private func examination(of container: ServerContainer, hasShell: Bool = true) -> Examination {
-        var machines = MachineSample()
-        (machines.containers, machines.allContainers) = ([Self.node: container], [container])
-        machines.remoteNodes = hasShell ? [Self.node] : []
+        var hosts = HostSample()
+        (hosts.containers, hosts.allContainers) = ([Self.node: container], [container])
+        hosts.remoteNodes = hasShell ? [Self.node] : []
         var sample = base.examination.sample
         sample.commandLine.ownOptions = [Self.options]
         return Examination(
             store: base.examination.store,
             diagnosis: base.examination.diagnosis,
             sample: sample,
-            machines: machines,
+            hosts: hosts,
             started: "",
             targets: [],
             seconds: 0
@@ -116,7 +116,7 @@ import Testing
         let origin = try origin(of: pod(listsWorkloads: listsWorkloads))
         let text = origin.advice(toPersist: [.set("hz", .text("10")), .rewriteConfig]).text
         #expect(text.hasSuffix("Set this in Helm release shop, which manages StatefulSet redis:\n  # hz 10"))
-        #expect(origin.isFutile(.rewriteConfig))
+        #expect(origin.isEphemeral(.rewriteConfig))
     }
 
     @Test(
@@ -149,6 +149,6 @@ import Testing
             script.verb.isEmpty ? text.isEmpty : text.hasPrefix("\(writer) \(script.verb) /data/users.acl"),
             "\(text)"
         )
-        #expect(origin.isFutile(.saveUsers) == (script.verb == "regenerates"))
+        #expect(origin.isEphemeral(.saveUsers) == (script.verb == "regenerates"))
     }
 }

@@ -11,51 +11,52 @@ import Testing
 @Suite final class FileWriteTests {
     enum Editor: CaseIterable { case local, shell }
 
-    private let folder: TemporaryFolder
+    private let directory: TemporaryDirectory
     private let original = "port 9001\n# 100% \\n 'é'\n"
 
     init() throws {
-        folder = try TemporaryFolder("writes")
+        directory = try TemporaryDirectory("writes")
         for (name, mode) in [("shared", 0o777), ("private", 0o700)] {
-            mkdir(folder.file(name), 0o700)
-            chmod(folder.file(name), mode_t(mode))
-            try folder.write(original, to: "\(name)/redis.conf")
+            mkdir(directory.file(name), 0o700)
+            chmod(directory.file(name), mode_t(mode))
+            try directory.write(original, to: "\(name)/redis.conf")
         }
     }
 
-    deinit { folder.remove() }
+    deinit { directory.remove() }
 
     private func edit(_ name: String, with editor: Editor) async throws {
         let step = FileStep(
             rule: "",
             finding: "",
             title: "",
-            file: folder.file(name),
+            file: directory.file(name),
             edit: .set(name: "hz", value: "20"),
             risk: .safe
         )
         switch editor {
         case .shell: try await RepairShell().edit(step, backup: step.file + ".before-1")
         case .local:
-            let journal = try Journal(in: URL(fileURLWithPath: folder.file("journals")), targets: [], tool: "")
+            let journal = try Journal(in: URL(fileURLWithPath: directory.file("journals")), targets: [], tool: "")
             try FileRepair(journal: journal).run([step]) { _, _, _ in }
         }
     }
 
-    private func link(_ name: String, to target: String) { symlink(folder.file(target), folder.file(name)) }
-    private func names(in directory: String) throws -> [String] {
-        try FileManager.default.contentsOfDirectory(atPath: folder.file(directory)).sorted()
+    private func link(_ name: String, to target: String) { symlink(directory.file(target), directory.file(name)) }
+    private func names(in subdirectory: String) throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: directory.file(subdirectory)).sorted()
     }
 
     @Test("file and backup keep the mode, and no temporary file is left", arguments: Editor.allCases)
     func mode(editor: Editor) async throws {
-        chmod(folder.file("shared/redis.conf"), 0o460)
+        chmod(directory.file("shared/redis.conf"), 0o460)
         try await edit("shared/redis.conf", with: editor)
         let files = try names(in: "shared").map { "shared/\($0)" }
-        #expect(files.map(folder.read) == [original + "hz 20\n", original])
+        #expect(files.map(directory.read) == [original + "hz 20\n", original])
         for file in files {
             #expect(
-                try FileManager.default.attributesOfItem(atPath: folder.file(file))[.posixPermissions] as? Int == 0o460
+                try FileManager.default.attributesOfItem(atPath: directory.file(file))[.posixPermissions] as? Int
+                    == 0o460
             )
         }
     }
@@ -70,8 +71,8 @@ import Testing
         link("shared/directory", to: "private")
         let error = await #expect(throws: (any Error).self) { try await self.edit("shared/\(path)", with: editor) }
         #expect(error.map { "\($0)" }?.contains("is a symbolic link that another user can change") == true)
-        #expect(throws: FileError.self) { try SafeFile.write(Data(), to: self.folder.file("shared/\(path)")) }
-        #expect(folder.read("private/redis.conf") == original)
+        #expect(throws: FileError.self) { try SafeFile.write(Data(), to: self.directory.file("shared/\(path)")) }
+        #expect(directory.read("private/redis.conf") == original)
         #expect(try names(in: "private") == ["redis.conf"])
     }
 
@@ -79,10 +80,10 @@ import Testing
     func trustedLink(editor: Editor) async throws {
         link("private/link", to: "shared/redis.conf")
         try await edit("private/link", with: editor)
-        #expect(folder.read("shared/redis.conf") == original + "hz 20\n")
+        #expect(directory.read("shared/redis.conf") == original + "hz 20\n")
         #expect(
-            try FileManager.default.destinationOfSymbolicLink(atPath: folder.file("private/link"))
-                == folder.file("shared/redis.conf")
+            try FileManager.default.destinationOfSymbolicLink(atPath: directory.file("private/link"))
+                == directory.file("shared/redis.conf")
         )
     }
 
@@ -90,8 +91,8 @@ import Testing
     func backup() async throws {
         link("shared/redis.conf.before-1", to: "private/new")
         await #expect(throws: RepairError.self) { try await self.edit("shared/redis.conf", with: .shell) }
-        #expect(throws: SystemError.self) { try SafeFile.create(self.folder.file("shared/redis.conf.before-1")) }
-        #expect(folder.read("shared/redis.conf") == original)
+        #expect(throws: SystemError.self) { try SafeFile.create(self.directory.file("shared/redis.conf.before-1")) }
+        #expect(directory.read("shared/redis.conf") == original)
         #expect(try names(in: "private") == ["redis.conf"])
     }
 
@@ -99,16 +100,16 @@ import Testing
     func savedCopy() async throws {
         link("shared/copy", to: "private")
         let save = ShellCommand.save(
-            [folder.file("shared/redis.conf")],
+            [directory.file("shared/redis.conf")],
             bytes: 1,
-            prefix: folder.file("shared/copy"),
+            prefix: directory.file("shared/copy"),
             config: ""
         )
         let copy = try await RepairShell().run(save)
         #expect(try String(contentsOfFile: copy + "/redis.conf", encoding: .utf8) == original)
         #expect(try names(in: "private") == ["redis.conf"])
         let error = await #expect(throws: RepairError.self) {
-            try await RepairShell().run(.load(self.folder.file("shared"), with: "false"))
+            try await RepairShell().run(.load(self.directory.file("shared"), with: "false"))
         }
         #expect(error?.description.hasPrefix("another user can change") == true)
     }

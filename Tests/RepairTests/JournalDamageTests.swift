@@ -9,9 +9,9 @@ import Testing
 @Suite struct JournalDamageTests {
     @Test("two thousand damaged journals")
     func damaged() throws {
-        let folder = try TemporaryFolder("damage")
-        defer { folder.remove() }
-        let journal = try Journal(in: URL(fileURLWithPath: folder.path), targets: ["h:1", "h:2"], tool: "0.1.0")
+        let directory = try TemporaryDirectory("damage")
+        defer { directory.remove() }
+        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "0.1.0")
         try journal.write(RepairPlan())
         for (number, event) in [JournalEntry.Event.begin, .done, .begin, .failed, .dropped, .undone].enumerated() {
             var entry = journal.entry(event)

@@ -6,15 +6,19 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct JournalTests {
-    private let folder: TemporaryFolder
+    private let directory: TemporaryDirectory
 
     init() throws {
-        folder = try TemporaryFolder("journal")
+        directory = try TemporaryDirectory("journal")
     }
 
     /// A journal with the first line written.
     private func journal() throws -> Journal {
-        try Journal(in: URL(fileURLWithPath: folder.file("state/journals")), targets: ["127.0.0.1:9001"], tool: "0.1.0")
+        try Journal(
+            in: URL(fileURLWithPath: directory.file("state/journals")),
+            targets: ["127.0.0.1:9001"],
+            tool: "0.1.0"
+        )
     }
 
     private func content(_ journal: Journal) throws -> String {
@@ -27,7 +31,7 @@ import Testing
 
     @Test("what is written comes back, in order")
     func roundTrip() throws {
-        defer { folder.remove() }
+        defer { directory.remove() }
         let journal = try journal()
         var entry = journal.entry(.begin)
         entry.step = 1
@@ -45,14 +49,14 @@ import Testing
 
     @Test("file and folder are for their owner alone, and no journal overwrites another")
     func permissions() throws {
-        defer { folder.remove() }
+        defer { directory.remove() }
         let (first, second) = (try journal(), try journal())
         #expect(first.path != second.path)
         func mode(_ path: String) throws -> Int? {
             try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions] as? Int
         }
         #expect(try mode(first.path) == 0o600 && mode(second.path) == 0o600)
-        #expect(try mode(folder.file("state/journals")) == 0o700)
+        #expect(try mode(directory.file("state/journals")) == 0o700)
     }
 
     @Test(
@@ -60,7 +64,7 @@ import Testing
         arguments: ["{", "{\"at\":\"2026", "{\"event\":\"done\",\"at\":\"x\""]
     )
     func cut(rest: String) throws {
-        defer { folder.remove() }
+        defer { directory.remove() }
         let journal = try journal()
         try add(rest, to: journal)
         #expect(try journal.entries().map(\.event) == [.started])
@@ -71,7 +75,7 @@ import Testing
         arguments: ["{\"at\":\"2026", "{\"at\":\"x\",\"event\":\"done\"}"]
     )
     func goesOn(rest: String) throws {
-        defer { folder.remove() }
+        defer { directory.remove() }
         let journal = try journal()
         try add(rest, to: journal)
         let before = try journal.entries().map(\.event)
@@ -81,7 +85,7 @@ import Testing
 
     @Test("any other damage is an error with its line")
     func garbage() throws {
-        defer { folder.remove() }
+        defer { directory.remove() }
         let journal = try journal()
         try add("garbage\n", to: journal)
         try journal.append(journal.entry(.finished))
@@ -93,13 +97,13 @@ import Testing
 
     @Test("a journal that is not there is an error")
     func missing() throws {
-        defer { folder.remove() }
-        #expect(throws: JournalError.self) { try Journal(path: folder.file("none")).entries() }
+        defer { directory.remove() }
+        #expect(throws: JournalError.self) { try Journal(path: directory.file("none")).entries() }
     }
 
     @Test("a command with a password is written by its name")
     func noPassword() throws {
-        defer { folder.remove() }
+        defer { directory.remove() }
         let journal = try journal()
         let made = try Examining(passwords())
         for step in made.plan(AlignPasswords()).steps {

@@ -26,7 +26,7 @@ import Testing
         let early = try examination(silent: silent, heard: [9005])
         #expect(RepairPlanner.plan(early).next?.command == nil)
         let refusal = #expect(throws: PlanningError.self) {
-            try LostNodes.plan(gone: silent.map { "127.0.0.1:\($0)" }, in: early)
+            try LostNodes.plan(lost: silent.map { "127.0.0.1:\($0)" }, in: early)
         }
         #expect(refusal?.description.hasPrefix("127.0.0.1:9005 could not be examined but may still be running") == true)
 
@@ -92,7 +92,7 @@ import Testing
         let expected = "127.0.0.1:9005 can't replace 127.0.0.1:9002 without a vote from 127.0.0.1:9001."
         #expect(RepairPlanner.plan(examination).next?.text.hasPrefix(expected) == true)
         let refusal = #expect(throws: PlanningError.self) {
-            try LostNodes.plan(gone: [cluster[9002].name], in: examination)
+            try LostNodes.plan(lost: [cluster[9002].name], in: examination)
         }
         #expect(refusal?.description.hasPrefix(expected) == true)
     }
@@ -109,7 +109,7 @@ import Testing
 
     @Test("with a majority, a member of another shard that gives no answers does not hold up the failover")
     func otherShard() throws {
-        let plan = try LostNodes.plan(gone: ["127.0.0.1:9002"], in: examination(silent: [9002], heard: [9006]))
+        let plan = try LostNodes.plan(lost: ["127.0.0.1:9002"], in: examination(silent: [9002], heard: [9006]))
         #expect(plan.steps.lines.first == "9005: CLUSTER FAILOVER FORCE")
     }
 }

@@ -26,7 +26,7 @@ import Testing
             case .lostMaster:
                 cluster.members.removeAll { [9004, 9006].contains($0.endpoint.port) }
                 (cluster[9002].answers, cluster[9002].failure) = (false, "fail")
-                return (cluster, try LostNodes.plan(gone: [cluster[9002].name], in: Examining(cluster).examination))
+                return (cluster, try LostNodes.plan(lost: [cluster[9002].name], in: Examining(cluster).examination))
             case .openSlot:
                 cluster = try SampleCluster(replicas: false)
                 (cluster[9001].keys, cluster[9001].openSlots) = (3, ["[7->-\(cluster[9002].id.text)]"])
@@ -159,7 +159,7 @@ import Testing
     @Test("resume checks again that the problem is gone")
     func remainingProblem() async throws {
         var (cluster, plan) = try Scenario.openSlot.make()
-        plan.steps[0].goneWithin = 0
+        plan.steps[0].resolvedWithin = 0
         try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
             repair.findingRemains = true
             #expect(try await !repair.apply().isComplete)
@@ -199,7 +199,7 @@ import Testing
         let cluster = try SampleCluster(replicas: false)
         var (earlier, forget) = (step(.rewriteConfig, on: 9003), step(.forget(cluster[9002].id), on: 9001))
         earlier.findings = ["other"]
-        earlier.guards = [Condition(earlier.node, kind: earlierStepPasses ? .leads : .linkUp)]
+        earlier.guards = [Condition(earlier.node, kind: earlierStepPasses ? .isMaster : .linkUp)]
         forget.successor = successor.map { cluster[$0].name }
         try await SimulatedRepair.with(cluster, plan: RepairPlan(steps: [earlier, forget])) { repair throws in
             let outcome = try await repair.apply()

@@ -21,7 +21,7 @@ import Testing
                 node: "node",
                 run: run,
                 undo: undo,
-                goneWithinMilliseconds: 30_000,
+                resolvedWithinMilliseconds: 30_000,
                 loses: nil
             )
         )

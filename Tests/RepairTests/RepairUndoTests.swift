@@ -1,7 +1,7 @@
 import ClusterModel
 import Examination
 import Foundation
-import MachineAccess
+import HostAccess
 import Nodes
 import RuleFormat
 import SampleCluster
@@ -14,9 +14,9 @@ import Testing
 @Suite struct RepairUndoTests {
     /// Steps of a repair as the executor journals them; a step without an end was cut by a crash.
     private func undo(_ lines: [(JournalEntry.Event, Int, [CommandWord]?, Bool)]) throws -> RepairUndo {
-        let folder = try TemporaryFolder("undo")
-        defer { folder.remove() }
-        let journal = try Journal(in: URL(fileURLWithPath: folder.path), targets: ["h:1", "h:2"], tool: "0.1.0")
+        let directory = try TemporaryDirectory("undo")
+        defer { directory.remove() }
+        let journal = try Journal(in: URL(fileURLWithPath: directory.path), targets: ["h:1", "h:2"], tool: "0.1.0")
         for (event, step, argv, isLast) in lines {
             var entry = journal.entry(event)
             entry.step = step
@@ -68,33 +68,33 @@ import Testing
 
     @Test("a file that does not begin as a journal does is refused")
     func noJournal() throws {
-        let folder = try TemporaryFolder("undo")
-        defer { folder.remove() }
-        try folder.write("", to: "empty")
-        try folder.write("{\"at\":\"x\",\"event\":\"done\"}\n", to: "headless")
+        let directory = try TemporaryDirectory("undo")
+        defer { directory.remove() }
+        try directory.write("", to: "empty")
+        try directory.write("{\"at\":\"x\",\"event\":\"done\"}\n", to: "headless")
         for name in ["empty", "headless"] {
-            #expect(throws: JournalError.self) { try RepairUndo(Journal(path: folder.file(name))) }
+            #expect(throws: JournalError.self) { try RepairUndo(Journal(path: directory.file(name))) }
         }
     }
 
     @Test("a file counts as untouched only if its machine says that there is no backup")
     func unreadableBackup() async throws {
-        let folder = try TemporaryFolder("backup")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("backup")
+        defer { directory.remove() }
         let examination = try Examining(SampleCluster()).examination
         let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
         func restore(from backup: String, isReachable: Bool) async throws {
             var access = ClusterAccess()
-            if isReachable { access.machines = .here }
+            if isReachable { access.hosts = .here }
             try await RepairConnections(access: access, examination: examination).execute(
                 .restore(edit, backup: backup),
                 at: "127.0.0.1:9001"
             )
         }
-        try await restore(from: folder.file("missing"), isReachable: true)
+        try await restore(from: directory.file("missing"), isReachable: true)
         await #expect(throws: RepairError.self) {
-            try await restore(from: folder.file("missing"), isReachable: false)
+            try await restore(from: directory.file("missing"), isReachable: false)
         }
-        await #expect(throws: RepairError.self) { try await restore(from: folder.path, isReachable: true) }
+        await #expect(throws: RepairError.self) { try await restore(from: directory.path, isReachable: true) }
     }
 }

@@ -30,9 +30,9 @@ struct SimulatedRepair {
     static func with(_ cluster: SampleCluster, plan: RepairPlan, body: (inout SimulatedRepair) async throws -> Void)
         async throws
     {
-        let folder = try TemporaryFolder("executor", inMemory: true)
-        defer { folder.remove() }
-        let journal = try Journal(in: URL(fileURLWithPath: folder.file("journals")), targets: [], tool: "")
+        let directory = try TemporaryDirectory("executor", inMemory: true)
+        defer { directory.remove() }
+        let journal = try Journal(in: URL(fileURLWithPath: directory.file("journals")), targets: [], tool: "")
         var repair = SimulatedRepair(servers: SimulatedServers(cluster), journal: journal, plan: plan)
         try await WaitClock.skippingWaits { try await body(&repair) }
     }
@@ -108,7 +108,7 @@ struct SimulatedRepair {
             targets: [],
             seconds: 0
         )
-        examination.gone = plan.gone.map { Set($0.addresses) }
+        examination.lost = plan.lost.map { Set($0.addresses) }
         return examination
     }
 }

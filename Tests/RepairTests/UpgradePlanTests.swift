@@ -22,7 +22,7 @@ import Testing
 
     private func plan(
         _ target: String,
-        program: String? = nil,
+        executable: String? = nil,
         servers: [Server],
         adding: (FactStore) throws -> Void = { _ in }
     ) throws -> UpgradePlan {
@@ -91,7 +91,7 @@ import Testing
             targets: [],
             seconds: 0
         )
-        return try UpgradePlanner.plan(to: #require(UpgradeTarget(target)), program: program, in: examination)
+        return try UpgradePlanner.plan(to: #require(UpgradeTarget(target)), executable: executable, in: examination)
     }
 
     private let cluster = [
@@ -111,8 +111,8 @@ import Testing
         #expect(plan.steps[0].run.contains("\"$(command -v /data/valkey-server || echo valkey-server)\" /etc/"))
     }
 
-    @Test func `replicas come first, then each shard fails over and its former master follows`() throws {
-        let plan = try plan("valkey-9.1", program: "/opt/new/valkey-server", servers: cluster)
+    @Test func `replicas come first, then each shard fails over and its former master listsAsReplica`() throws {
+        let plan = try plan("valkey-9.1", executable: "/opt/new/valkey-server", servers: cluster)
         #expect(
             order(plan) == [
                 "restart h:3", "restart h:4", "failover h:3", "restart h:1", "failover h:4", "restart h:2",
@@ -163,7 +163,7 @@ import Testing
         let plan = try plan("valkey-9.1", servers: [server]) { store in
             try store.add([
                 SupervisorFact(
-                    machine: "h",
+                    host: "h",
                     source: "/lib/systemd/system/valkey.service",
                     config: "/etc/valkey/1.conf",
                     type: "notify"

@@ -18,22 +18,22 @@ struct ExaminationRun {
     var access: ClusterAccess
     var book = RuleBook()
     var examinesHost = true
-    /// See `Examination.gone`.
-    var gone: Set<String>?
+    /// See `Examination.lost`.
+    var lost: Set<String>?
 
     /// Examines a running cluster.
     func examine(_ seeds: [Endpoint]) async throws -> Examination {
         var sources = sources(seeds)
         sources.measuresRates = true
         var examination = try await Self.examine(sources, with: book)
-        examination.gone = gone
+        examination.lost = lost
         return examination
     }
 
     /// Like `examine`, but during a repair, which handles interruptions itself.
     func rescan(_ seeds: [Endpoint]) async throws -> Examination {
         var examination = try await book.examiner.examine(sources(seeds)) { Output.progress($0) }
-        examination.gone = gone
+        examination.lost = lost
         try Self.requireAnswer(examination)
         return examination
     }
@@ -42,7 +42,7 @@ struct ExaminationRun {
         var sources = Sources(seeds: seeds, access: access)
         sources.examinesHost = examinesHost
         sources.knownServers = ScanStore.knownServers
-        sources.lostNodes = ScanStore.lostNodes(alsoOnThisMachine: examinesHost, watched: HistoryCommand.addresses)
+        sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: examinesHost, watched: HistoryCommand.addresses)
         return sources
     }
 
@@ -70,7 +70,7 @@ struct ExaminationRun {
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
             // No server may be started before all copies of its shard have been compared.
-            if isDown(first), case let members = first.machines.membersOfStoppedServers.subtracting(sources.seeds),
+            if isDown(first), case let members = first.hosts.membersOfStoppedServers.subtracting(sources.seeds),
                 !members.isEmpty, !Task.isCancelled
             {
                 var all = sources

@@ -8,18 +8,18 @@ import Localization
 /// The targets of `fix`, split into config files, directories and running nodes.
 struct FileTargets {
     let files: [String]
-    let folders: [String]
+    let directories: [String]
     /// The other targets: running nodes.
     let nodes: [String]
 
     /// Nil if no target is a file or directory.
     init?(_ targets: [String]) {
-        let folders = targets.filter(Self.isFolder)
-        let named = targets.filter { $0.hasSuffix(".conf") && !Self.isFolder($0) }
-        guard !folders.isEmpty || !named.isEmpty else { return nil }
-        self.folders = folders.map(Self.absolute)
+        let directories = targets.filter(Self.isDirectory)
+        let named = targets.filter { $0.hasSuffix(".conf") && !Self.isDirectory($0) }
+        guard !directories.isEmpty || !named.isEmpty else { return nil }
+        self.directories = directories.map(Self.absolute)
         files = named.map(Self.absolute)
-        nodes = targets.filter { !folders.contains($0) && !named.contains($0) }
+        nodes = targets.filter { !directories.contains($0) && !named.contains($0) }
     }
 
     /// The targets of an earlier scan; throws if one of them can't be changed in place.
@@ -33,24 +33,24 @@ struct FileTargets {
                 localized: "the last scan read an archive or pasted text. Specify a directory: rcdoctor fix DIR"
             )
         }
-        (folders, files, nodes) = (inputs.folders, inputs.files, [])
+        (directories, files, nodes) = (inputs.directories, inputs.files, [])
     }
 
     /// Returns sources that examine the files and the installed binaries, but no running nodes.
     func sources() throws -> Sources {
         var sources = Sources()
         do throws(FileExaminationError) {
-            sources.files = try FileCollector(files: files, folders: folders)
+            sources.files = try FileCollector(files: files, directories: directories)
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
-        sources.tools = ToolCollector(folders: folders)
+        sources.tools = ToolCollector(directories: directories)
         return sources
     }
 
-    private static func isFolder(_ path: String) -> Bool {
-        var isFolder: ObjCBool = false
-        return FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) && isFolder.boolValue
+    private static func isDirectory(_ path: String) -> Bool {
+        var isDirectory: ObjCBool = false
+        return FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && isDirectory.boolValue
     }
 
     private static func absolute(_ path: String) -> String { URL(fileURLWithPath: path).standardizedFileURL.path }

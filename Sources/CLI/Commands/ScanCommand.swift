@@ -39,7 +39,7 @@ struct ScanCommand: ReportCommand, SourceFlags {
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup var local: LocalFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
     @OptionGroup(title: "Application") var client: ClientFlags
@@ -75,9 +75,10 @@ struct ScanCommand: ReportCommand, SourceFlags {
     ///
     /// Correct config files alone do not prove that a cluster is healthy.
     private func examine(_ sources: Sources, book: RuleBook) async throws -> Examination {
-        let folders = FileTargets(targets)?.folders ?? []
-        let isOfFolders = sources.seeds.isEmpty && host != false && folders.count == targets.count
-        let running = (isOfFolders ? sources.files?.runningServers(from: folders) : nil)?.map(\.description) ?? []
+        let directories = FileTargets(targets)?.directories ?? []
+        let isOfDirectories = sources.seeds.isEmpty && host != false && directories.count == targets.count
+        let running =
+            (isOfDirectories ? sources.files?.runningServers(from: directories) : nil)?.map(\.description) ?? []
         guard !running.isEmpty else { return try await ExaminationRun.examine(sources, with: book) }
         do {
             let both = try await client.adding(to: self.sources(targets + running), flags: ruleFlags)

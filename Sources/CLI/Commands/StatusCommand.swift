@@ -1,8 +1,8 @@
 import ArgumentParser
 import ClusterModel
 import Examination
+import HostAccess
 import Hosts
-import MachineAccess
 import Nodes
 import Reports
 import Rules

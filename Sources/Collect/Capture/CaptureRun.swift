@@ -78,7 +78,7 @@ package struct CaptureRun: Sendable {
                     + "captures, save it to a file so that rcdoctor can merge them by time."
             )
         }
-        return engine.summary(files: [file], isWhole: readToEnd)
+        return engine.summary(files: [file], isComplete: readToEnd)
     }
 
     private func merge(
@@ -98,6 +98,6 @@ package struct CaptureRun: Sendable {
         }
         engine.finish()
         let files = merge.finish()
-        return engine.summary(files: files, isWhole: readToEnd && survey.isWhole, isRenumbered: merge.renumbers)
+        return engine.summary(files: files, isComplete: readToEnd && survey.isComplete, isRenumbered: merge.renumbers)
     }
 }

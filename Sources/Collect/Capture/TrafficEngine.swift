@@ -182,9 +182,9 @@ struct TrafficEngine: ~Copyable {
     }
 
     /// Summarizes all packets.
-    func summary(files: [CaptureFile], isWhole: Bool, isRenumbered: Bool = false) -> TrafficSummary {
+    func summary(files: [CaptureFile], isComplete: Bool, isRenumbered: Bool = false) -> TrafficSummary {
         let origin = CaptureOrigin(start: quality.firstTime, files: files.map(\.name))
-        var fact = quality.fact(records, files: files, isWhole: isWhole)
+        var fact = quality.fact(records, files: files, isComplete: isComplete)
         let tunnels = Tunnel.Kind.allCases.filter { segment.tunnels & $0.rawValue != 0 }
         fact.tunnels = tunnels.isEmpty ? nil : tunnels.map(\.name).joined(separator: ", ")
         fact.isRenumbered = isRenumbered

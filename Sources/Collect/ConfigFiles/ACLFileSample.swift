@@ -49,9 +49,9 @@ struct ACLFileSample: Sendable {
 
     var rules: [ACLRules] { users.map(\.rules) }
 
-    func facts(_ numbers: inout SecretOrdinals, wholes: inout SecretOrdinals) -> [ACLUserFact] {
+    func facts(_ numbers: inout SecretOrdinals, ruleOrdinals: inout SecretOrdinals) -> [ACLUserFact] {
         users.map { user in
-            var fact = ACLUserFact(user.rules, node: node, origin: file, numbers: &numbers, wholes: &wholes)
+            var fact = ACLUserFact(user.rules, node: node, origin: file, numbers: &numbers, ruleOrdinals: &ruleOrdinals)
             fact.line = user.line
             return fact
         }

@@ -4,7 +4,7 @@ package import Platform
 /// Finds the config files of nodes below a folder.
 package enum ConfigFinder {
     private static let maxEntries = 20_000
-    private static let dependencyFolders: Set = ["node_modules", "vendor", "__pycache__"]
+    private static let dependencyDirectories: Set = ["node_modules", "vendor", "__pycache__"]
 
     /// Returns the sorted paths below a folder, without hidden files and dependencies, and whether all were visited.
     ///
@@ -13,25 +13,29 @@ package enum ConfigFinder {
         paths: [String], isComplete: Bool
     ) {
         var found: [String] = []
-        var folders = [(path: root, depth: 0)][...]
+        var directories = [(path: root, depth: 0)][...]
         var count = 0
         // Breadth first, so that a large tree of sources does not hide the nodes next to it.
-        while count < maxEntries, let (folder, depth) = folders.popFirst() {
-            for entry in files.entries(in: folder).prefix(maxEntries - count) {
+        while count < maxEntries, let (directory, depth) = directories.popFirst() {
+            for entry in files.entries(in: directory).prefix(maxEntries - count) {
                 count += 1
-                guard !entry.name.hasPrefix("."), !dependencyFolders.contains(entry.name) else { continue }
-                let path = FilePath.absolute(entry.name, in: folder)
-                if !entry.isFolder { found.append(path) } else if depth < maxDepth { folders.append((path, depth + 1)) }
+                guard !entry.name.hasPrefix("."), !dependencyDirectories.contains(entry.name) else { continue }
+                let path = FilePath.absolute(entry.name, in: directory)
+                if !entry.isDirectory {
+                    found.append(path)
+                } else if depth < maxDepth {
+                    directories.append((path, depth + 1))
+                }
             }
         }
         return (found.sorted(), count < maxEntries)
     }
 
     /// Returns the sorted paths of server config files, excluding included files and Sentinel configs.
-    package static func files(below folder: String, in files: FileTree) -> [String] {
+    package static func files(below directory: String, in files: FileTree) -> [String] {
         var seen: Set<String> = []
-        let unique = paths(below: folder, maxDepth: 3, in: files).paths.filter {
-            $0.hasSuffix(".conf") && !files.isFolder($0) && seen.insert(files.identity($0)).inserted
+        let unique = paths(below: directory, maxDepth: 3, in: files).paths.filter {
+            $0.hasSuffix(".conf") && !files.isDirectory($0) && seen.insert(files.identity($0)).inserted
         }
         return nodes(among: unique.map { ConfigSample($0, files: files) }).filter { !$0.isSentinel }.map(\.file)
     }
@@ -61,14 +65,14 @@ package enum ConfigFinder {
     }
 
     /// Where packages, images and guides put config files.
-    private static let usualFolders = [
+    private static let usualDirectories = [
         "/etc/redis", "/etc/valkey", "/usr/local/etc", "/opt/redis", "/opt/valkey", "/var/lib/redis", "/var/lib/valkey",
         "/data",
     ]
 
     /// The config files in the places where packages and images put them.
     package static func usualConfigs(_ files: FileTree) -> [String] {
-        usualFolders.flatMap { Self.files(below: $0, in: files) }
+        usualDirectories.flatMap { Self.files(below: $0, in: files) }
             + ["/etc/redis*.conf", "/etc/valkey*.conf"].flatMap(files.paths)
     }
 }

@@ -44,8 +44,8 @@ package struct ConfigLines: Sendable {
     /// When the newest of these files was written, Unix time.
     private(set) var modificationTime: Int?
     /// Where the server is started: the folder of its file, unless a relative `include` exists only further up.
-    private(set) var startFolder: String
-    private var isStartFolderKnown = false
+    private(set) var startDirectory: String
+    private var isStartDirectoryKnown = false
     private let files: FileTree
     private var filesRead = 0
     private var deployed: DeployedFiles?
@@ -59,15 +59,15 @@ package struct ConfigLines: Sendable {
     ]
 
     init(_ file: String, files: FileTree = FileTree()) {
-        startFolder = FilePath.folder(of: file)
+        startDirectory = FilePath.directory(of: file)
         self.files = files
         read(file, from: nil, above: [])
     }
 
     /// What a server reads when it is started like this: the settings of its image, its file, then its arguments.
     init(_ start: ServerStart) {
-        startFolder = start.folder
-        isStartFolderKnown = true
+        startDirectory = start.directory
+        isStartDirectoryKnown = true
         files = FileTree(start.files)
         deployed = start.files
         isPartial = !start.isComplete
@@ -212,26 +212,27 @@ package struct ConfigLines: Sendable {
 
     /// A server resolves a relative path from its working folder: the last `dir` so far, or else where it was started.
     private mutating func paths(_ argument: String) -> [String] {
-        guard !argument.hasPrefix("/") else { return paths(argument, in: startFolder) }
+        guard !argument.hasPrefix("/") else { return paths(argument, in: startDirectory) }
         let dir = lines.last { $0.directive.name == "dir" }?.directive.arguments.first
-        var folder = startFolder
-        for _ in 0...(isStartFolderKnown ? 0 : Self.maxLevelsUp) {
-            let found = paths(argument, in: FilePath.absolute(dir ?? ".", in: folder))
+        var directory = startDirectory
+        for _ in 0...(isStartDirectoryKnown ? 0 : Self.maxLevelsUp) {
+            let found = paths(argument, in: FilePath.absolute(dir ?? ".", in: directory))
             if found.contains(where: files.isFile) {
-                (startFolder, isStartFolderKnown) = (folder, true)
+                (startDirectory, isStartDirectoryKnown) = (directory, true)
                 return found
             }
-            folder = FilePath.folder(of: folder)
+            directory = FilePath.directory(of: directory)
         }
         // Files that were copied from another machine come without the folder that `dir` names.
-        let working = FilePath.absolute(dir ?? ".", in: startFolder)
-        let beside = paths(argument, in: startFolder)
-        return !files.isFolder(working) && beside.contains(where: files.isFile) ? beside : paths(argument, in: working)
+        let working = FilePath.absolute(dir ?? ".", in: startDirectory)
+        let beside = paths(argument, in: startDirectory)
+        return !files.isDirectory(working) && beside.contains(where: files.isFile)
+            ? beside : paths(argument, in: working)
     }
 
     /// `include` takes patterns from Redis 7.0 on; what matches nothing is taken literally.
-    private func paths(_ argument: String, in folder: String) -> [String] {
-        let path = FilePath.absolute(argument, in: folder)
+    private func paths(_ argument: String, in directory: String) -> [String] {
+        let path = FilePath.absolute(argument, in: directory)
         return FileTree.isPattern(path) ? files.paths(matching: path) : [path]
     }
 

@@ -38,9 +38,9 @@ extension ConfigSample {
         return Endpoint(host: arguments[0], port: Int(port))
     }
 
-    func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataFolder) } }
+    func path(of directive: String) -> String? { text(directive).map { FilePath.absolute($0, in: dataDirectory) } }
 
-    package var nodesPath: String { copiedNodesConf ?? FilePath.absolute(nodesFile, in: dataFolder) }
+    package var nodesPath: String { copiedNodesConf ?? FilePath.absolute(nodesFile, in: dataDirectory) }
 
     /// The addresses of the masters that the server replicates or monitors.
     var masterAddresses: [Endpoint] { sentinel?.monitors.compactMap(\.address) ?? [master].compactMap(\.self) }
@@ -183,8 +183,8 @@ extension ConfigSample {
             busPublished: published == nil ? nil : container.ports.contains { $0.inside == busPort },
             announces: announcementKind(among: servers),
             persists: isYes("appendonly") || saves,
-            dataPath: dataFolder,
-            dataKept: isKept(dataFolder),
+            dataPath: dataDirectory,
+            dataKept: isKept(dataDirectory),
             nodesPath: isCluster ? nodesPath : nil,
             nodesKept: isCluster ? isKept(nodesPath) : nil,
             memoryLimit: container.memoryLimit?.bytes,

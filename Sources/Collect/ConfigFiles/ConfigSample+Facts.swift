@@ -7,11 +7,11 @@ import Platform
 extension ConfigSample {
     var fact: ConfigFileFact {
         // In a container the path says nothing about which folder it is.
-        let data = container == nil ? dataFolder : files.identity(dataFolder)
+        let data = container == nil ? dataDirectory : files.identity(dataDirectory)
         return ConfigFileFact(
             node: node,
             file: file,
-            folder: folder,
+            directory: directory,
             host: isReadable ? host : nil,
             port: isReadable ? port : nil,
             busPort: busPort,
@@ -21,17 +21,17 @@ extension ConfigSample {
                 $0.directive.name == "sentinel"
                     && $0.directive.value.secret?.reveal().lowercased().hasPrefix("rename-command ") == true
             },
-            dataFolder: isReadable ? data : nil,
+            dataDirectory: isReadable ? data : nil,
             readable: isReadable,
             complete: isComplete,
             problem: lines.failure?.description,
             ageSeconds: lines.modificationTime.map(files.clock.age),
             deployment: deployment,
             inContainer: container != nil,
-            isLocal: files.isLocalMachine,
-            folderAssumed: isDataFolderAssumed,
+            isLocal: files.isLocalHost,
+            directoryAssumed: isDataDirectoryAssumed,
             roleUnknown: !isComplete || lines.unresolvedSettings.contains("replicaof"),
-            program: release?.description,
+            executable: release?.description,
             flavour: release?.version.flavour.rawValue,
             versionNumber: release?.version.number
         )
@@ -62,7 +62,7 @@ extension ConfigSample {
     var problemFacts: [ConfigProblemFact] {
         let problems = lines.problems + StartObstacles(self).problems + (sentinel?.problems ?? []) + variableProblems
         // A copy or a repository lacks empty directories and installed files, and does not show the working directory.
-        let assumedKinds = deployment != nil && !files.isLocalMachine ? ["missing-path", "unreadable"] : []
+        let assumedKinds = deployment != nil && !files.isLocalHost ? ["missing-path", "unreadable"] : []
         return problems.filter { !reportedElsewhere.contains("\($0.file):\($0.line)") }.map {
             ConfigProblemFact(
                 node: node,

@@ -13,15 +13,15 @@ extension ConfigSample {
 
     /// The path of a persistent volume that the server does not use, if its data is not on a persistent volume.
     var unusedVolume: String? {
-        guard let files = start?.files, let container, isComplete, files.mount(of: dataFolder)?.isKept != true,
+        guard let files = start?.files, let container, isComplete, files.mount(of: dataDirectory)?.isKept != true,
             isYes("appendonly") || last("save") == nil || text("save")?.isEmpty == false,
             // The working folder of another image is not known.
             [.official, .stack].contains(container.image.family) || text("dir")?.hasPrefix("/") == true,
             files.mounts.allSatisfy(\.target.isKnown)
         else { return nil }
-        let data = DataFolder(self)
+        let data = DataDirectory(self)
         let used =
-            [data.rdb, data.aof, data.aofFolder, nodesPath, start?.config].compactMap(\.self)
+            [data.rdb, data.aof, data.aofDirectory, nodesPath, start?.config].compactMap(\.self)
             + lines.lines.flatMap(\.directive.arguments).filter { $0.hasPrefix("/") }
         return files.mounts.filter { $0.isKept && !$0.isReadOnly }.map(\.target).first { target in
             Self.otherPurposes.isDisjoint(with: target.lowercased().split { !$0.isLetter })

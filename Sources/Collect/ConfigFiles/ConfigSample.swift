@@ -12,7 +12,7 @@ package struct ConfigSample: Sendable {
     /// Name of the running node that was started with it; for files examined alone, the node that they describe.
     package var runningNode: String?
     /// The machine, where the file does not name it.
-    var machine: String?
+    var assignedHost: String?
     /// How it is started, if a compose file, manifest, script or unit says so.
     private(set) var start: ServerStart?
     /// Equal for servers that belong together.
@@ -52,19 +52,19 @@ package struct ConfigSample: Sendable {
         let own = NodesConfSample(node: path, origin: path, path: path, files: disk).members.first(where: \.isSelf)
         let address = own?.address.flatMap { Endpoint($0) }
         let place = SourcePlace(file: path, line: 1)
-        var start = ServerStart(at: place, folder: "/", files: DeployedFiles(disk: disk, root: path))
+        var start = ServerStart(at: place, directory: "/", files: DeployedFiles(disk: disk, root: path))
         let settings = ["cluster-enabled yes", "cluster-config-file \(ServerStart.quoted(path))"]
         start.options = (settings + ["port \(address?.port ?? 6379)"]).map { SourceText($0, at: place) }
         start.isComplete = false
         start.deployment = "nodes.conf"
         self.init(start)
-        machine = address?.host
+        assignedHost = address?.host
         isForeign = true
     }
 
     package var isReadable: Bool { lines.isReadable }
     var isComplete: Bool { lines.failure == nil && !lines.isPartial }
-    var folder: String { start?.folder ?? FilePath.folder(of: file) }
+    var directory: String { start?.directory ?? FilePath.directory(of: file) }
 
     /// The effective line: the last one.
     func last(_ name: String) -> ConfigLines.Line? {
@@ -135,7 +135,7 @@ package struct ConfigSample: Sendable {
     /// The announced address may have been copied, so it is the last resort.
     var host: String {
         if let container, !container.usesHostNetwork { return container.sharesNetworkOf ?? container.name }
-        return boundHost ?? machine ?? text("cluster-announce-ip") ?? boundAddresses.first { $0.hasPrefix("127.") }
+        return boundHost ?? assignedHost ?? text("cluster-announce-ip") ?? boundAddresses.first { $0.hasPrefix("127.") }
             ?? "127.0.0.1"
     }
 
@@ -158,7 +158,7 @@ package struct ConfigSample: Sendable {
     /// A TLS file that is in use, if it is on this machine: private keys are never fetched from another.
     func tlsFile(_ directive: String) -> [UInt8]? {
         guard !files.isRemote, usesTLS, let path = text(directive) else { return nil }
-        return try? files.read(FilePath.absolute(path, in: dataFolder))
+        return try? files.read(FilePath.absolute(path, in: dataDirectory))
     }
 
     /// Whether it would be reachable at this address.
@@ -192,14 +192,14 @@ package struct ConfigSample: Sendable {
     }
 
     /// The server's working directory when it opens its files.
-    package var dataFolder: String { FilePath.absolute(text("dir") ?? ".", in: lines.startFolder) }
+    package var dataDirectory: String { FilePath.absolute(text("dir") ?? ".", in: lines.startDirectory) }
 
     /// Whether the data directory is only a guess: the directory of the config file, or a default of an image.
-    var isDataFolderAssumed: Bool {
+    var isDataDirectoryAssumed: Bool {
         let isAbsolute = text("dir")?.hasPrefix("/") == true
         guard let start else { return deployment != nil && !isAbsolute }
-        guard isAbsolute else { return !start.folder.isKnown || container == nil && !start.isCertain }
-        return start.defaults.contains { $0.text == "dir \(dataFolder)" }
+        guard isAbsolute else { return !start.directory.isKnown || container == nil && !start.isCertain }
+        return start.defaults.contains { $0.text == "dir \(dataDirectory)" }
     }
 
     package var nodesFile: String { text("cluster-config-file") ?? "nodes.conf" }

@@ -25,17 +25,17 @@ package struct DataFileSample: Sendable {
     private(set) var facts: [DataFileFact] = []
 
     /// - Parameter stray: an RDB elsewhere that the node may have been meant to load.
-    init(node: String, data: DataFolder, stray: String? = nil, files: FileTree) {
+    init(node: String, data: DataDirectory, stray: String? = nil, files: FileTree) {
         self.node = node
         self.files = files
         addRDB(data.rdb, kind: "rdb")
         addAOF(data)
-        let names = files.names(in: data.folder).sorted()
+        let names = files.names(in: data.directory).sorted()
         for name in names.filter(Self.isTemporary).prefix(Self.maxTemporary) {
-            addTemporary(FilePath.absolute(name, in: data.folder))
+            addTemporary(FilePath.absolute(name, in: data.directory))
         }
         let dumps = names.filter { $0.hasSuffix(".rdb") && !Self.isTemporary($0) }
-        let others = dumps.map { FilePath.absolute($0, in: data.folder) }.filter { $0 != data.rdb }
+        let others = dumps.map { FilePath.absolute($0, in: data.directory) }.filter { $0 != data.rdb }
         for path in others.prefix(Self.maxOthers) { addRDB(path, kind: "other-rdb") }
         if let stray, files.modificationTime(of: stray) != nil { addRDB(stray, kind: "other-rdb") }
     }
@@ -95,7 +95,8 @@ package struct DataFileSample: Sendable {
                 fact.createdSeconds = header.created.map(files.clock.age)
                 (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
                 (fact.hasKeys, fact.keys) = (!header.isEmpty, header.keys)
-                if header.version >= 5, !RDBHeader.isWhole(end: tail), !hasTrailingBytes(path, size: fact.bytes ?? 0) {
+                if header.version >= 5, !RDBHeader.isComplete(end: tail), !hasTrailingBytes(path, size: fact.bytes ?? 0)
+                {
                     fact.state = "corrupt"
                     fact.problem = "the file is truncated (no RDB end marker)"
                 }
@@ -123,7 +124,7 @@ package struct DataFileSample: Sendable {
         }
         // The checksum may end in zeros itself, and is all zeros with `rdbchecksum no`.
         guard let last = bytes.lastIndex(where: { $0 != 0 }) else { return false }
-        return bytes.indices[last...].prefix(9).contains { RDBHeader.isWhole(end: bytes[...$0]) }
+        return bytes.indices[last...].prefix(9).contains { RDBHeader.isComplete(end: bytes[...$0]) }
     }
 
     /// Whether a dump can be read up to its checksum, and that matches.
@@ -137,22 +138,22 @@ package struct DataFileSample: Sendable {
         }
     }
 
-    private mutating func addAOF(_ data: DataFolder) {
+    private mutating func addAOF(_ data: DataDirectory) {
         let hasManifest = files.modificationTime(of: data.manifest) != nil
         let hasFile = files.modificationTime(of: data.aof) != nil
-        if hasManifest || data.hasAOFFolder == true && data.writesAOF == true {
+        if hasManifest || data.hasAOFDirectory == true && data.writesAOF == true {
             addManifest(data)
         }
-        if hasFile || data.hasAOFFolder == false && data.writesAOF == true {
+        if hasFile || data.hasAOFDirectory == false && data.writesAOF == true {
             addCommands(data.aof, kind: "aof", isLast: true)
-        } else if data.hasAOFFolder == nil, data.writesAOF == true, !hasManifest {
+        } else if data.hasAOFDirectory == nil, data.writesAOF == true, !hasManifest {
             var missing = fact("aof", path: data.aof)
             missing.state = "missing"
             facts.append(missing)
         }
     }
 
-    private mutating func addManifest(_ data: DataFolder) {
+    private mutating func addManifest(_ data: DataDirectory) {
         var fact = fact("aof-manifest", path: data.manifest)
         var manifest: AOFManifest?
         if let (head, _) = inspect(&fact, head: 1 << 20, tail: 16) {
@@ -166,7 +167,7 @@ package struct DataFileSample: Sendable {
         facts.append(fact)
         guard let manifest else { return }
         if let base = manifest.base {
-            let path = FilePath.absolute(base.name, in: data.aofFolder)
+            let path = FilePath.absolute(base.name, in: data.aofDirectory)
             if base.name.hasSuffix(".rdb") {
                 addRDB(path, kind: "aof-base")
             } else {
@@ -175,7 +176,7 @@ package struct DataFileSample: Sendable {
         }
         for entry in manifest.incremental {
             let isLast = entry == manifest.incremental.last
-            addCommands(FilePath.absolute(entry.name, in: data.aofFolder), kind: "aof-incr", isLast: isLast)
+            addCommands(FilePath.absolute(entry.name, in: data.aofDirectory), kind: "aof-incr", isLast: isLast)
         }
     }
 
@@ -197,7 +198,7 @@ package struct DataFileSample: Sendable {
             } else {
                 evaluate(
                     tail,
-                    isWhole: header == nil && tail.count == fact.bytes,
+                    isComplete: header == nil && tail.count == fact.bytes,
                     hasRDB: header != nil,
                     isLast: isLast,
                     fact: &fact
@@ -207,10 +208,10 @@ package struct DataFileSample: Sendable {
         facts.append(fact)
     }
 
-    private func evaluate(_ tail: [UInt8], isWhole: Bool, hasRDB: Bool, isLast: Bool, fact: inout DataFileFact) {
+    private func evaluate(_ tail: [UInt8], isComplete: Bool, hasRDB: Bool, isLast: Bool, fact: inout DataFileFact) {
         // An AOF that was just rewritten is an RDB and nothing more.
-        if hasRDB, RDBHeader.isWhole(end: tail) { return }
-        switch AOFTail(tail, isStart: isWhole) {
+        if hasRDB, RDBHeader.isComplete(end: tail) { return }
+        switch AOFTail(tail, isStart: isComplete) {
         case .whole, .unknown: break
         case .truncated:
             fact.state = isLast ? "truncated" : "corrupt"

@@ -22,22 +22,22 @@ struct Deployments {
     var inputs: [InputFact] { rows.keys.sorted().compactMap { rows[$0] } }
 
     /// - Parameter foreign: files and folders that come from another machine.
-    init(files: [String], folders: [String], foreign: Set<String>, release: ServerRelease?, disk: FileTree) {
+    init(files: [String], directories: [String], foreign: Set<String>, release: ServerRelease?, disk: FileTree) {
         self.disk = disk
         self.foreign = foreign
         self.release = release
-        for folder in folders {
-            let (paths, isComplete) = ConfigFinder.paths(below: folder, in: disk)
+        for directory in directories {
+            let (paths, isComplete) = ConfigFinder.paths(below: directory, in: disk)
             // A config file that can't be opened is reported.
             survey(
-                paths.filter { $0.hasSuffix(".conf") ? !disk.isFolder($0) : disk.isFile($0) },
-                root: folder,
+                paths.filter { $0.hasSuffix(".conf") ? !disk.isDirectory($0) : disk.isFile($0) },
+                root: directory,
                 areNamed: false
             )
-            if !isComplete { skip(folder, kind: "unknown", reason: "too many files to search; scan a subdirectory") }
+            if !isComplete { skip(directory, kind: "unknown", reason: "too many files to search; scan a subdirectory") }
         }
         if let first = files.first {
-            let common = files.map { FilePath.parts(FilePath.folder(of: $0)) }
+            let common = files.map { FilePath.parts(FilePath.directory(of: $0)) }
                 .reduce(FilePath.parts(first)) { zip($0, $1).prefix { $0 == $1 }.map(\.0) }
             survey(files, root: "/" + common.joined(separator: "/"), areNamed: true)
         }
@@ -60,9 +60,9 @@ struct Deployments {
 
     /// Returns the folder within which a file's paths are resolved on disk, such as a home directory.
     private func visibleRoot(from path: String, root: String) -> String {
-        let home = "/" + FilePath.parts(FilePath.folder(of: path)).prefix(2).joined(separator: "/")
-        if let folder = foreign.filter({ FilePath.isWithin(path, of: $0) }).min() {
-            return folder == path ? FilePath.folder(of: path) : folder
+        let home = "/" + FilePath.parts(FilePath.directory(of: path)).prefix(2).joined(separator: "/")
+        if let directory = foreign.filter({ FilePath.isWithin(path, of: $0) }).min() {
+            return directory == path ? FilePath.directory(of: path) : directory
         }
         return root != "/" && FilePath.isWithin(home, of: root) ? root : home
     }
@@ -76,7 +76,7 @@ struct Deployments {
             guard let kind = FileKind(path, disk: disk, isNamed: areNamed) else { continue }
             if !Layout.isShipped(path, in: sources) {
                 kinds[kind, default: []].append(path)
-            } else if kind == .config, sources.contains(FilePath.folder(of: path)) {
+            } else if kind == .config, sources.contains(FilePath.directory(of: path)) {
                 vendor.append(path)
             }
         }
@@ -95,7 +95,7 @@ struct Deployments {
         }
         let idle = configs.filter { !read.contains($0) }
         arrange(idle, with: started, nodesConfs: kinds[.nodesConf] ?? [], root: root, areNamed: areNamed)
-        if servers.count == before, vendor.allSatisfy({ FilePath.folder(of: $0) == root }) || rows.isEmpty {
+        if servers.count == before, vendor.allSatisfy({ FilePath.directory(of: $0) == root }) || rows.isEmpty {
             arrange(vendor, with: [], nodesConfs: [], root: root, areNamed: false)
         } else {
             for path in vendor where !read.contains(path) {
@@ -137,10 +137,10 @@ struct Deployments {
         }
         var found = described(by: kinds[.yaml] ?? [], in: project)
         for path in kinds[.dockerfile] ?? [] where !project.used.contains(path) && isRelevant(path) {
-            let folder = FilePath.folder(of: path)
-            let name = FilePath.name(of: folder).filter { $0.isLetter || $0.isNumber || $0 == "-" }
+            let directory = FilePath.directory(of: path)
+            let name = FilePath.name(of: directory).filter { $0.isLetter || $0.isNumber || $0 == "-" }
             var container = Container(name: name.isEmpty ? "image" : name, at: SourcePlace(file: path, line: 1))
-            container.build = Dockerfile.Reference(file: path, context: folder)
+            container.build = Dockerfile.Reference(file: path, context: directory)
             container.variables.isOpen = true
             container.isDescribed = false
             found.append((path, "script", project.withStepBudget(for: path) { project.starts(in: container) }))
@@ -195,9 +195,9 @@ struct Deployments {
         var names: Set<String> = []
         for var starts in manifests.starts() {
             guard let pod = starts.first?.container else { continue }
-            let (path, folder) = (pod.place.file, FilePath.folder(of: pod.place.file))
+            let (path, directory) = (pod.place.file, FilePath.directory(of: pod.place.file))
             // Two workloads with one name are alternatives.
-            let deployment = names.insert("\(folder)/\(pod.workload)").inserted ? folder : pod.place.description
+            let deployment = names.insert("\(directory)/\(pod.workload)").inserted ? directory : pod.place.description
             for index in starts.indices { starts[index].deployment = deployment }
             found.append((path, "manifest", starts))
         }
@@ -218,9 +218,10 @@ struct Deployments {
         if let path = start.config, FileTree(start.files).modificationTime(of: path) == nil {
             // The file is installed somewhere else, or the script is started in another folder.
             if start.container == nil, let copy = Layout.bestMatch(for: path, among: configs) {
-                if FilePath.isWithin(start.folder, of: project.files.root) {
-                    let name = String(path.trimmingPrefix(start.folder))
-                    start.folder = copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.folder(of: copy)
+                if FilePath.isWithin(start.directory, of: project.files.root) {
+                    let name = String(path.trimmingPrefix(start.directory))
+                    start.directory =
+                        copy.hasSuffix(name) ? String(copy.dropLast(name.count)) : FilePath.directory(of: copy)
                 }
                 start.config = copy
                 start.isCertain = false
@@ -235,7 +236,7 @@ struct Deployments {
             }
         }
         var config = ConfigSample(start)
-        config.release = start.container?.image.program ?? release
+        config.release = start.container?.image.executable ?? release
         return config
     }
 
@@ -277,13 +278,15 @@ struct Deployments {
     }
 
     private func sample(_ path: String, root: String) -> ConfigSample {
-        let visibleFolder = visibleRoot(from: path, root: root)
-        var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: visibleFolder)))
+        let visibleDirectory = visibleRoot(from: path, root: root)
+        var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: visibleDirectory)))
         // A file is this machine's if it is installed here, or if it names its own surroundings by absolute paths.
         let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, of: $0) }
         let hasLocalPaths = config.lines.lines.contains { line in
-            visibleFolder != "/"
-                && line.directive.arguments.contains { $0.hasPrefix("/") && FilePath.isWithin($0, of: visibleFolder) }
+            visibleDirectory != "/"
+                && line.directive.arguments.contains {
+                    $0.hasPrefix("/") && FilePath.isWithin($0, of: visibleDirectory)
+                }
         }
         if !isForeign(path), isInstalled || hasLocalPaths {
             config = ConfigSample(path, files: disk)
@@ -299,17 +302,17 @@ struct Deployments {
     private mutating func addLoose(_ kinds: [FileKind: [String]], areExamined: Bool) {
         let own = Set(
             servers.flatMap { config in
-                let data = DataFolder(config)
+                let data = DataDirectory(config)
                 return
                     (["aclfile", "logfile"].compactMap(config.path) + [
-                        config.nodesPath, data.rdb, data.aof, data.aofFolder,
+                        config.nodesPath, data.rdb, data.aof, data.aofDirectory,
                     ])
                     .map { config.start?.files.onDisk($0).map(disk.identity) ?? config.files.identity($0) }
             }
         )
         func paths(_ kind: FileKind) -> [String] {
             (kinds[kind] ?? []).prefix(1000).filter {
-                own.isDisjoint(with: [$0, FilePath.folder(of: $0)].map(disk.identity))
+                own.isDisjoint(with: [$0, FilePath.directory(of: $0)].map(disk.identity))
             }
         }
         for (kind, name) in [

@@ -66,7 +66,7 @@ package struct DumpCollector {
     private static func dump(at path: String) throws(ReadError) -> String {
         guard path != "-" else { return path }
         if let names = try? FileManager.default.contentsOfDirectory(atPath: path) {
-            let folder = path.hasSuffix("/") ? path : path + "/"
+            let directory = path.hasSuffix("/") ? path : path + "/"
             let dumps = names.filter { !$0.hasPrefix("temp-") && $0.hasSuffix(".rdb") }
             let manifests = names.filter { !$0.hasPrefix("temp-") && $0.hasSuffix(".manifest") }
             let aofs = names.filter { $0 == "appendonlydir" || $0 == "appendonly.aof" }
@@ -75,7 +75,7 @@ package struct DumpCollector {
                 let found = candidates.isEmpty ? "no RDB file" : "several files with keys"
                 throw ReadError(description: "\(path) contains \(found). Specify the files to read.")
             }
-            return try dump(at: folder + candidates[0])
+            return try dump(at: directory + candidates[0])
         }
         guard access(path, R_OK) == 0 else { throw unreadable(path, number: errno) }
         guard path.hasSuffix(".manifest") else { return path }

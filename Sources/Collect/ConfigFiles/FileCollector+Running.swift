@@ -6,13 +6,13 @@ extension FileCollector {
     ///
     /// They are taken from the sockets that those processes listen on, never from a file, so none leads elsewhere.
     ///
-    /// - Parameter folders: absolute paths.
-    package func runningServers(from folders: [String]) -> [Endpoint] {
+    /// - Parameter directories: absolute paths.
+    package func runningServers(from directories: [String]) -> [Endpoint] {
         let files = FileTree()
         let ports = Set(configs.filter { $0.container == nil && !$0.isForeign }.compactMap(\.port))
         let listeners = ports.isEmpty ? [] : ListeningSocket.all(files).filter { ports.contains($0.port) }
         guard !listeners.isEmpty else { return [] }
-        let roots = Set(folders.map(files.identity))
+        let roots = Set(directories.map(files.identity))
         let held = files.names(in: "/proc").filter { Int($0) != nil }.flatMap { pid -> [String] in
             // A server works in its data folder.
             guard let parts = files.link("/proc/\(pid)/cwd").map(FilePath.parts) else { return [] }

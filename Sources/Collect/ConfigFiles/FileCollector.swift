@@ -27,11 +27,11 @@ package struct FileCollector: Sendable {
     /// - Parameters:
     ///   - foreign: files and folders copied from another machine; local paths and programs do not apply to them.
     ///   - server: the version that will read the files, where no image says so.
-    package init(files: [String], folders: [String], foreign: Set<String> = [], server: ServerRelease? = nil)
+    package init(files: [String], directories: [String], foreign: Set<String> = [], server: ServerRelease? = nil)
         throws(FileExaminationError)
     {
-        targets = folders + files
-        read(files: files, folders: folders, foreign: foreign, server: server)
+        targets = directories + files
+        read(files: files, directories: directories, foreign: foreign, server: server)
         guard !configs.contains(where: \.isReadable), inputs.allSatisfy({ $0.kind == "unknown" }) else { return }
         let reasons = inputs.prefix(5).map { input in
             let detail = input.detail ?? "unrecognized format"
@@ -47,17 +47,17 @@ package struct FileCollector: Sendable {
         )
     }
 
-    private mutating func read(files: [String], folders: [String], foreign: Set<String>, server: ServerRelease?) {
-        let machines = folders.map(MachineFolder.all)
-        let plain = zip(folders, machines).filter { $1.isEmpty }.map(\.0)
+    private mutating func read(files: [String], directories: [String], foreign: Set<String>, server: ServerRelease?) {
+        let hosts = directories.map(HostDirectory.all)
+        let plain = zip(directories, hosts).filter { $1.isEmpty }.map(\.0)
         let found = Deployments(
             files: files,
-            folders: plain,
+            directories: plain,
             foreign: foreign,
             release: server,
             disk: FileTree(at: .current)
         )
-        let copied = machines.joined().flatMap(\.configs).filter { !$0.isReadable || !Kvrocks.owns($0) }.map { config in
+        let copied = hosts.joined().flatMap(\.configs).filter { !$0.isReadable || !Kvrocks.owns($0) }.map { config in
             var config = config
             config.release = server
             return config

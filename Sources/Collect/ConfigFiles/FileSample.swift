@@ -38,7 +38,7 @@ package struct FileSample: Sendable {
     package func write(
         to writer: borrowing FactWriter,
         numbers: inout SecretOrdinals,
-        wholes: inout SecretOrdinals
+        ruleOrdinals: inout SecretOrdinals
     ) throws {
         try writer.add(configs.map(\.fact))
         try writer.add(configs.flatMap(\.portFacts))
@@ -52,7 +52,7 @@ package struct FileSample: Sendable {
         try writer.add(logs.flatMap(\.events))
         try writer.add(logs.flatMap(\.entries))
         try writer.add(logs.flatMap(\.warnings))
-        for file in aclFiles { try writer.add(file.facts(&numbers, wholes: &wholes)) }
+        for file in aclFiles { try writer.add(file.facts(&numbers, ruleOrdinals: &ruleOrdinals)) }
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)
         try writer.add(inputs)
@@ -75,14 +75,14 @@ extension FileSample {
         if let name = config.text("logfile") {
             let log = LogSample(
                 node: config.node,
-                file: FilePath.absolute(name, in: config.dataFolder),
+                file: FilePath.absolute(name, in: config.dataDirectory),
                 files: config.files
             )
             // A node that was never started has no log.
             if !log.isMissing { logs = [log] }
         }
         if let name = config.text("aclfile") {
-            let path = FilePath.absolute(name, in: config.dataFolder)
+            let path = FilePath.absolute(name, in: config.dataDirectory)
             aclFiles = [ACLFileSample(node: config.node, file: path, files: config.files)]
                 .filter { $0.failure?.mayExistElsewhere != true }
         } else if config.last("user") != nil {
@@ -90,7 +90,7 @@ extension FileSample {
         }
         // A Sentinel saves nothing.
         if !config.isSentinel {
-            dataFiles = [DataFileSample(node: config.node, data: DataFolder(config), files: config.files)]
+            dataFiles = [DataFileSample(node: config.node, data: DataDirectory(config), files: config.files)]
         }
         collections =
             [config.collection] + nodesConfs.map(\.collection) + logs.map(\.collection) + aclFiles.map(\.collection)

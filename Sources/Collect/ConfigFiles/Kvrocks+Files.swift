@@ -7,7 +7,7 @@ extension Kvrocks {
         if FilePath.name(of: config.file).hasPrefix("kvrocks") { return true }
         if config.lines.lines.contains(where: { $0.directive.name.hasPrefix("rocksdb.") }) { return true }
         guard config.clusterEnabled == true,
-            let nodes = try? config.files.read(FilePath.absolute("nodes.conf", in: config.dataFolder))
+            let nodes = try? config.files.read(FilePath.absolute("nodes.conf", in: config.dataDirectory))
         else { return false }
         return nodes.starts(with: "version ".utf8)
     }

@@ -17,18 +17,18 @@ struct Layout {
 
     /// - Parameter nodesConfs: the paths of all nodes.conf files that were found.
     init(_ configs: [ConfigSample], nodesConfs: [String], root: String, areNamed: Bool) {
-        let folders = Dictionary(grouping: configs, by: \.folder)
+        let directories = Dictionary(grouping: configs, by: \.directory)
         let hasUnmarked = !configs.allSatisfy(Self.isMarkedAsSpare)
         spares = configs.filter { config in
             !areNamed && config.start == nil && config.isReadable
                 && (hasUnmarked && Self.isMarkedAsSpare(config)
-                    || Self.isCopy(config, in: folders[config.folder] ?? []))
+                    || Self.isCopy(config, in: directories[config.directory] ?? []))
         }
         let unused = Set(spares.map(\.file))
         let used = Self.attaching(nodesConfs, to: configs.filter { !unused.contains($0.file) })
         let groups = areNamed ? [root: used] : Self.groups(used, root: root)
         for (key, group) in groups.sorted(by: { $0.key < $1.key }) {
-            var members = Self.assigningMachines(to: group)
+            var members = Self.assigningHosts(to: group)
             let isRelated = members.contains { $0.clusterEnabled == true || $0.isSentinel || $0.master != nil }
             // Standalone servers that can't run side by side are alternatives.
             let areAlternatives = !isRelated && Set(members.map(\.node)).count < members.count
@@ -44,7 +44,7 @@ struct Layout {
             guard config.clusterEnabled == true, config.container == nil else { return nil }
             if config.files.isFile(config.nodesPath) { return config.nodesPath }
             // The server of this host would not find its file either.
-            guard !config.files.isLocalMachine else { return nil }
+            guard !config.files.isLocalHost else { return nil }
             let (name, home) = (FilePath.name(of: config.nodesFile), home(of: config, root: "/"))
             return nodesConfs.filter { FilePath.name(of: $0) == name && FilePath.isWithin($0, of: home) }.only
         }
@@ -56,9 +56,9 @@ struct Layout {
     }
 
     private static func home(of config: ConfigSample, root: String) -> String {
-        let folder = FilePath.folder(of: config.ownFile ?? config.file)
-        let isGeneric = ["conf", "config", "etc"].contains(FilePath.name(of: folder)) && folder != root
-        return isGeneric ? FilePath.folder(of: folder) : folder
+        let directory = FilePath.directory(of: config.ownFile ?? config.file)
+        let isGeneric = ["conf", "config", "etc"].contains(FilePath.name(of: directory)) && directory != root
+        return isGeneric ? FilePath.directory(of: directory) : directory
     }
 
     /// By the folder that holds them: `7000/redis.conf` and `7001/conf/redis.conf` are siblings, as are files next to
@@ -66,12 +66,12 @@ struct Layout {
     private static func groups(_ configs: [ConfigSample], root: String) -> [String: [ConfigSample]] {
         var keys: [String: String] = [:]
         var groups: [String: [ConfigSample]] = [:]
-        for (folder, members) in Dictionary(grouping: configs, by: { home(of: $0, root: root) }).sorted(by: {
+        for (directory, members) in Dictionary(grouping: configs, by: { home(of: $0, root: root) }).sorted(by: {
             $0.key < $1.key
         }) {
             let sentinels = members.count(where: \.isSentinel)
             let isOfOneNode = members.count - sentinels <= 1 || members.count == sentinels
-            let parent = isOfOneNode && folder != root ? FilePath.folder(of: folder) : folder
+            let parent = isOfOneNode && directory != root ? FilePath.directory(of: directory) : directory
             // The folders of machines differ in their numbers.
             let inner = String(parent.dropFirst(root.count))
             let ids = members.flatMap { NodesConfSample($0)?.members.map(\.id) ?? [] }
@@ -105,30 +105,31 @@ struct Layout {
 
     /// Tells machines apart where the files themselves do not: by the address in nodes.conf, or by their folders if
     /// they use the same port and so can't share a machine.
-    private static func assigningMachines(to configs: [ConfigSample]) -> [ConfigSample] {
+    private static func assigningHosts(to configs: [ConfigSample]) -> [ConfigSample] {
         let ports = configs.reduce(into: [Int: Int]()) { if let port = $1.port { $0[port, default: 0] += 1 } }
-        let folders = configs.map { FilePath.parts($0.ownFile ?? $0.file) }
-        let shared = folders.first.map { first in
-            first.indices.first { place in folders.contains { $0.count <= place || $0[place] != first[place] } } ?? 0
+        let directories = configs.map { FilePath.parts($0.ownFile ?? $0.file) }
+        let shared = directories.first.map { first in
+            first.indices.first { place in directories.contains { $0.count <= place || $0[place] != first[place] } }
+                ?? 0
         }
         let sentinels = configs.count(where: \.isSentinel)
         let masters = configs.flatMap(\.masterAddresses)
-        let namesMachines = masters.contains { !$0.isOnlyLocal }
-        return zip(configs, folders).map { config, path in
+        let namesHosts = masters.contains { !$0.isOnlyLocal }
+        return zip(configs, directories).map { config, path in
             guard config.isReadable, config.boundHost == nil else { return config }
             var config = config
             let own = NodesConfSample(config)?.members.first(where: \.isSelf)?.address.flatMap { Endpoint($0) }
             let peers = config.isSentinel ? sentinels : configs.count - sentinels
             let same = config.port.flatMap { ports[$0] } ?? 0
             let isApart =
-                namesMachines ? same > 1 : masters.isEmpty && !config.isOnlyLocal && peers > 2 && same > peers / 2
+                namesHosts ? same > 1 : masters.isEmpty && !config.isOnlyLocal && peers > 2 && same > peers / 2
             if let own, !own.isOnlyLocal, !own.host.isEmpty {
-                config.machine = own.host
+                config.assignedHost = own.host
             } else if isApart, config.text("cluster-announce-ip") == nil, let shared, shared < path.count {
                 let name = path[shared...].filter {
                     !["redis.conf", "valkey.conf", "sentinel.conf", "conf"].contains($0)
                 }
-                config.machine = (name.isEmpty ? [path[shared]] : name).joined(separator: "-")
+                config.assignedHost = (name.isEmpty ? [path[shared]] : name).joined(separator: "-")
                     .replacing(".conf", with: "").replacing(" ", with: "-")
             }
             return config
@@ -197,13 +198,13 @@ struct Layout {
 
     /// Folders with an unpacked release.
     static func serverSources(among paths: [String], disk: FileTree) -> [String] {
-        let folders = paths.filter { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: $0)) }.map(
-            FilePath.folder
+        let directories = paths.filter { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: $0)) }.map(
+            FilePath.directory
         )
-        return folders.filter { folder in
-            let name = FilePath.name(of: folder)
+        return directories.filter { directory in
+            let name = FilePath.name(of: directory)
             return name.contains(".") && ServerRelease(name) != nil
-                || ["src/server.c", "src/redis.c", "00-RELEASENOTES"].contains { disk.isFile("\(folder)/\($0)") }
+                || ["src/server.c", "src/redis.c", "00-RELEASENOTES"].contains { disk.isFile("\(directory)/\($0)") }
         }
     }
 
@@ -212,8 +213,9 @@ struct Layout {
         let shipped = [
             "redis.conf", "redis-full.conf", "valkey.conf", "sentinel.conf", "tests", "utils", "deps", "src", "modules",
         ]
-        return sources.contains { folder in
-            shipped.contains { FilePath.isWithin(path, of: "\(folder)/\($0)") } || path.hasPrefix(folder + "/runtest")
+        return sources.contains { directory in
+            shipped.contains { FilePath.isWithin(path, of: "\(directory)/\($0)") }
+                || path.hasPrefix(directory + "/runtest")
         }
     }
 }

@@ -14,13 +14,13 @@ package struct LocalNode: Sendable {
     /// Where its standard output goes.
     private let output: String?
 
-    package init(_ sample: NodeSample, process: HostProcessFact, machine: FileTree) {
+    package init(_ sample: NodeSample, process: HostProcessFact, host: FileTree) {
         self.sample = sample
         self.process = process
-        tree = machine.seen(by: process.pid)
+        tree = host.seen(by: process.pid)
         // The owner of a process's folder in /proc is its effective user.
-        let owner = try? machine.status("/proc/\(process.pid)")
-        output = machine.link("/proc/\(process.pid)/fd/1")
+        let owner = try? host.status("/proc/\(process.pid)")
+        output = host.link("/proc/\(process.pid)/fd/1")
         permissions = owner.map { ProcessPermissions(user: $0.user, group: $0.group) }
     }
 
@@ -31,24 +31,24 @@ package struct LocalNode: Sendable {
     }
 
     /// The base for relative paths: the server changes to `dir`.
-    private var folder: String? { setting("dir") ?? process.workingFolder }
+    private var directory: String? { setting("dir") ?? process.workingDirectory }
 
     private func path(_ name: String?) -> String? {
-        guard let name, let folder else { return nil }
-        return FilePath.absolute(name, in: folder)
+        guard let name, let directory else { return nil }
+        return FilePath.absolute(name, in: directory)
     }
 
     private var version: ServerVersion? { sample.info.flatMap { ServerVersion(info: $0) } }
 
-    private var data: DataFolder? {
+    private var data: DataDirectory? {
         // A Sentinel saves nothing, and several may be started in one folder.
-        guard !sample.isSentinel, let folder else { return nil }
-        var data = DataFolder(folder: folder)
+        guard !sample.isSentinel, let directory else { return nil }
+        var data = DataDirectory(directory: directory)
         data.rdbName = setting("dbfilename") ?? data.rdbName
         data.aofName = setting("appendfilename") ?? data.aofName
-        data.aofFolderName = setting("appenddirname") ?? data.aofFolderName
+        data.aofDirectoryName = setting("appenddirname") ?? data.aofDirectoryName
         data.writesAOF = setting("appendonly").map { $0 == "yes" }
-        data.hasAOFFolder = version.map { $0.number >= 70_000 }
+        data.hasAOFDirectory = version.map { $0.number >= 70_000 }
         return data
     }
 
@@ -67,8 +67,8 @@ package struct LocalNode: Sendable {
         }
         if let data {
             // With a relative `dir` the data may be where the server was started before.
-            let home = config?.dataFolder ?? data.folder
-            let stray = home == data.folder ? nil : FilePath.absolute(data.rdbName, in: home)
+            let home = config?.dataDirectory ?? data.directory
+            let stray = home == data.directory ? nil : FilePath.absolute(data.rdbName, in: home)
             files.dataFiles = [DataFileSample(node: name, data: data, stray: stray, files: tree)]
         }
         files.collections =
@@ -88,9 +88,9 @@ package struct LocalNode: Sendable {
 
     /// From 7.0 on the server writes a new file and renames it, before that it writes into the file.
     private func isWritable(_ path: String) -> Bool? {
-        if tree.isFolder(path) { return false }
+        if tree.isDirectory(path) { return false }
         guard let version, let permissions else { return nil }
-        let target = version.number >= 70_000 ? FilePath.folder(of: path) : path
+        let target = version.number >= 70_000 ? FilePath.directory(of: path) : path
         return (try? tree.status(target)).map(permissions.mayWrite)
     }
 

@@ -15,10 +15,10 @@ package struct LogSample: Sendable {
     private var readBytes: Int?
     private(set) var failure: FileError?
     /// Nil for a log that is judged as of its last line, however old that is.
-    private let clock: MachineClock?
+    private let clock: HostClock?
 
     /// Whether it is all that a container has printed, so that it begins with a start even if the server logged none.
-    private var isWholeOutput = false
+    private var isCompleteOutput = false
 
     /// - Parameter limit: how many bytes at the end are read.
     package init(node: String, file: String, files: FileTree, limit: Int = LogSample.limit) {
@@ -37,14 +37,14 @@ package struct LogSample: Sendable {
     }
 
     /// Server output from somewhere other than its log file.
-    package init(node: String, source: String, text: String, clock: MachineClock, isWhole: Bool = false) {
-        let summary = LogSummary(text, isTail: !isWhole)
+    package init(node: String, source: String, text: String, clock: HostClock, isComplete: Bool = false) {
+        let summary = LogSummary(text, isTail: !isComplete)
         self.init(node: node, source: source, summary: summary, bytes: text.utf8.count, clock: clock)
-        isWholeOutput = isWhole
+        isCompleteOutput = isComplete
     }
 
     /// A log that has been read already.
-    package init(node: String, source: String, summary: LogSummary, bytes: Int, clock: MachineClock?) {
+    package init(node: String, source: String, summary: LogSummary, bytes: Int, clock: HostClock?) {
         self.node = node
         self.summary = summary
         self.clock = clock
@@ -76,8 +76,8 @@ package struct LogSample: Sendable {
 
     package var events: [LogEventFact] {
         guard let summary else { return [] }
-        let isWhole = readBytes == size
-        let start = summary[.started]?.line ?? (isWholeOutput ? -1 : nil)
+        let isComplete = readBytes == size
+        let start = summary[.started]?.line ?? (isCompleteOutput ? -1 : nil)
         return summary.events.map { event in
             LogEventFact(
                 node: node,
@@ -92,7 +92,7 @@ package struct LogSample: Sendable {
                 sinceStart: start.map { event.line > $0 },
                 subjectID: event.subject?.text,
                 text: event.text,
-                line: isWhole ? event.line : nil
+                line: isComplete ? event.line : nil
             )
         }
     }

@@ -132,12 +132,12 @@ struct StartObstacles {
     ///
     /// The file may be a copy from another machine, so nothing is reported unless their parent folder exists.
     private mutating func checkPaths() {
-        let data = config.dataFolder
+        let data = config.dataDirectory
         if config.files.isFile(data) {
             return note("dir", text: "\(data) is a file, not a directory")
         }
         guard exists(data) else {
-            if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.folder(of: data)) {
+            if config.text("dir")?.hasPrefix("/") == true, exists(FilePath.directory(of: data)) {
                 note("dir", text: "the directory \(data) does not exist", kind: "missing-path")
             }
             return
@@ -155,14 +155,14 @@ struct StartObstacles {
             // One PEM file may hold key and certificates.
             if !tls.contains(name), !path.hasPrefix("/dev/"), let other = owners.updateValue(name, forKey: path) {
                 note(name, text: "\(name) and \(other) are the same file, \(path)")
-            } else if config.files.isFolder(path) {
+            } else if config.files.isDirectory(path) {
                 note(name, text: "\(name) \(path) is a directory, not a file")
             } else if read.contains(name), !exists(path) {
                 note(name, text: "the file \(path) does not exist", kind: "missing-path")
-            } else if value.contains("/"), !exists(FilePath.folder(of: path)) {
+            } else if value.contains("/"), !exists(FilePath.directory(of: path)) {
                 note(
                     name,
-                    text: "the directory \(FilePath.folder(of: path)) of \(name) does not exist",
+                    text: "the directory \(FilePath.directory(of: path)) of \(name) does not exist",
                     kind: "missing-path"
                 )
             }
@@ -176,8 +176,8 @@ struct StartObstacles {
             (!config.isYes("appendonly"), "dbfilename", "dump.rdb"),
         ]
         for (isRead, name, value) in defaults where isRead && config.isComplete && config.last(name) == nil {
-            let path = FilePath.absolute(value, in: config.dataFolder)
-            guard config.files.isFolder(path), let line = config.last("dir") ?? config.lines.lines.first else {
+            let path = FilePath.absolute(value, in: config.dataDirectory)
+            guard config.files.isDirectory(path), let line = config.last("dir") ?? config.lines.lines.first else {
                 continue
             }
             note(line, text: "\(path) is a directory, not a file")

@@ -9,7 +9,7 @@ package struct ComposeFile {
     private var document: YAMLValue
     private var variables = Variables()
 
-    private var folder: String { FilePath.folder(of: file) }
+    private var directory: String { FilePath.directory(of: file) }
 
     /// Nil for another kind of document.
     ///
@@ -19,8 +19,8 @@ package struct ComposeFile {
         file = document.place.file
         self.project = project
         self.document = override.map { document.overridden(by: $0) } ?? document
-        variables = Variables(project.lines(folder + "/.env") ?? [])
-        variables.values["PWD"] = SourceText(folder, at: document.place)
+        variables = Variables(project.lines(directory + "/.env") ?? [])
+        variables.values["PWD"] = SourceText(directory, at: document.place)
     }
 
     private static func services(of document: YAMLValue) -> [(key: String, value: YAMLValue)] {
@@ -84,7 +84,7 @@ package struct ComposeFile {
         }
         var home: YAMLValue? = document
         if let other = base["file"]?.text {
-            let path = FilePath.normalized(FilePath.absolute(other, in: FilePath.folder(of: document.place.file)))
+            let path = FilePath.normalized(FilePath.absolute(other, in: FilePath.directory(of: document.place.file)))
             home = project.documents(path).first
             if path != file { project.note(read: path) }
         }
@@ -94,14 +94,14 @@ package struct ComposeFile {
 
     /// A relative path means the folder of the file in which it is written.
     private func path(_ value: YAMLValue) -> String? {
-        value.text.map { FilePath.normalized(FilePath.absolute($0, in: FilePath.folder(of: value.place.file))) }
+        value.text.map { FilePath.normalized(FilePath.absolute($0, in: FilePath.directory(of: value.place.file))) }
     }
 
     private func container(_ name: String, service: YAMLValue, at place: SourcePlace) -> Container {
         var container = Container(name: name, at: place)
         container.image = ContainerImage(service["image"]?.text ?? "")
         if let build = service["build"] {
-            let context = path(build["context"] ?? build) ?? folder
+            let context = path(build["context"] ?? build) ?? directory
             let file = FilePath.normalized(FilePath.absolute(build["dockerfile"]?.text ?? "Dockerfile", in: context))
             let reference = Dockerfile.Reference(file: file, context: context, arguments: assigned(build["args"]))
             container.build = reference
@@ -109,7 +109,7 @@ package struct ComposeFile {
         }
         container.entrypoint = service["entrypoint"].map(Self.arguments)
         container.command = service["command"].map(Self.arguments)
-        container.folder = service["working_dir"]?.text
+        container.directory = service["working_dir"]?.text
         for entry in service["env_file"].map({ $0.text == nil ? $0.items : [$0] }) ?? [] {
             let lines = path(entry["path"] ?? entry).flatMap(project.lines)
             container.variables.add(lines.map { Variables($0) } ?? Variables(isOpen: true))
@@ -183,7 +183,7 @@ package struct ComposeFile {
     private func mount(_ container: inout Container, service: YAMLValue) {
         let name = FilePath.name(of: file)
         for volume in service["volumes"]?.items ?? [] {
-            let home = FilePath.folder(of: volume.place.file)
+            let home = FilePath.directory(of: volume.place.file)
             if let text = volume.text {
                 container.mount(text, from: home, project: name)
             } else if let target = volume["target"]?.text {
@@ -198,7 +198,7 @@ package struct ComposeFile {
                 )
             }
         }
-        if service["volumes_from"] != nil { container.mount(.unknown, at: "/", from: folder, project: name) }
+        if service["volumes_from"] != nil { container.mount(.unknown, at: "/", from: directory, project: name) }
         for (kind, home) in [("configs", "/"), ("secrets", "/run/secrets")] {
             for entry in service[kind]?.items ?? [] {
                 guard let key = (entry["source"] ?? entry).text else { continue }
@@ -206,7 +206,13 @@ package struct ComposeFile {
                 let definition = document[kind]?[key]?.mapTexts { variables.substituting(in: $0) }
                 // A file is mounted read-only; other contents are copied into the container.
                 let source = definition?["file"].flatMap(path)
-                container.mount(source ?? .unknown, at: target, from: folder, project: name, isReadOnly: source != nil)
+                container.mount(
+                    source ?? .unknown,
+                    at: target,
+                    from: directory,
+                    project: name,
+                    isReadOnly: source != nil
+                )
                 if let text = definition?["content"]?.source { container.contents[target] = project.lines(of: text) }
             }
         }

@@ -18,30 +18,30 @@ extension ContainerImage {
 
     /// The server that a script of the image starts; nil for any other program.
     func start(by commandLine: [SourceText], in state: ShellSimulation.State) -> ServerStart? {
-        guard let program = commandLine.first else { return nil }
-        let script = FilePath.name(of: program.text)
-        var line = [SourceText("redis-server", at: program.place)]
+        guard let executable = commandLine.first else { return nil }
+        let script = FilePath.name(of: executable.text)
+        var line = [SourceText("redis-server", at: executable.place)]
         func flags(_ names: String...) -> [SourceText] {
             names.compactMap { state.variables.values[$0] }.flatMap(ShellParser.words)
         }
         if family == .stack, ["entrypoint.sh", "redis-stack-server"].contains(script) {
             if state.files.mount(of: "/redis-stack.conf") != nil {
-                line.append(SourceText("/redis-stack.conf", at: program.place))
+                line.append(SourceText("/redis-stack.conf", at: executable.place))
             }
             line += commandLine.dropFirst() + flags("REDIS_ARGS")
-            return ServerStart(line, folder: "/data", files: state.files)
+            return ServerStart(line, directory: "/data", files: state.files)
         }
         guard family == .bitnami, ["run.sh", "entrypoint.sh"].contains(script) else { return nil }
         line +=
             commandLine.dropFirst().drop { !$0.text.hasPrefix("--") } + flags("REDIS_EXTRA_FLAGS", "VALKEY_EXTRA_FLAGS")
-        guard var start = ServerStart(line, folder: "/", files: state.files) else { return nil }
+        guard var start = ServerStart(line, directory: "/", files: state.files) else { return nil }
         start.isSentinel = name.hasSuffix("-sentinel")
         // A mounted file replaces some of these settings, in a way that differs between releases.
         let isOverridden = state.files.mounts.contains {
             $0.target.hasPrefix("/opt/bitnami") && $0.target.contains("etc")
         }
         start.isComplete = start.isComplete && !isOverridden && !state.variables.isOpen
-        if !isOverridden { start.defaults = bitnamiSettings(state.variables, at: program.place) }
+        if !isOverridden { start.defaults = bitnamiSettings(state.variables, at: executable.place) }
         return start
     }
 

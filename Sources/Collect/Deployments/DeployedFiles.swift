@@ -37,7 +37,7 @@ package struct DeployedFiles: FileSource {
         self.root = root
     }
 
-    package var clock: MachineClock { disk.clock }
+    package var clock: HostClock { disk.clock }
 
     /// Returns the innermost mount that contains the path.
     package func mount(of path: String) -> Mount? {
@@ -80,29 +80,29 @@ package struct DeployedFiles: FileSource {
             return try withDiskPath(for: path) { real throws(FileError) in try disk.read(real, part: part) }
         }
         // Only callers of `lines` can handle unknown text.
-        guard lines.allSatisfy(\.text.isKnown) else { throw .outOfSight(path) }
+        guard lines.allSatisfy(\.text.isKnown) else { throw .inaccessible(path) }
         return lines.flatMap { Array($0.text.utf8) + [0x0A] }
     }
 
     private func withDiskPath<Value>(for path: String, body: (String) throws(FileError) -> Value) throws(FileError)
         -> Value
     {
-        guard let real = onDisk(path) else { throw .outOfSight(path) }
+        guard let real = onDisk(path) else { throw .inaccessible(path) }
         do {
             return try body(real)
         } catch {
             // Certificates and the like are put into mounted folders just before the start.
-            throw container != nil && error.isMissing ? .outOfSight(path) : error
+            throw container != nil && error.isMissing ? .inaccessible(path) : error
         }
     }
 
-    package func entries(in folder: String) -> [FileEntry] {
-        let inside = location(folder)
-        let made = written.keys.filter { FilePath.folder(of: $0) == inside }.map(FilePath.name)
-        var entries = Set(made.map { FileEntry(name: $0, isFolder: false) })
-        if let real = onDisk(folder) { entries.formUnion(disk.entries(in: real)) }
+    package func entries(in directory: String) -> [FileEntry] {
+        let inside = location(directory)
+        let made = written.keys.filter { FilePath.directory(of: $0) == inside }.map(FilePath.name)
+        var entries = Set(made.map { FileEntry(name: $0, isDirectory: false) })
+        if let real = onDisk(directory) { entries.formUnion(disk.entries(in: real)) }
         if container == nil, FilePath.isWithin(root, of: inside), root != inside {
-            entries.insert(FileEntry(name: FilePath.parts(root)[FilePath.parts(inside).count], isFolder: true))
+            entries.insert(FileEntry(name: FilePath.parts(root)[FilePath.parts(inside).count], isDirectory: true))
         }
         return entries.sorted { $0.name < $1.name }
     }
@@ -113,9 +113,9 @@ package struct DeployedFiles: FileSource {
     }
 
     package func link(_ path: String) -> String? { nil }
-    package func withLinks(in folder: String, body: ((String) -> String?) -> Void) {}
+    package func withLinks(in directory: String, body: ((String) -> String?) -> Void) {}
     package func space(_ path: String) -> DiskSpace? { nil }
-    package func output(of program: String, arguments: [String]) -> String? { nil }
+    package func output(of executable: String, arguments: [String]) -> String? { nil }
 }
 
 extension FileTree {
@@ -128,7 +128,7 @@ extension FileTree {
 }
 
 extension FileError {
-    static func outOfSight(_ path: String) -> FileError {
+    static func inaccessible(_ path: String) -> FileError {
         var failure = FileError("\(path) is not among the examined files")
         failure.isMissing = true
         failure.mayExistElsewhere = true

@@ -52,7 +52,7 @@ struct DockerCommand {
         container.image = ContainerImage(image.text)
         container.command = operands.count > 1 ? Array(operands.dropFirst()) : nil
         container.entrypoint = values("--entrypoint").last.map { [$0] }
-        container.folder = values("-w", "--workdir").last?.text
+        container.directory = values("-w", "--workdir").last?.text
         container.aliases = values("--ip", "-h", "--hostname", "--network-alias").map(\.text)
         container.usesHostNetwork = values("--net", "--network").last?.text == "host"
         for port in values("-p", "--publish") { container.publish(port) }
@@ -62,8 +62,8 @@ struct DockerCommand {
             let (name, value) = entry.text.halves(at: "=") ?? (entry.text, .unknown)
             container.variables.values[name] = SourceText(value, at: entry.place)
         }
-        let (folder, project) = (shell.state.folder, FilePath.name(of: container.place.file))
-        for volume in values("-v", "--volume") { container.mount(volume.text, from: folder, project: project) }
+        let (directory, project) = (shell.state.directory, FilePath.name(of: container.place.file))
+        for volume in values("-v", "--volume") { container.mount(volume.text, from: directory, project: project) }
         for mount in values("--mount") {
             let pairs = mount.text.split(separator: ",").compactMap { String($0).halves(at: "=") }
             guard let target = pairs.first(where: { ["target", "dst", "destination"].contains($0.head) }) else {
@@ -73,7 +73,7 @@ struct DockerCommand {
             let isReadOnly = mount.text.split(separator: ",").contains {
                 ["ro", "readonly", "ro=true", "readonly=true"].contains($0)
             }
-            container.mount(source, at: target.tail, from: folder, project: project, isReadOnly: isReadOnly)
+            container.mount(source, at: target.tail, from: directory, project: project, isReadOnly: isReadOnly)
         }
         return container
     }

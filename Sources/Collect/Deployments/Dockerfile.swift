@@ -19,7 +19,7 @@ package struct Dockerfile {
     private(set) var entrypoint: [SourceText]?
     private(set) var command: [SourceText]?
     private(set) var variables = Variables()
-    private(set) var folder: String?
+    private(set) var directory: String?
     private(set) var files: DeployedFiles
 
     /// An image that is not built here.
@@ -53,12 +53,12 @@ package struct Dockerfile {
                     arguments.values[name] = reference.arguments.values[name] ?? SourceText(value, at: word.place)
                 }
             case "ENV": set(tokens)
-            case "WORKDIR": folder = FilePath.absolute(operands.first ?? ".", in: workingFolder)
+            case "WORKDIR": directory = FilePath.absolute(operands.first ?? ".", in: workingDirectory)
             case "COPY", "ADD":
                 guard !line.text.contains("--from") else { continue }
                 copy(Self.list(line)?.map(\.text) ?? operands, from: reference.context, in: project)
             case "RUN":
-                var shell = ShellSimulation(project, files: self.files, folder: workingFolder, variables: scope)
+                var shell = ShellSimulation(project, files: self.files, directory: workingDirectory, variables: scope)
                 shell.container = Container(name: "", at: line.place)
                 shell.execute(Self.commandLine(line))
                 self.files = shell.state.files
@@ -69,7 +69,7 @@ package struct Dockerfile {
         }
     }
 
-    var workingFolder: String { folder ?? ([.official, .stack].contains(image.family) ? "/data" : "/") }
+    var workingDirectory: String { directory ?? ([.official, .stack].contains(image.family) ? "/data" : "/") }
 
     private mutating func set(_ tokens: [SourceText]) {
         guard let first = tokens.first else { return }
@@ -84,14 +84,14 @@ package struct Dockerfile {
 
     private mutating func copy(_ operands: [String], from context: String, in project: Project) {
         guard let written = operands.last else { return }
-        let target = FilePath.normalized(FilePath.absolute(written, in: workingFolder))
-        let folders = ["/", "/etc", "/usr/local/bin", "/usr/local/etc", "/usr/bin", "/data", workingFolder]
-        let isFolder = written.hasSuffix("/") || folders.contains(target)
+        let target = FilePath.normalized(FilePath.absolute(written, in: workingDirectory))
+        let directories = ["/", "/etc", "/usr/local/bin", "/usr/local/etc", "/usr/bin", "/data", workingDirectory]
+        let isDirectory = written.hasSuffix("/") || directories.contains(target)
         for name in operands.dropLast() {
             let pattern = FilePath.normalized(context + "/" + name)
             guard FilePath.isWithin(pattern, of: files.root), project.spend(20) else { continue }
             for source in FileTree.isPattern(name) ? files.disk.paths(matching: pattern) : [pattern] {
-                let isInside = isFolder && !files.disk.isFolder(source)
+                let isInside = isDirectory && !files.disk.isDirectory(source)
                 let path = isInside ? FilePath.absolute(FilePath.name(of: source), in: target) : target
                 files.layers.append(Mount(target: path, source: source))
                 files.written[files.location(path)] = nil

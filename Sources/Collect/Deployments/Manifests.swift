@@ -27,7 +27,7 @@ package struct Manifests {
             var data: [String: YAMLValue] = [:]
             for entry in generator["files"]?.items.compactMap(\.text) ?? [] {
                 let (key, name) = entry.halves(at: "=") ?? (FilePath.name(of: entry), entry)
-                let path = FilePath.normalized(FilePath.folder(of: document.place.file) + "/" + name)
+                let path = FilePath.normalized(FilePath.directory(of: document.place.file) + "/" + name)
                 guard let lines = project.lines(path) else { continue }
                 project.note(read: path)
                 let text = lines.map(\.text).joined(separator: "\n")
@@ -156,7 +156,7 @@ package struct Manifests {
     private mutating func container(_ spec: YAMLValue, in pod: Container, volumes: [String: Mount]) -> Container {
         var container = pod
         container.image = ContainerImage(spec["image"]?.text ?? "")
-        container.folder = spec["workingDir"]?.text
+        container.directory = spec["workingDir"]?.text
         if let size = spec["resources"]?["limits"]?["memory"]?.source { container.limitMemory(to: size) }
         for source in spec["envFrom"]?.items ?? [] {
             let found =
@@ -210,9 +210,9 @@ package struct Manifests {
     /// Only those at the start of an argument count: anything else may be part of a password.
     private static func undefinedVariables(in spec: YAMLValue, container: Container) -> [String: SourcePlace] {
         let arguments = ["command", "args"].flatMap { spec[$0]?.items ?? [] }.compactMap(\.source)
-        guard let program = arguments.first?.text, !container.variables.isOpen,
-            program.hasPrefix("-") || program.hasSuffix(".conf")
-                || ShellSimulation.servers.contains(FilePath.name(of: program))
+        guard let executable = arguments.first?.text, !container.variables.isOpen,
+            executable.hasPrefix("-") || executable.hasSuffix(".conf")
+                || ShellSimulation.servers.contains(FilePath.name(of: executable))
         else { return [:] }
         var found: [String: SourcePlace] = [:]
         for word in arguments where word.text.hasPrefix("$(") {

@@ -122,8 +122,8 @@ package final class Project {
         var variables = image.variables
         variables.values["HOSTNAME"] = SourceText(.unknown, at: container.place)
         variables.add(container.variables)
-        let folder = container.folder ?? image.workingFolder
-        var shell = ShellSimulation(self, files: files, folder: folder, variables: variables)
+        let directory = container.directory ?? image.workingDirectory
+        var shell = ShellSimulation(self, files: files, directory: directory, variables: variables)
         shell.container = container
         // Overriding the entrypoint discards the image's default command.
         let command = container.command ?? (container.entrypoint == nil ? image.command : nil) ?? []
@@ -146,8 +146,8 @@ package final class Project {
     /// The servers that a script starts on its own machine, and in containers.
     package func starts(script: String) -> [ServerStart] {
         guard let lines = lines(script) else { return [] }
-        let folder = FilePath.folder(of: script)
-        var shell = ShellSimulation(self, files: files, folder: folder, variables: Variables(isOpen: true))
+        let directory = FilePath.directory(of: script)
+        var shell = ShellSimulation(self, files: files, directory: directory, variables: Variables(isOpen: true))
         shell.state.arguments = [script]
         shell.run(ShellParser.script(lines))
         for (path, lines) in shell.state.files.written where files.disk.modificationTime(of: path) == nil {
@@ -174,8 +174,8 @@ package final class Project {
         guard var command = settings["ExecStart"] else { return [] }
         command.text = variables.substituting(in: String(command.text.drop { "-+!@:".contains($0) }))
             .replacing("%i", with: String.unknown)
-        let folder = settings["WorkingDirectory"]?.text ?? "/"
-        var shell = ShellSimulation(self, files: files, folder: folder, variables: variables)
+        let directory = settings["WorkingDirectory"]?.text ?? "/"
+        var shell = ShellSimulation(self, files: files, directory: directory, variables: variables)
         shell.execute(ShellParser.words(command))
         return shell.starts
     }

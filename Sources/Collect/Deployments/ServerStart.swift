@@ -12,7 +12,7 @@ package struct ServerStart: Sendable {
     /// Arguments, as config lines.
     package var options: [SourceText] = []
     package var isSentinel = false
-    package var folder: String
+    package var directory: String
     package var files: DeployedFiles
     package var container: Container?
     /// False if something that was not understood may set more.
@@ -21,24 +21,24 @@ package struct ServerStart: Sendable {
     package var isCertain = true
     package var deployment = ""
 
-    package init(at place: SourcePlace, folder: String, files: DeployedFiles) {
+    package init(at place: SourcePlace, directory: String, files: DeployedFiles) {
         self.place = place
-        self.folder = folder
+        self.directory = directory
         self.files = files
     }
 
     /// Reads the arguments as `main` in `server.c` does.
     ///
     /// Nil where the program starts no server, as with `--version`.
-    init?(_ commandLine: [SourceText], folder: String, files: DeployedFiles) {
-        guard let program = commandLine.first else { return nil }
-        self.init(at: program.place, folder: folder, files: files)
-        isSentinel = FilePath.name(of: program.text).contains("-sentinel")
+    init?(_ commandLine: [SourceText], directory: String, files: DeployedFiles) {
+        guard let executable = commandLine.first else { return nil }
+        self.init(at: executable.place, directory: directory, files: files)
+        isSentinel = FilePath.name(of: executable.text).contains("-sentinel")
         var rest = commandLine.dropFirst()
         if let first = rest.first?.text {
             if ["-v", "--version", "-h", "--help", "--test-memory", "--check-system"].contains(first) { return nil }
             if !first.hasPrefix("-") {
-                config = FilePath.normalized(FilePath.absolute(rest.removeFirst().text, in: folder))
+                config = FilePath.normalized(FilePath.absolute(rest.removeFirst().text, in: directory))
             }
         }
         var groups: [[SourceText]] = []
@@ -111,7 +111,7 @@ package struct Container: Sendable {
     var entrypoint: [SourceText]?
     var command: [SourceText]?
     package var variables = Variables()
-    var folder: String?
+    var directory: String?
     var mounts: [Mount] = []
     /// Further names and addresses that lead to it.
     package var aliases: [String] = []
@@ -167,20 +167,20 @@ package struct Container: Sendable {
     }
 
     /// Adds `[source:]target[:mode]`; a source is a path or the name of a volume.
-    mutating func mount(_ text: String, from folder: String, project: String) {
+    mutating func mount(_ text: String, from directory: String, project: String) {
         let parts = text.split(separator: ":").map(String.init)
         guard let target = parts.dropFirst().first(where: { $0.hasPrefix("/") }) else {
-            if let first = parts.first { mount(nil, at: first, from: folder, project: project) }
+            if let first = parts.first { mount(nil, at: first, from: directory, project: project) }
             return
         }
         let isReadOnly = parts.last?.split(separator: ",").contains("ro") == true
-        mount(parts[0], at: target, from: folder, project: project, isReadOnly: isReadOnly)
+        mount(parts[0], at: target, from: directory, project: project, isReadOnly: isReadOnly)
     }
 
     mutating func mount(
         _ source: String?,
         at target: String,
-        from folder: String,
+        from directory: String,
         project: String,
         isReadOnly: Bool = false
     ) {
@@ -189,7 +189,7 @@ package struct Container: Sendable {
         if let source, !source.isKnown || source.hasPrefix("~") {
             mount = Mount(target: target, source: mount.source, isOpaque: true)
         } else if let source, source.hasPrefix(".") || source.contains("/") {
-            mount = Mount(target: target, source: FilePath.normalized(FilePath.absolute(source, in: folder)))
+            mount = Mount(target: target, source: FilePath.normalized(FilePath.absolute(source, in: directory)))
         } else if let source {
             mount = Mount(target: target, source: "volume \(source) of \(project):")
         }
@@ -222,7 +222,7 @@ package struct ContainerImage: Sendable {
     /// Without registry and tag.
     let name: String
     package let family: Family
-    package let program: ServerRelease?
+    package let executable: ServerRelease?
 
     init(_ text: String) {
         var parts = text.prefix { $0 != "@" }.lowercased().split(separator: "/").map(String.init)
@@ -245,7 +245,7 @@ package struct ContainerImage: Sendable {
             family = .custom
         }
         let version = tag.prefix { $0.isNumber || $0 == "." }
-        program =
+        executable =
             [.official, .bitnami].contains(family)
             ? flavour.flatMap { ServerRelease("\($0.rawValue)-\(version)") } : nil
     }

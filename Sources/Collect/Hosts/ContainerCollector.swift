@@ -2,7 +2,7 @@ import ClusterModel
 import ConfigFiles
 import Facts
 import Foundation
-package import MachineAccess
+package import HostAccess
 package import Nodes
 import Platform
 
@@ -19,7 +19,7 @@ struct ContainerCollector {
         var refusals: [CollectionFact] = []
     }
 
-    private typealias Log = Result<(text: String, clock: MachineClock), ContainerError>
+    private typealias Log = Result<(text: String, clock: HostClock), ContainerError>
 
     let containers: ContainerSet
 
@@ -30,7 +30,7 @@ struct ContainerCollector {
         let unplaced = sample.listed.filter { container in
             !container.hasAddress && !placed.contains { $0.container == container }
         }
-        let logs = await (placed.map(\.container) + unplaced).limitedMap(MachineAccess.maxConcurrency, Self.log)
+        let logs = await (placed.map(\.container) + unplaced).limitedMap(HostAccess.maxConcurrency, Self.log)
         let missing = nodes.filter { $0.info == nil && containers.container(of: $0) == nil }.map(\.name)
         let guessed = zip(unplaced, logs.dropFirst(placed.count)).map { container, log in
             let sole = unplaced.count == 1 && missing.count == 1 ? missing.first : nil
@@ -52,8 +52,10 @@ struct ContainerCollector {
             let source = "\(container.tool[0]) logs \(container.name)"
             switch log {
             case .success(let (text, clock)):
-                let isWhole = text.utf8.count { $0 == UInt8(ascii: "\n") } < ContainerSet.logLines
-                sample.logs.append(LogSample(node: node, source: source, text: text, clock: clock, isWhole: isWhole))
+                let isComplete = text.utf8.count { $0 == UInt8(ascii: "\n") } < ContainerSet.logLines
+                sample.logs.append(
+                    LogSample(node: node, source: source, text: text, clock: clock, isComplete: isComplete)
+                )
             case .failure(let error):
                 sample.refusals.append(
                     CollectionFact(node: node, collector: .serverLog, status: .notAsked, detail: "\(error)")
@@ -61,7 +63,7 @@ struct ContainerCollector {
             case nil: break
             }
             if [.waiting, .exited].contains(container.state), !answering.contains(node) {
-                sample.stopped.append(StoppedServerFact(node: node, machine: container.name, logFile: source))
+                sample.stopped.append(StoppedServerFact(node: node, host: container.name, logFile: source))
             }
         }
         for node in nodes {

@@ -22,13 +22,13 @@ struct RunningFiles: Sendable {
     }
 
     /// - Parameter host: identifies the nodes on the machine, whose files are read at the paths that they report.
-    func collect(_ nodes: [NodeSample], host: HostSample) async -> FileSample {
+    func collect(_ nodes: [NodeSample], host: SystemSample) async -> FileSample {
         var files = loose
         var left = given
         var local: [(node: LocalNode, config: ConfigSample?)] = []
         let processes = Dictionary(host.processes.map { ($0.node, $0) }) { first, _ in first }
         for node in nodes where node.info != nil {
-            let here = processes[node.name].map { LocalNode(node, process: $0, machine: self.files) }
+            let here = processes[node.name].map { LocalNode(node, process: $0, host: self.files) }
             let reportedPath = node.info?["config_file"].map(FilePath.removingDotComponents)
             var config = removeConfig(of: node, among: nodes, local: here, word: reportedPath, from: &left)
             // A process that runs from a file proves that the paths in it are those of this machine.

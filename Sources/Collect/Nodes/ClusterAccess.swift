@@ -1,5 +1,5 @@
 package import ClusterModel
-package import MachineAccess
+package import HostAccess
 package import ServerConnection
 
 /// How nodes are reached: credentials, transport, and how long each may take.
@@ -18,7 +18,7 @@ package struct ClusterAccess: Sendable {
     /// Alternative addresses for nodes that are not directly reachable.
     package var routes = Routes()
     /// Access to the nodes' machines; nil if only the nodes are queried.
-    package var machines: MachineAccess?
+    package var hosts: HostAccess?
     /// The config files of stopped servers, by address; each is a path on the server's host.
     package var serverConfigs: [String: String] = [:]
     /// The new passwords of replication users during a rotation, by user name.
@@ -80,7 +80,7 @@ package struct ClusterAccess: Sendable {
     }
 
     /// The containers in which the nodes run; nil without `--kubernetes` or `--docker`.
-    package var containers: ContainerSet? { machines?.containers }
+    package var containers: ContainerSet? { hosts?.containers }
 
     /// Whether a node is reached through a container tunnel, which reveals nothing about its network or other ports.
     func isTunnelled(_ node: Endpoint) -> Bool { !routes.isRemapped(node) && containers?.isTunnelled(node) == true }

@@ -1,4 +1,4 @@
-package import MachineAccess
+package import HostAccess
 
 /// The command-line arguments that reproduce the operator's connection, for use in suggested commands.
 package struct ConnectionArguments: Sendable {
@@ -7,11 +7,11 @@ package struct ConnectionArguments: Sendable {
     /// Further options that only rcdoctor has.
     package var ownOptions: [String] = []
     /// `--ssh`, `--via` and their options, which `rcdoctor keys` does not take.
-    package var machineOptions: [String] = []
+    package var hostOptions: [String] = []
     /// How suggested commands reach the host of a node.
-    package var shell = MachineAccess(.ssh(user: nil, config: nil))
+    package var shell = HostAccess(.ssh(user: nil, config: nil))
     /// Whether `--ssh` or `--via` was given.
-    package var hasRemoteShell: Bool { machineOptions.contains { $0.hasPrefix("--ssh") || $0 == "--via" } }
+    package var hasRemoteShell: Bool { hostOptions.contains { $0.hasPrefix("--ssh") || $0 == "--via" } }
     /// The options that select rules, findings and hosts; a suggested repair needs them to plan the same steps.
     package var scopeOptions: [String] = []
     /// The environment variable that held the password, if one did.
@@ -23,7 +23,7 @@ package struct ConnectionArguments: Sendable {
     package init() {}
 
     /// The options with which rcdoctor reaches the same nodes and machines again.
-    package var allOptions: [String] { nodeOptions + machineOptions }
+    package var allOptions: [String] { nodeOptions + hostOptions }
 
     private var nodeOptions: [String] {
         guard let passwordFile else { return options + ownOptions }

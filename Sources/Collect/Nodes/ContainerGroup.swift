@@ -1,5 +1,5 @@
 import ClusterModel
-import MachineAccess
+import HostAccess
 
 /// Containers whose servers belong together, with what these servers have replied.
 ///

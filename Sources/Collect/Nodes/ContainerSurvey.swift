@@ -1,5 +1,5 @@
 import ClusterModel
-package import MachineAccess
+package import HostAccess
 import Platform
 import ServerConnection
 
@@ -68,8 +68,8 @@ package struct ContainerSurvey {
     /// Adds the replies of their servers; leaves out a workload that has only the image of a server.
     private func ask(_ workloads: [ContainerGroup]) async -> [ContainerGroup] {
         let containers = workloads.flatMap(\.containers)
-        await set.logIn(to: containers)
-        let replies = await containers.limitedMap(MachineAccess.maxConcurrency) { [access] container in
+        await set.authenticate(to: containers)
+        let replies = await containers.limitedMap(HostAccess.maxConcurrency) { [access] container in
             let deadline = ContinuousClock.now + access.timeout
             let collector = NodeCollector(access: access, endpoint: container.endpoint, seed: false)
             var (sample, connection) = await collector.run(until: deadline)

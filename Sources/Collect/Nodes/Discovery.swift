@@ -303,7 +303,7 @@ struct Discovery {
             let isMember = view.contains { !$0.isMyself && formed.contains($0.id) }
             let wasMember =
                 view.count == 1
-                && (former.contains(sample.endpoint) || firstSamples.contains { $0.sharesHistory(with: sample) })
+                && (former.contains(sample.endpoint) || firstSamples.contains { $0.sharesReplicationID(with: sample) })
             if !isMember, !wasMember {
                 guard view.count == 1, mayBeSuccessor(sample) else {
                     if view.count == 1, view[0].slots.isEmpty { possibleSuccessors.insert(sample.endpoint) }

@@ -10,7 +10,7 @@ package struct LostNodeLocator: Sendable {
     /// Clusters on one machine use neighbouring ports: more distant ones are unrelated.
     private static let maxPortDistance = 10
     /// With more machines than this, a node is not searched for on the others.
-    private static let maxMachines = 3
+    private static let maxVisitedHosts = 3
     /// With more unused combinations of hosts and ports than this, the addresses follow no pattern.
     private static let maxUnusedAddresses = 32
     /// Hosts on which Sentinels are looked for.
@@ -45,7 +45,7 @@ package struct LostNodeLocator: Sendable {
             }
         }
         let hosts = Set(nodes.filter { $0.id != nil }.map(\.endpoint.host))
-        if hosts.count <= maxMachines {
+        if hosts.count <= maxVisitedHosts {
             places += lost.compactMap(\.endpoint).flatMap { advertised in
                 hosts.map { Endpoint(host: $0, port: advertised.port) }
             }

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 import Foundation
-import MachineAccess
+import HostAccess
 import Platform
 import RESP
 import ServerConnection

@@ -76,8 +76,8 @@ package struct PastedLog: Sendable {
             return ([start.head.text[...], level] + message).joined(separator: " ")
         }
         // syslog and journalctl: `Mar 03 09:12:40 box1 redis-server[7]: …`
-        let machine = first.place > 1 && tokens[first.place - 1].hasSuffix("]:") ? tokens[first.place - 2] : nil
-        return (lines, line.label ?? machine.flatMap(Endpoint.plainHost))
+        let host = first.place > 1 && tokens[first.place - 1].hasSuffix("]:") ? tokens[first.place - 2] : nil
+        return (lines, line.label ?? host.flatMap(Endpoint.plainHost))
     }
 
     /// The prefix `7:M 03 Mar 2025 09:12:40.211` or, up to Redis 2.8, `[7] 03 Mar 09:12:40.211`, and its number of words.
@@ -104,8 +104,8 @@ package struct PastedLog: Sendable {
             let text = tokens[start...].joined(separator: " ")
             if LogLine(text) != nil { return text }
         }
-        if let program = tokens.prefix(6).firstIndex(where: { $0.hasSuffix("]:") }) {
-            tokens = tokens[(program + 1)...]
+        if let executable = tokens.prefix(6).firstIndex(where: { $0.hasSuffix("]:") }) {
+            tokens = tokens[(executable + 1)...]
         }
         if tokens.first == "#" || tokens.first == "*" { tokens.removeFirst() }
         let text = tokens.prefix(200).joined(separator: " ")

@@ -43,11 +43,11 @@ struct Prompt {
             readCommand([String(first[end...].dropFirst())].filter { !$0.isEmpty } + tokens.dropFirst())
             return
         }
-        let machine = Self.machine(tokens)
+        let shellHost = Self.shellHost(tokens)
         let client = tokens.firstIndex { $0.hasSuffix("-cli") || $0.hasSuffix("-cli.exe") }
         let container = Self.container(tokens[..<(client ?? tokens.endIndex)])
-        guard machine != nil || client != nil || container != nil || first == "$" else { return nil }
-        speaker.label = container ?? machine
+        guard shellHost != nil || client != nil || container != nil || first == "$" else { return nil }
+        speaker.label = container ?? shellHost
         isFiltered =
             zip(tokens, tokens.dropFirst()).contains { $0.hasSuffix("|") && $1 != "sort" }
             || tokens.contains { $0.contains("|grep") }
@@ -81,7 +81,7 @@ struct Prompt {
     }
 
     /// The machine in `[ops@box1 ~]$` or `ops@box1:/data#`.
-    private static func machine(_ tokens: [String]) -> String? {
+    private static func shellHost(_ tokens: [String]) -> String? {
         guard let first = tokens.first, let sign = first.firstIndex(of: "@"), !first.contains("://"),
             tokens.prefix(3).contains(where: { $0.contains("$") || $0.contains("#") || $0 == "%" })
         else { return nil }

@@ -9,7 +9,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     case clusterInfo = "CLUSTER INFO"
     case slotKeys = "CLUSTER COUNTKEYSINSLOT"
     case busProbe = "bus port probe"
-    case loginProbe = "login probe"
+    case authenticationProbe = "login probe"
     case configFile = "config file"
     case nodesConf = "nodes.conf"
     case clientList = "CLIENT LIST"
@@ -42,7 +42,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     package static let answeredByNodes: [CollectorName] = [.info, .config, .clusterNodes, .clusterInfo]
     /// Collectors that need a running node.
     package static let live =
-        [.connect] + answeredByNodes + queries + [.slotKeys, .busProbe, .loginProbe, .addressProbe]
+        [.connect] + answeredByNodes + queries + [.slotKeys, .busProbe, .authenticationProbe, .addressProbe]
     /// Collectors that only some versions support, or that query only some nodes.
     package static let queries: [CollectorName] = [
         .clientList, .slowlog, .commandLog, .latency, .aclUsers, .aclLog, .modules, .functions, .busLinks,
@@ -59,7 +59,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     /// Collectors that read captured traffic.
     package static let traffic: [CollectorName] = [.capture, .captureClients, .captureBus, .captureReplication]
     /// Collectors that inspect the machine.
-    package static let machine: [CollectorName] = [.host, .tools]
+    package static let hostCollectors: [CollectorName] = [.host, .tools]
 }
 
 extension CollectorName: FactConvertible {

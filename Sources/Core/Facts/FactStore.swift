@@ -367,9 +367,9 @@ package struct SnapshotError: Error, CustomStringConvertible {
 extension FactStore {
     /// A snapshot at a third of the size: derived and empty tables are omitted.
     ///
-    /// - Parameter folder: scratch folder; nothing is left in it.
-    package func compactSnapshot(in folder: URL) throws -> Data {
-        let file = folder.appending(path: "snapshot-\(UInt64.random(in: .min ... .max)).tmp")
+    /// - Parameter directory: scratch folder; nothing is left in it.
+    package func compactSnapshot(in directory: URL) throws -> Data {
+        let file = directory.appending(path: "snapshot-\(UInt64.random(in: .min ... .max)).tmp")
         defer { try? FileManager.default.removeItem(at: file) }
         try save(to: file)
         let kept = Set(FactCatalogue.collected.map(\.name) + ["finding", "rule_result", "fix_step"])
@@ -402,14 +402,14 @@ extension FactStore {
         replacing replacements: [String: String],
         passwords: [Int: Int]?,
         madeOn place: String,
-        where isWanted: (_ table: String, _ node: String?, _ machine: String?) -> Bool
+        where isWanted: (_ table: String, _ node: String?, _ host: String?) -> Bool
     ) throws {
         try other.read { source in
             try database.write { target in
                 for table in FactCatalogue.collected {
                     let columns = table.columns.map(\.name)
                     let node = columns.firstIndex(of: "observer") ?? columns.firstIndex(of: "node")
-                    let machine = columns.firstIndex(of: "machine")
+                    let host = columns.firstIndex(of: "machine")
                     let password = columns.firstIndex(of: "value_no")
                     let path = columns.firstIndex(of: "real_path")
                     let insert = try target.makeStatement(sql: table.insertStatement)
@@ -428,7 +428,7 @@ extension FactStore {
                         if let path, let text = String.fromDatabaseValue(values[path]), text.hasPrefix("/") {
                             values[path] = "\(place):\(text)".databaseValue
                         }
-                        let about = [node, machine].map { place in
+                        let about = [node, host].map { place in
                             place.flatMap { String.fromDatabaseValue(values[$0]) }
                         }
                         guard isWanted(table.name, about[0], about[1]) else { continue }

@@ -4,11 +4,11 @@ import GRDB
 /// A node's file locations, from a snapshot in which it answered.
 package struct NodeLocations: Sendable {
     package var config: String?
-    package var folder: String?
+    package var directory: String?
     package var log: String?
     package var user: String?
     package var pid: Int?
-    package var program: String?
+    package var executable: String?
     /// Settings that it ran with and that its config file lacked, separated by commas.
     package var unsavedSettings: String?
 
@@ -31,12 +31,12 @@ package struct NodeLocations: Sendable {
             guard try text("node", column: "node", where: "state = 'answered'") != nil else { return nil }
             var places = NodeLocations()
             places.config = try text("node", column: "config_file")
-            places.folder = try setting("dir")
-            let named = try setting("logfile").map { $0.hasPrefix("/") ? $0 : "\(places.folder ?? "")/\($0)" }
+            places.directory = try setting("dir")
+            let named = try setting("logfile").map { $0.hasPrefix("/") ? $0 : "\(places.directory ?? "")/\($0)" }
             places.log = try text("server_log", column: "file") ?? named
             places.user = try text("host_process", column: "user")
             places.pid = try text("info", column: "value", where: "field = 'process_id'").flatMap { Int($0) }
-            places.program = try text("host_process", column: "executable")
+            places.executable = try text("host_process", column: "executable")
             // A line of a file that is newer than the server may be an edit that is meant for the next start.
             places.unsavedSettings = try text(
                 "config_difference",

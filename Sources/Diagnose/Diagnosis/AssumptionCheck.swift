@@ -14,7 +14,7 @@ struct AssumptionCheck {
         let node: String
         let deployment: String
         let isRunning: Bool
-        let isFolderAssumed: Bool
+        let isDirectoryAssumed: Bool
     }
 
     /// Tables of roles, members, slots and links, which a script, a Sentinel or an operator may change after startup.
@@ -62,12 +62,17 @@ struct AssumptionCheck {
         case .sameHost: return language.localized("Assumption: both servers run on the same host at the same time. ")
         case .sameDirectory: return language.localized("Assumption: both servers run in the same working directory. ")
         case .separateHosts: return language.localized("Assumption: the servers run on different hosts. ")
-        case .runningState: return language.localized("Assumption: the roles and addresses at runtime match the files. ")
+        case .runningState:
+            return language.localized("Assumption: the roles and addresses at runtime match the files. ")
         case .noOtherSentinels: return language.localized("Assumption: these files describe all Sentinels. ")
-        case .paths: return language.localized("Assumption: the server finds the same files and directories as this scan. ")
-        case .recentVersion: return language.localized("Assumption: the version is 6.2 or later (specify it with --server). ")
+        case .paths:
+            return language.localized("Assumption: the server finds the same files and directories as this scan. ")
+        case .recentVersion:
+            return language.localized("Assumption: the version is 6.2 or later (specify it with --server). ")
         case .installedServer:
-            return language.localized("Assumption: the installed server reads the file (specify another with --server). ")
+            return language.localized(
+                "Assumption: the installed server reads the file (specify another with --server). "
+            )
         }
     }
 
@@ -82,7 +87,7 @@ struct AssumptionCheck {
         let isFromFiles =
             isPredicted || declared != nil || !tables.isDisjoint(with: ["config_file", "sentinel_monitor"])
         if hasStoppedServer, isFromFiles {
-            if declared == .sameDirectory, named.contains(where: { $0.isFolderAssumed && !$0.isRunning }) {
+            if declared == .sameDirectory, named.contains(where: { $0.isDirectoryAssumed && !$0.isRunning }) {
                 return .sameDirectory
             }
             let needed = declared == .sameDirectory ? .sameHost : declared ?? .sameCluster

@@ -20,7 +20,7 @@ package struct Examination: Sendable {
     /// The nodes' replies; empty for a capture, and for a snapshot that was not opened for a repair.
     package let sample: LiveSample
     /// Data from the machines, including the files of the nodes.
-    package let machines: MachineSample
+    package let hosts: HostSample
     package let vault: SecretVault
     /// The start time, as RFC 3339 in UTC.
     package let started: String
@@ -37,7 +37,7 @@ package struct Examination: Sendable {
     /// Key counts by node name and slot, for the slots that were counted.
     package let slotKeys: [String: [Int: Int]]
     /// The addresses of nodes that the operator has declared permanently lost; nil without `--gone`.
-    package var gone: Set<String>?
+    package var lost: Set<String>?
     private let cache = Cache()
 
     private final class Cache: Sendable {
@@ -47,7 +47,7 @@ package struct Examination: Sendable {
 
     /// Whether there is something to report: a node answered, said why it can't serve, or left its reason in a log.
     package var hasResult: Bool {
-        sample.nodes.contains(where: \.isExamined) || machines.hasStoppedServerEvidence && !diagnosis.problems.isEmpty
+        sample.nodes.contains(where: \.isExamined) || hosts.hasStoppedServerEvidence && !diagnosis.problems.isEmpty
     }
 
     /// The copies of the data; if the store can't be read, none is known to contain another.
@@ -61,7 +61,7 @@ package struct Examination: Sendable {
             return copies
         }
         // A lost node's copy still counts if its files were found.
-        for node in gone ?? [] where copies[node].place == .unknown { copies[node].erase() }
+        for node in lost ?? [] where copies[node].place == .unknown { copies[node].erase() }
         return copies
     }
 
@@ -82,7 +82,7 @@ package struct Examination: Sendable {
         store: FactStore,
         diagnosis: Diagnosis,
         sample: LiveSample,
-        machines: MachineSample = MachineSample(),
+        hosts: HostSample = HostSample(),
         started: String,
         targets: [String],
         seconds: Double,
@@ -92,7 +92,7 @@ package struct Examination: Sendable {
         self.store = store
         self.diagnosis = diagnosis
         self.sample = sample
-        self.machines = machines
+        self.hosts = hosts
         vault = sample.vault
         self.started = started
         self.targets = targets
@@ -111,7 +111,7 @@ package struct Examination: Sendable {
             store: scan.store,
             diagnosis: diagnosis,
             sample: scan.sample,
-            machines: scan.machines,
+            hosts: scan.hosts,
             started: run?.started ?? "unknown",
             targets: sources.snapshot == nil ? sources.targets : saved,
             seconds: (ContinuousClock.now - sources.startInstant) / .seconds(1),

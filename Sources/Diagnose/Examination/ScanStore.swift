@@ -33,22 +33,22 @@ package enum ScanStore {
     private static let maxSnapshots = 20
     private static let suffix = ".rcd"
 
-    static var folder: URL? { StateFolder.url()?.appending(path: "snapshots") }
+    static var directory: URL? { StateDirectory.url()?.appending(path: "snapshots") }
 
     /// Saves the facts of a scan, and deletes the oldest snapshots.
     ///
     /// - Returns: the path of the snapshot; nil if the environment names no state folder.
     package static func save(_ store: FactStore) throws -> String? {
-        guard let folder else { return nil }
-        try StateFolder.create(folder)
+        guard let directory else { return nil }
+        try StateDirectory.create(directory)
         let stamp = Date.now.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
         let milliseconds = Int(Date.now.timeIntervalSince1970 * 1000) % 1000
         let padded = String(milliseconds + 1000).dropFirst()
-        let stems = StateFolder.stems(in: folder, suffix: suffix)
-        let name = StateFolder.stem("\(stamp.dropLast())\(padded)Z", after: stems)
-        let file = folder.appending(path: name + suffix)
+        let stems = StateDirectory.stems(in: directory, suffix: suffix)
+        let name = StateDirectory.stem("\(stamp.dropLast())\(padded)Z", after: stems)
+        let file = directory.appending(path: name + suffix)
         try store.save(to: file)
-        for old in stems.dropLast(maxSnapshots - 1) { _ = unlink(folder.appending(path: old + suffix).path) }
+        for old in stems.dropLast(maxSnapshots - 1) { _ = unlink(directory.appending(path: old + suffix).path) }
         return file.path
     }
 
@@ -60,8 +60,8 @@ package enum ScanStore {
             var merged = newest ?? places
             // A scan without access to the host lacks the binary and the user; an older scan of that process may have them.
             guard merged.pid == places.pid else { break }
-            (merged.program, merged.user) = (places.program, merged.user ?? places.user)
-            if merged.program != nil { return merged }
+            (merged.executable, merged.user) = (places.executable, merged.user ?? places.user)
+            if merged.executable != nil { return merged }
             newest = merged
         }
         return newest
@@ -70,7 +70,7 @@ package enum ScanStore {
     /// Returns a locator that looks up nodes' last known addresses in earlier scans, then in watch histories.
     ///
     /// - Parameter watched: addresses by node id, from the histories of watches.
-    package static func lostNodes(alsoOnThisMachine isHere: Bool, watched: @escaping @Sendable () -> [String: String])
+    package static func lostNodes(alsoOnThisHost isHere: Bool, watched: @escaping @Sendable () -> [String: String])
         -> LostNodeLocator
     {
         let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
@@ -131,7 +131,7 @@ package enum ScanStore {
 
     /// Oldest first.
     private static func snapshots() -> [URL] {
-        guard let folder else { return [] }
-        return StateFolder.stems(in: folder, suffix: suffix).map { folder.appending(path: $0 + suffix) }
+        guard let directory else { return [] }
+        return StateDirectory.stems(in: directory, suffix: suffix).map { directory.appending(path: $0 + suffix) }
     }
 }

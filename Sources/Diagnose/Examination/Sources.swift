@@ -5,8 +5,8 @@ package import ConfigFiles
 import Derivations
 package import Facts
 import Foundation
+import HostAccess
 package import Hosts
-import MachineAccess
 package import Nodes
 import Platform
 import RuleFormat
@@ -64,8 +64,8 @@ package struct Sources: Sendable {
     var isLive: Bool { !seeds.isEmpty }
 
     /// Whether a container has less than one CPU, so that a shell in it slows its server down.
-    private var hasSmallProcessorLimit: Bool {
-        access.containers?.members.contains { $0.processorLimit ?? .max < 100 } ?? false
+    private var hasSmallCPULimit: Bool {
+        access.containers?.members.contains { $0.cpuLimit ?? .max < 100 } ?? false
     }
 
     /// Returns a copy that reflects the current list of containers.
@@ -74,7 +74,7 @@ package struct Sources: Sendable {
         await ContainerSurvey(access)?.refresh()
         var sources = self
         if !containers.seeds.isEmpty { sources.seeds = containers.seeds }
-        if cachedSamples?.machines.allContainers != containers.members { sources.cachedSamples = nil }
+        if cachedSamples?.hosts.allContainers != containers.members { sources.cachedSamples = nil }
         // Container addresses from earlier scans may have been reassigned.
         (sources.knownServers, sources.lostNodes) = (KnownServers(), LostNodeLocator())
         return sources
@@ -88,33 +88,33 @@ package struct Sources: Sendable {
         }
         let pass = try await isLive ? PauseMonitor.repeatingIfPaused(collect) : collect()
         let (store, second) = (pass.scan.store, pass.scan.second)
-        var (sample, machines, numbers) = (pass.scan.sample, pass.scan.machines, pass.numbers)
+        var (sample, hosts, numbers) = (pass.scan.sample, pass.scan.hosts, pass.numbers)
         // A node that nobody lists may still be named in the logs.
         if lostNodes.extraCandidates.isEmpty, isLive, !Task.isCancelled {
             var wider = self
-            wider.lostNodes.extraCandidates = machines.addressesInLogs(missingFrom: sample.nodes)
+            wider.lostNodes.extraCandidates = hosts.addressesInLogs(missingFrom: sample.nodes)
             if !wider.lostNodes.extraCandidates.isEmpty {
                 return try await wider.scan(toolVersion: toolVersion, note: note)
             }
         }
         if let client { sample.client = await client.run(sample.nodes, access: access, note: note) }
-        if isLive || files?.mayRunHere != false { machines.tools = tools?.collect() }
+        if isLive || files?.mayRunHere != false { hosts.tools = tools?.collect() }
         sample.commandLine = access.commandLine
         if let earlier = watchState?.counters(before: started) { sample.setRates(since: earlier) }
         sample.growth = watchState?.growth(with: sample) ?? []
         if kind == .files {
-            let servers = machines.offlineSample
+            let servers = hosts.offlineSample
             try servers.writeNodes(to: store, numbers: &numbers)
             try store.add(servers.probes)
         }
         try sample.writeFollowUps(to: store)
-        try machines.write(to: store, numbers: &numbers)
+        try hosts.write(to: store, numbers: &numbers)
         try traffic?.write(to: store, isAlone: kind == .capture)
-        try inputs?.write(to: store, beside: sample, nodesWithLogs: machines.nodesWithLogs, numbers: &numbers)
+        try inputs?.write(to: store, beside: sample, nodesWithLogs: hosts.nodesWithLogs, numbers: &numbers)
         return Scan(
             store: store,
             sample: sample,
-            machines: machines,
+            hosts: hosts,
             second: second,
             advertised: lostNodes.extraCandidates
         )
@@ -129,16 +129,16 @@ package struct Sources: Sendable {
         let visit = await collector.visit(seeds)
         visit.first.trimHeapIfLarge()
         // Run follow-up queries and examine the machine while the first replies are being stored.
-        let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallProcessorLimit)
+        let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallCPULimit)
         if waitsForRates { note("measuring rates") }
         async let answers = collector.complete(visit, waitsForRates: waitsForRates)
-        if hasSmallProcessorLimit { _ = await answers }
-        async let machines = collectMachines(visit.first.nodes)
+        if hasSmallCPULimit { _ = await answers }
+        async let hosts = collectHosts(visit.first.nodes)
         let store = try await empty
         var numbers = SampleOrdinals()
         try visit.first.markingOwnConnections(on: measuredNodes).writeNodes(to: store, numbers: &numbers)
         let (sample, second) = await answers
-        return (Scan(store: store, sample: sample, machines: await machines, second: second), numbers)
+        return (Scan(store: store, sample: sample, hosts: await hosts, second: second), numbers)
     }
 
     /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
@@ -170,7 +170,7 @@ package struct Sources: Sendable {
             collector.keys = first.sample.keys
             collector.subset = part
             collector.timedOutNodes = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
-            if hasSmallProcessorLimit {
+            if hasSmallCPULimit {
                 // Rates must not cover the time in which the scan's shells had the servers throttled.
                 baseline = await collector.collect(from: seeds).first
                 answered = .now
@@ -188,11 +188,11 @@ package struct Sources: Sendable {
         sample.setRates(since: baseline.counters)
         sample.client = first.sample.client
         sample.commandLine = access.commandLine
-        let machines = await machineCollector.collectAgain(sample.nodes, after: first.machines)
+        let hosts = await hostCollector.collectAgain(sample.nodes, after: first.hosts)
         return Scan(
             store: try makeStore(toolVersion: toolVersion),
             sample: sample,
-            machines: machines,
+            hosts: hosts,
             advertised: first.advertised
         )
     }
@@ -207,7 +207,7 @@ package struct Sources: Sendable {
         // The caller looks the facts up by these addresses, even if a node announces another one.
         for index in sample.nodes.indices { sample.nodes[index].endpoint = sample.nodes[index].requestedEndpoint }
         let store = try makeStore(toolVersion: "")
-        try writeFacts(of: Scan(store: store, sample: sample, machines: await collectMachines(sample.nodes)))
+        try writeFacts(of: Scan(store: store, sample: sample, hosts: await collectHosts(sample.nodes)))
         try Derivations.run(on: store)
         return store
     }
@@ -217,19 +217,19 @@ package struct Sources: Sendable {
         var numbers = SampleOrdinals()
         try scan.sample.writeNodes(to: scan.store, numbers: &numbers)
         try scan.sample.writeFollowUps(to: scan.store)
-        try scan.machines.write(to: scan.store, numbers: &numbers)
+        try scan.hosts.write(to: scan.store, numbers: &numbers)
         try traffic?.write(to: scan.store, isAlone: false)
         try inputs?.write(
             to: scan.store,
             beside: scan.sample,
-            nodesWithLogs: scan.machines.nodesWithLogs,
+            nodesWithLogs: scan.hosts.nodesWithLogs,
             numbers: &numbers
         )
     }
 
-    private func collectMachines(_ nodes: [NodeSample]) async -> MachineSample {
-        if let cachedSamples { return cachedSamples.machines }
-        return await machineCollector.collect(nodes)
+    private func collectHosts(_ nodes: [NodeSample]) async -> HostSample {
+        if let cachedSamples { return cachedSamples.hosts }
+        return await hostCollector.collect(nodes)
     }
 
     private var liveCollector: LiveCollector {
@@ -239,11 +239,11 @@ package struct Sources: Sendable {
         return collector
     }
 
-    private var machineCollector: MachineCollector {
-        var collector = MachineCollector()
+    private var hostCollector: HostCollector {
+        var collector = HostCollector()
         collector.givenFiles = files
-        collector.examinesLocalMachine = examinesHost
-        collector.access = access.machines
+        collector.examinesLocalHost = examinesHost
+        collector.access = access.hosts
         collector.routes = access.routes
         collector.knownServers = knownServers.overriding(configs: access.serverConfigs)
         return collector
@@ -279,11 +279,11 @@ package struct Sources: Sendable {
 
 /// The part of an examination that is expensive to collect and changes slowly: machines, files and keys.
 package struct CachedSamples: Sendable {
-    let machines: MachineSample
+    let hosts: HostSample
     let keys: KeySample
 
     package init(of examination: Examination) {
-        machines = examination.machines
+        hosts = examination.hosts
         keys = examination.sample.keys
     }
 }
@@ -293,7 +293,7 @@ struct Scan: Sendable {
     let store: FactStore
     /// The raw data behind the facts, with passwords; empty for a snapshot or a capture.
     var sample = LiveSample()
-    var machines = MachineSample()
+    var hosts = HostSample()
     /// A second sample, taken while the first pass waited for an unresponsive node.
     var second: LiveSample?
     /// Addresses that were tried because logs name them.

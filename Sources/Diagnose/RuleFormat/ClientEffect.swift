@@ -8,7 +8,7 @@ package enum ClientEffect: String, Sendable, CaseIterable {
     case slotsDown = "slots_down"
     case writesFail = "writes_fail"
     case connectionsFail = "connections_fail"
-    case loginsFail = "logins_fail"
+    case authenticationFails = "logins_fail"
     /// A redirect, the slot map or a Sentinel names an address that does not work.
     case wrongAddress = "wrong_address"
     case requestsHang = "requests_hang"

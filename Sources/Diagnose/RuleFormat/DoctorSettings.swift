@@ -7,7 +7,7 @@ package struct DoctorSettings: Sendable, Hashable {
     /// Rules that are left out altogether.
     package var ignored: [String] = []
     /// Paths of custom rule folders, unresolved.
-    package var folders: [String] = []
+    package var directories: [String] = []
 
     package init() {}
 
@@ -18,7 +18,7 @@ package struct DoctorSettings: Sendable, Hashable {
         result.severities.merge(other.severities) { $1 }
         result.parameters.merge(other.parameters) { $0.merging($1) { $1 } }
         result.ignored += other.ignored
-        result.folders += other.folders
+        result.directories += other.directories
         return result
     }
 

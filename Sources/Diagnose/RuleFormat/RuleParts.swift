@@ -41,7 +41,7 @@ package struct RuleCommand: Sendable, Hashable {
     package var node: String
     package var run: [String]
     package var undo: [String]
-    package var goneWithinMilliseconds: Int?
+    package var resolvedWithinMilliseconds: Int?
     /// What is lost, if anything is.
     package var loses: String?
 
@@ -51,7 +51,7 @@ package struct RuleCommand: Sendable, Hashable {
         node: String,
         run: [String],
         undo: [String],
-        goneWithinMilliseconds: Int?,
+        resolvedWithinMilliseconds: Int?,
         loses: String?
     ) {
         self.title = title
@@ -59,7 +59,7 @@ package struct RuleCommand: Sendable, Hashable {
         self.node = node
         self.run = run
         self.undo = undo
-        self.goneWithinMilliseconds = goneWithinMilliseconds
+        self.resolvedWithinMilliseconds = resolvedWithinMilliseconds
         self.loses = loses
     }
 }

@@ -185,7 +185,7 @@ extension RuleReader {
                 node: map.string("on"),
                 run: map.strings("run"),
                 undo: map.strings("undo"),
-                goneWithinMilliseconds: check?.milliseconds("gone_within"),
+                resolvedWithinMilliseconds: check?.milliseconds("gone_within"),
                 loses: map.optionalString("loses")
             )
         )

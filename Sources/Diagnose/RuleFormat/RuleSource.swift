@@ -40,8 +40,9 @@ package struct RuleSource: Sendable, Hashable {
         var steps = path.split(separator: ".")
         while !steps.isEmpty {
             if let place = positions[steps.joined(separator: ".")] {
-                let isWhole = steps.count == path.split(separator: ".").count
-                let (line, column) = isWhole ? position(place, offset: offset, text: text) : (place.line, place.column)
+                let isComplete = steps.count == path.split(separator: ".").count
+                let (line, column) =
+                    isComplete ? position(place, offset: offset, text: text) : (place.line, place.column)
                 return problem(line: line, column: column, message: message)
             }
             steps.removeLast()

@@ -20,7 +20,7 @@ package enum SettingsReader {
             mute($0.element, path: "mute.\($0.offset)", in: context)
         }
         settings.ignored = top.strings("ignore")
-        settings.folders = top.strings("rules")
+        settings.directories = top.strings("rules")
         severities(top, settings: &settings)
         parameters(top, settings: &settings)
         guard context.problems.isEmpty else { throw InvalidRulesError(problems: context.problems) }

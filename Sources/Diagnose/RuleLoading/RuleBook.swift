@@ -27,16 +27,22 @@ package struct RuleBook {
     }
 
     /// - Parameters:
-    ///   - folders: custom rule folders, in addition to those in the settings.
+    ///   - directories: custom rule folders, in addition to those in the settings.
     ///   - ignoring: ids or names of rules to skip, in addition to those in the settings.
     ///   - baseline: a snapshot whose findings are known.
     /// - Throws: `InputError` for a folder or a baseline that can't be read.
-    package init(settings: DoctorSettings, folders: [String], ignoring: [String], baseline: String?, language: Language)
+    package init(
+        settings: DoctorSettings,
+        directories: [String],
+        ignoring: [String],
+        baseline: String?,
+        language: Language
+    )
         throws
     {
         self.init(language: language)
         var settings = settings
-        for folder in settings.folders + folders { try add(folder, in: language) }
+        for directory in settings.directories + directories { try add(directory, in: language) }
         removeCyclicRules()
         // As everywhere on the command line, the name of a rule is enough.
         settings.ignored += ignoring.map { name in
@@ -78,8 +84,8 @@ package struct RuleBook {
     }
 
     /// Rules from a folder replace those with the same id.
-    private mutating func add(_ folder: String, in language: Language) throws {
-        for file in try RuleFolder(folder).files() {
+    private mutating func add(_ directory: String, in language: Language) throws {
+        for file in try RuleDirectory(directory).files() {
             do {
                 let read = try RuleReader.read(file.text(), id: file.id, file: file.path)
                 var rule = StockRules.dependencies.completing(read.rule)
@@ -99,7 +105,7 @@ package struct RuleBook {
             }
         }
         rules.sort { $0.id < $1.id }
-        for file in try RuleFolder(folder).texts() where file.kind == .texts(language) {
+        for file in try RuleDirectory(directory).texts() where file.kind == .texts(language) {
             do {
                 let area = file.id.prefix { $0 != "/" }
                 let texts = try TextsReader.read(file.text(), file: file.path).texts

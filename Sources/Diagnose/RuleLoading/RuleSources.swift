@@ -17,9 +17,9 @@ package struct RuleSources {
     package let reference: RuleReferenceFile?
 
     package init(_ path: String) throws {
-        let folder = RuleFolder(path)
-        reference = RuleReferenceFile(folder: path)
-        for file in try folder.files() {
+        let directory = RuleDirectory(path)
+        reference = RuleReferenceFile(directory: path)
+        for file in try directory.files() {
             do {
                 files.append(try RuleReader.read(file.text(), id: file.id, file: file.path))
             } catch let error as InvalidRulesError {
@@ -27,7 +27,7 @@ package struct RuleSources {
                 brokenIDs.append(file.id)
             }
         }
-        for file in try folder.tests() where !brokenIDs.contains(file.id) {
+        for file in try directory.tests() where !brokenIDs.contains(file.id) {
             do {
                 guard let rule = files.first(where: { $0.rule.id == file.id })?.rule else {
                     throw InputError("\(file.path) contains tests, but the rule file is not in the same directory")
@@ -38,7 +38,7 @@ package struct RuleSources {
                 brokenIDs.append(file.id)
             }
         }
-        for file in try folder.texts() {
+        for file in try directory.texts() {
             do {
                 let area = String(file.id.prefix { $0 != "/" })
                 texts.append((area, try TextsReader.read(file.text(), file: file.path)))
@@ -56,8 +56,8 @@ package struct RuleReferenceFile {
     private let text: String?
 
     /// Returns nil if the folder has no README.md that rcdoctor generated.
-    init?(folder: String) {
-        path = URL(fileURLWithPath: folder).appending(path: "README.md").path
+    init?(directory: String) {
+        path = URL(fileURLWithPath: directory).appending(path: "README.md").path
         text = try? String(contentsOfFile: path, encoding: .utf8)
         guard text?.hasPrefix(RuleReference.marker) == true else { return nil }
     }

@@ -13,14 +13,15 @@ struct EvaluationScope {
     /// If set, the reason why no rule can be reported as clean: the input can prove a fault, but not its absence.
     let partialInputReason: String?
     /// For each machine table, on how many machines collection was attempted.
-    private let machines: [String: MachineCount]
+    private let hosts: [String: HostCount]
     /// Cluster or Sentinel tables that don't apply to this deployment, with the reason; they are empty, not unknown.
     private let inapplicable: [String: String]
 
     /// Tables that can be filled only with access to a node's machine or files.
     static let local = Set(
         FactCatalogue.tables.filter { table in
-            !table.filledBy.isEmpty && table.filledBy.allSatisfy((CollectorName.files + CollectorName.machine).contains)
+            !table.filledBy.isEmpty
+                && table.filledBy.allSatisfy((CollectorName.files + CollectorName.hostCollectors).contains)
         }.map(\.name)
     )
 
@@ -50,7 +51,7 @@ struct EvaluationScope {
         let recorded = try String.fetchSet(db, sql: "SELECT DISTINCT collector FROM collection")
         if !recorded.isEmpty {
             let optional =
-                CollectorName.files + CollectorName.machine + CollectorName.queries
+                CollectorName.files + CollectorName.hostCollectors + CollectorName.queries
                 + CollectorName.traffic
             unused.formUnion(optional.filter { !recorded.contains($0.rawValue) })
         }
@@ -72,10 +73,10 @@ struct EvaluationScope {
         emptyTables = try FactCatalogue.emptyTables(in: db)
         let isPasted = try String.fetchOne(db, sql: "SELECT kind FROM run") == "pasted"
         partialInputReason = isPasted ? Self.pastedTextReason : nil
-        machines = recorded.isEmpty || isPasted ? [:] : try Self.countMachines(db)
+        hosts = recorded.isEmpty || isPasted ? [:] : try Self.countHosts(db)
     }
 
-    private static func countMachines(_ db: Database) throws -> [String: MachineCount] {
+    private static func countHosts(_ db: Database) throws -> [String: HostCount] {
         // A node that is predicted from its files has no machine to look at.
         let sql = "SELECT count(DISTINCT host) FROM node WHERE origin IS NOT 'predicted'"
         let all = try Int.fetchOne(db, sql: sql) ?? 0
@@ -91,14 +92,14 @@ struct EvaluationScope {
         return Dictionary(
             tables.map { table in
                 let most = table.filledBy.map { counts[$0.rawValue] ?? 0 }.max() ?? 0
-                return (table.name, MachineCount(seen: min(most, all), all: all))
+                return (table.name, HostCount(seen: min(most, all), all: all))
             }
         ) { first, _ in first }
     }
 
     /// The lowest machine coverage among these tables; nil where none is about machines.
-    func machines(_ tables: [String]) -> MachineCount? {
-        machines.isEmpty ? nil : tables.compactMap { machines[$0] }.min { $0.seen < $1.seen }
+    func hosts(_ tables: [String]) -> HostCount? {
+        hosts.isEmpty ? nil : tables.compactMap { hosts[$0] }.min { $0.seen < $1.seen }
     }
 
     /// One outcome for each rule, from those of its queries: it is clean only if all that apply here are.
@@ -106,13 +107,13 @@ struct EvaluationScope {
         let byRule = Dictionary(grouping: queries, by: \.rule.id)
         return rules.map { rule in
             let all = byRule[rule.id] ?? []
-            if all.count == 1 { return RuleOutcome(rule: rule, status: all[0].status, machines: all[0].machines) }
+            if all.count == 1 { return RuleOutcome(rule: rule, status: all[0].status, hosts: all[0].hosts) }
             let parts = all.filter { topologyReason($0.rule) == nil }
             let rows = parts.flatMap(\.rows)
             let broken = parts.first { if case .broken = $0.status { true } else { false } }
             let open = parts.first { if case .notEvaluated = $0.status { true } else { false } }
             let status = broken?.status ?? (rows.isEmpty ? (open ?? parts.first ?? all.first)?.status : .fired(rows))
-            return RuleOutcome(rule: rule, status: status ?? .clean, machines: parts.lazy.compactMap(\.machines).first)
+            return RuleOutcome(rule: rule, status: status ?? .clean, hosts: parts.lazy.compactMap(\.hosts).first)
         }
     }
 
@@ -171,7 +172,7 @@ private struct CollectorCoverage {
         if fillers == [.tools] {
             return "the tools installed on this host were not examined: scan a directory, or use --host"
         }
-        if fillers.contains(where: CollectorName.machine.contains) {
+        if fillers.contains(where: CollectorName.hostCollectors.contains) {
             return "access to a node's host is required, and no node runs on this host"
         }
         if fillers.allSatisfy(CollectorName.files.contains) {

@@ -120,7 +120,7 @@ extension EvaluationScope {
     private func outcome(of query: Rule, run: () throws -> RuleOutcome.Status) -> RuleOutcome {
         do {
             let status = try (versionReason(query) ?? topologyReason(query)).map { .notEvaluated($0) } ?? run()
-            return RuleOutcome(rule: query, status: status, machines: machines(query.tableUsage?.needed ?? []))
+            return RuleOutcome(rule: query, status: status, hosts: hosts(query.tableUsage?.needed ?? []))
         } catch {
             return RuleOutcome(rule: query, status: .broken("\(query.id): \(error)"))
         }

@@ -1,7 +1,7 @@
 package import RuleFormat
 
 /// How many machines a cluster has, and how many were examined locally.
-package struct MachineCount: Sendable, Hashable {
+package struct HostCount: Sendable, Hashable {
     package let seen: Int
     package let all: Int
 
@@ -30,12 +30,12 @@ package struct RuleOutcome: Sendable {
     package let rule: Rule
     package var status: Status
     /// For a machine rule: how many of the cluster's machines it covered.
-    package var machines: MachineCount?
+    package var hosts: HostCount?
 
-    package init(rule: Rule, status: Status, machines: MachineCount? = nil) {
+    package init(rule: Rule, status: Status, hosts: HostCount? = nil) {
         self.rule = rule
         self.status = status
-        self.machines = machines
+        self.hosts = hosts
     }
 
     package var rows: [ResultRow] {

@@ -156,7 +156,8 @@ enum BasicFaults {
             needs: (1, 1),
             steps: .restart(
                 .replica,
-                .files(.replica, what: "rm nodes.conf") { folder, _ in try LabFile.remove(folder + "/nodes.conf") }
+                .files(.replica, what: "rm nodes.conf") { directory, _ in try LabFile.remove(directory + "/nodes.conf")
+                }
             )
                 + [.waitForLostAddress(.replica)]
         ),

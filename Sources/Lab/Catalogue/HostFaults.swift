@@ -6,7 +6,7 @@ enum HostFaults {
             rule: "topology/master-and-replica-same-host",
             summary: "each master shares a host with its only replica (needs extra addresses)",
             at: .masters,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 4,
             steps: [
                 locked([.master, .replica], address: "10.77.0.1"),
@@ -19,7 +19,7 @@ enum HostFaults {
             rule: "topology/master-majority-on-one-host",
             summary: "two of three masters run on one host (needs extra addresses)",
             at: nil,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 4,
             steps: [
                 locked([.master, .other], address: "10.77.0.1"), locked([.replica, .last], address: "10.77.0.2"),
@@ -31,7 +31,7 @@ enum HostFaults {
             rule: "topology/loopback-in-multihost",
             summary: "one node is announced as 127.0.0.1 in a cluster of several hosts (needs extra addresses)",
             at: .lastReplica,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 4,
             steps: [
                 locked([.rest], address: "10.77.0.1"), locked([.master], address: "10.77.0.2"),
@@ -43,7 +43,7 @@ enum HostFaults {
             rule: "network/bind-loopback-only",
             summary: "one node listens on loopback only, in a cluster of several hosts (needs extra addresses)",
             at: .lastReplica,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 4,
             steps: [
                 locked([.rest], address: "10.77.0.1"), locked([.master], address: "10.77.0.2"),
@@ -55,7 +55,7 @@ enum HostFaults {
             rule: "auth/protected-mode-denied",
             summary: "a master in protected mode rejects all clients from other hosts (needs an extra address)",
             at: .other,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 3,
             steps: [
                 locked([.all], address: "10.77.0.1"), .set(.other, name: "protected-mode", to: "yes"),
@@ -68,7 +68,7 @@ enum HostFaults {
             summary:
                 "a master has neither password nor protected mode, and listens on the network (needs an extra address)",
             at: .other,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 3,
             steps: [locked([.all], address: "10.77.0.1"), .set(.other, name: "requirepass", to: "")]
         ),
@@ -77,7 +77,7 @@ enum HostFaults {
             rule: "auth/default-user-open-and-exposed",
             summary: "a cluster on the network requires no password (needs extra addresses)",
             at: .all,
-            ask: .fromAfar,
+            ask: .remote,
             settles: 3,
             steps: [.relocate([.all], at: "10.77.0.1", "protected-mode no")]
         ),
@@ -95,7 +95,7 @@ enum HostFaults {
         let step = FaultStep { run in
             for line in more {
                 for member in places.flatMap({ run.members($0) }) {
-                    try LabFile.append(line + "\n", to: run.lab.folder.config(member.port))
+                    try LabFile.append(line + "\n", to: run.lab.directory.config(member.port))
                 }
             }
         }

@@ -35,9 +35,9 @@ enum NodeFileFaults {
             summary: "a directory has replaced a replica's nodes.conf: the node exits at the next change",
             at: .replica,
             steps: [
-                .files(.replica, what: "nodes.conf replaced by a directory") { folder, _ in
-                    try LabFile.remove(folder + "/nodes.conf")
-                    try LabFile.makeFolder(folder + "/nodes.conf")
+                .files(.replica, what: "nodes.conf replaced by a directory") { directory, _ in
+                    try LabFile.remove(directory + "/nodes.conf")
+                    try LabFile.makeDirectory(directory + "/nodes.conf")
                 },
                 .sendIgnoringError(.replica, "CLUSTER", "SAVECONFIG"),
             ]

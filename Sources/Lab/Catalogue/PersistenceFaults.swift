@@ -9,9 +9,9 @@ enum PersistenceFaults {
             at: .other,
             settles: 2,
             steps: [
-                .files(.other, what: "dump.rdb replaced by a directory") { folder, _ in
-                    try LabFile.remove(folder + "/dump.rdb")
-                    try LabFile.makeFolder(folder + "/dump.rdb/in-the-way")
+                .files(.other, what: "dump.rdb replaced by a directory") { directory, _ in
+                    try LabFile.remove(directory + "/dump.rdb")
+                    try LabFile.makeDirectory(directory + "/dump.rdb/in-the-way")
                 },
                 .send(.other, "BGSAVE"),
             ]
@@ -48,8 +48,9 @@ enum PersistenceFaults {
             ask: .files,
             steps: [
                 .stop(.replica),
-                .files(.replica, what: "invalid data written into the AOF") { folder, _ in
-                    for file in LabFile.below(folder) where file.hasSuffix(".incr.aof") || file.hasSuffix("only.aof") {
+                .files(.replica, what: "invalid data written into the AOF") { directory, _ in
+                    for file in LabFile.below(directory) where file.hasSuffix(".incr.aof") || file.hasSuffix("only.aof")
+                    {
                         try LabFile.append("*3\r\n$3\r\nSET\r\njunk\r\n*1\r\n$4\r\nPING\r\n", to: file)
                     }
                 },
@@ -64,8 +65,11 @@ enum PersistenceFaults {
             ask: .files,
             steps: [
                 .set(.replica, name: "appendonly", to: "no"), .send(.replica, "CONFIG", "REWRITE"), .stop(.replica),
-                .files(.replica, what: "dump.rdb is damaged") { folder, _ in
-                    try LabFile.write("REDIS0010" + String(repeating: "\u{7}junk", count: 40), to: folder + "/dump.rdb")
+                .files(.replica, what: "dump.rdb is damaged") { directory, _ in
+                    try LabFile.write(
+                        "REDIS0010" + String(repeating: "\u{7}junk", count: 40),
+                        to: directory + "/dump.rdb"
+                    )
                 },
                 .start(.replica, mayFail: true),
             ]

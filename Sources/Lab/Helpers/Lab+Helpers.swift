@@ -4,8 +4,8 @@ import Platform
 extension Lab {
     /// Starts a helper process that carries out a task until `lab heal` or `lab down` ends it.
     func startHelper(_ task: LabTask) async throws {
-        try LabFile.makeFolder(folder.helpers)
-        let file = folder.helpers + "/\(UUID().uuidString.prefix(8)).json"
+        try LabFile.makeDirectory(directory.helpers)
+        let file = directory.helpers + "/\(UUID().uuidString.prefix(8)).json"
         try LabFile.write(json: task, to: file)
         // The priority of the servers, for the process and for its session.
         let script = """
@@ -15,11 +15,11 @@ extension Lab {
         do {
             _ = try await ExternalProgram.shell(
                 script,
-                arguments: [folder.helpers, Self.helperProgram, file],
+                arguments: [directory.helpers, Self.helperExecutable, file],
                 output: .discarded
             ).run()
         } catch {
-            throw LabError.file(path: Self.helperProgram, detail: "can't be started: \(error)")
+            throw LabError.file(path: Self.helperExecutable, detail: "can't be started: \(error)")
         }
     }
 
@@ -27,22 +27,22 @@ extension Lab {
     package func endHelpers() async {
         for process in helpers { kill(process, SIGKILL) }
         for _ in 0..<40 where !helpers.isEmpty { try? await Task.sleep(for: .milliseconds(25)) }
-        try? LabFile.remove(folder.helpers)
+        try? LabFile.remove(directory.helpers)
     }
 
     /// The processes that run `lab helper` in this lab's folder.
     package var helpers: [Int32] {
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         return entries.compactMap { Int32($0) }.filter { pid in
-            let folder = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(pid)/cwd")
-            guard folder == self.folder.helpers else { return false }
+            let directory = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(pid)/cwd")
+            guard directory == self.directory.helpers else { return false }
             let commandLine = FileManager.default.contents(atPath: "/proc/\(pid)/cmdline") ?? Data()
             return String(decoding: commandLine, as: UTF8.self).contains("\0lab\0helper\0")
         }
     }
 
     /// This very program, or the one named in RCDOCTOR when another one, such as a test, drives the lab.
-    private static var helperProgram: String {
+    private static var helperExecutable: String {
         Environment.variables["RCDOCTOR"]
             ?? (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))
             ?? CommandLine.arguments[0]

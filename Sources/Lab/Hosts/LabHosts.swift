@@ -13,31 +13,33 @@ package struct LabHosts: Sendable {
         var count: Int
     }
 
-    package let folder: LabFolder
+    package let directory: LabDirectory
     private let record: Record
 
-    private static func record(in folder: LabFolder) -> String { folder.path + "/hosts.json" }
+    private static func record(in directory: LabDirectory) -> String { directory.path + "/hosts.json" }
 
     /// Opens the lab in a folder; nil if its record is missing or unreadable.
-    package static func open(_ folder: LabFolder) throws(LabError) -> LabHosts? {
-        try LabFile.read(json: Record.self, from: record(in: folder)).map { LabHosts(folder: folder, record: $0) }
+    package static func open(_ directory: LabDirectory) throws(LabError) -> LabHosts? {
+        try LabFile.read(json: Record.self, from: record(in: directory)).map {
+            LabHosts(directory: directory, record: $0)
+        }
     }
 
     /// Creates the hosts and starts their servers, without forming a cluster.
     ///
     /// - Throws: ``LabError`` if the caller is not root, `count` is not in 3...50, a lab exists already, or setup
     ///   fails.
-    package static func start(_ count: Int, in folder: LabFolder, server: String?) async throws -> LabHosts {
+    package static func start(_ count: Int, in directory: LabDirectory, server: String?) async throws -> LabHosts {
         guard geteuid() == 0 else { throw LabError.hosts("lab hosts require namespaces: run rcdoctor as root") }
         guard (3...50).contains(count) else { throw LabError.hosts("a lab must have 3 to 50 hosts, not \(count)") }
-        guard try open(folder) == nil, !folder.hasRecord else {
-            throw LabError.hosts("there is already a lab in \(folder.path); stop it first: rcdoctor lab down")
+        guard try open(directory) == nil, !directory.hasRecord else {
+            throw LabError.hosts("there is already a lab in \(directory.path); stop it first: rcdoctor lab down")
         }
         let server = try ServerBinary.locate(server)
         let network = (0..<200).first { !FileManager.default.fileExists(atPath: "/sys/class/net/rcdoctor\($0)") } ?? 0
-        let hosts = LabHosts(folder: folder, record: Record(network: network, count: count))
-        try LabFile.makeFolder(folder.path)
-        try LabFile.write(json: hosts.record, to: record(in: folder))
+        let hosts = LabHosts(directory: directory, record: Record(network: network, count: count))
+        try LabFile.makeDirectory(directory.path)
+        try LabFile.write(json: hosts.record, to: record(in: directory))
         do {
             try await hosts.runScript("up", "\(count)", server)
             try await hosts.waitForAnswers()
@@ -57,12 +59,12 @@ package struct LabHosts: Sendable {
     }
 
     /// For `ssh -F`: the lab's throw-away keys, and those of its hosts.
-    package var sshConfig: String { folder.path + "/ssh/config" }
+    package var sshConfig: String { directory.path + "/ssh/config" }
 
     /// Stops all hosts and removes their namespaces and the lab's folder.
     package func down() async throws {
         try await runScript("down")
-        try LabFile.remove(folder.path)
+        try LabFile.remove(directory.path)
     }
 
     /// Injects a fault into a host; hosts are numbered from 1.
@@ -73,7 +75,7 @@ package struct LabHosts: Sendable {
 
     @discardableResult
     private func runScript(_ verb: String, _ arguments: String...) async throws -> String {
-        let arguments = [folder.path, "\(record.network)", verb] + arguments
+        let arguments = [directory.path, "\(record.network)", verb] + arguments
         do {
             let result = try await ExternalProgram.shell(Self.script, arguments: arguments).run()
             guard result.status == 0 else { throw LabError.hosts(result.lastError ?? "no reason given") }

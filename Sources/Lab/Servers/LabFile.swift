@@ -4,7 +4,7 @@ import Platform
 
 /// Files of the lab, with errors that name them.
 enum LabFile {
-    static func makeFolder(_ path: String) throws(LabError) {
+    static func makeDirectory(_ path: String) throws(LabError) {
         do {
             try SafeFile.createDirectory(path, mode: 0o700)
         } catch {
@@ -56,8 +56,10 @@ enum LabFile {
     }
 
     /// All files below a folder.
-    static func below(_ folder: String) -> [String] {
-        (FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []).map { folder + "/" + $0 }
+    static func below(_ directory: String) -> [String] {
+        (FileManager.default.enumerator(atPath: directory)?.compactMap { $0 as? String } ?? []).map {
+            directory + "/" + $0
+        }
     }
 
     static func remove(_ path: String) throws(LabError) {

@@ -24,19 +24,19 @@ package struct LabRecord: Sendable, Codable, Equatable {
         }
     }
 
-    static func read(_ folder: LabFolder) throws(LabError) -> LabRecord {
+    static func read(_ directory: LabDirectory) throws(LabError) -> LabRecord {
         let decoder = JSONDecoder()
         decoder.dateDecodingStrategy = .iso8601
-        guard let record = try LabFile.read(json: LabRecord.self, from: folder.record, using: decoder) else {
-            throw LabError.noLab(folder: folder.path)
+        guard let record = try LabFile.read(json: LabRecord.self, from: directory.record, using: decoder) else {
+            throw LabError.noLab(directory: directory.path)
         }
         return record
     }
 
-    func write(_ folder: LabFolder) throws(LabError) {
+    func write(_ directory: LabDirectory) throws(LabError) {
         let encoder = JSONEncoder()
         encoder.dateEncodingStrategy = .iso8601
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
-        try LabFile.write(json: self, to: folder.record, using: encoder)
+        try LabFile.write(json: self, to: directory.record, using: encoder)
     }
 }

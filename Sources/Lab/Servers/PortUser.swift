@@ -10,9 +10,9 @@ enum PortUser {
         guard !inodes.isEmpty else { return nil }
         let sockets = Set(inodes.map { "socket:[\($0)]" })
         for pid in files.names(in: "/proc").compactMap({ Int32($0) }) {
-            let folder = "/proc/\(pid)/fd"
-            for name in files.names(in: folder) {
-                guard let target = files.link("\(folder)/\(name)"), sockets.contains(target) else { continue }
+            let directory = "/proc/\(pid)/fd"
+            for name in files.names(in: directory) {
+                guard let target = files.link("\(directory)/\(name)"), sockets.contains(target) else { continue }
                 return "\(files.line("/proc/\(pid)/comm") ?? "a process") (pid \(pid))"
             }
         }

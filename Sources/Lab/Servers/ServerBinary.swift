@@ -12,9 +12,9 @@ package enum ServerBinary {
         }
         let search = Environment.variables["PATH"] ?? ""
         // A cron job or a service often has neither of these in its search path.
-        let folders = search.split(separator: ":").map(String.init) + ["/usr/sbin", "/usr/local/bin"]
+        let directories = search.split(separator: ":").map(String.init) + ["/usr/sbin", "/usr/local/bin"]
         for name in ["redis-server", "valkey-server"] {
-            for folder in folders where isProgram("\(folder)/\(name)") { return "\(folder)/\(name)" }
+            for directory in directories where isProgram("\(directory)/\(name)") { return "\(directory)/\(name)" }
         }
         throw LabError.noServer
     }
@@ -25,8 +25,8 @@ package enum ServerBinary {
     }
 
     private static func isProgram(_ path: String) -> Bool {
-        var isFolder: ObjCBool = false
-        let exists = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
-        return exists && !isFolder.boolValue && FileManager.default.isExecutableFile(atPath: path)
+        var isDirectory: ObjCBool = false
+        let exists = FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)
+        return exists && !isDirectory.boolValue && FileManager.default.isExecutableFile(atPath: path)
     }
 }

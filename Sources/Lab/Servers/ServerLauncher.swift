@@ -41,11 +41,12 @@ enum ServerLauncher {
     /// Returns the server's output once it has daemonized or exited.
     ///
     /// - Parameter prelude: shell that runs just before the server, such as a limit of a fault.
-    static func start(_ program: String, folder: String, prelude: String = "") async throws(LabError) -> String {
+    static func start(_ executable: String, directory: String, prelude: String = "") async throws(LabError) -> String {
         do {
-            return try await ExternalProgram.shell(script, arguments: [folder, program, prelude]).run().lastError ?? ""
+            return try await ExternalProgram.shell(script, arguments: [directory, executable, prelude]).run().lastError
+                ?? ""
         } catch {
-            throw LabError.file(path: program, detail: "can't be started: \(error)")
+            throw LabError.file(path: executable, detail: "can't be started: \(error)")
         }
     }
 }

@@ -8,10 +8,12 @@ package struct ServerProcess: Sendable, Hashable {
     package let isFrozen: Bool
 
     /// Every process that runs this program from within this folder, forked children last.
-    static func find(in folder: String, program: String) -> [ServerProcess] {
+    static func find(in directory: String, executable: String) -> [ServerProcess] {
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
-        let found = entries.compactMap { Int32($0) }.filter { isServer($0, folder: folder, program: program) }
-            .compactMap(read)
+        let found = entries.compactMap { Int32($0) }.filter {
+            isServer($0, directory: directory, executable: executable)
+        }
+        .compactMap(read)
         let pids = Set(found.map(\.pid))
         // A server that writes a snapshot or its AOF does so in a child with the same program and folder.
         return found.filter { !pids.contains($0.parent) } + found.filter { pids.contains($0.parent) }
@@ -19,15 +21,15 @@ package struct ServerProcess: Sendable, Hashable {
 
     /// Sends a signal, after checking that this is still the server.
     @discardableResult
-    func signal(_ number: Int32, folder: String, program: String) -> Bool {
-        guard Self.isServer(pid, folder: folder, program: program) else { return false }
+    func signal(_ number: Int32, directory: String, executable: String) -> Bool {
+        guard Self.isServer(pid, directory: directory, executable: executable) else { return false }
         return kill(pid, number) == 0
     }
 
-    private static func isServer(_ pid: Int32, folder: String, program: String) -> Bool {
-        guard link("/proc/\(pid)/cwd") == folder, let exe = link("/proc/\(pid)/exe") else { return false }
+    private static func isServer(_ pid: Int32, directory: String, executable: String) -> Bool {
+        guard link("/proc/\(pid)/cwd") == directory, let exe = link("/proc/\(pid)/exe") else { return false }
         // A rolling upgrade runs two programs for a while; both have such a name.
-        return exe == program || exe == program + " (deleted)" || exe.hasSuffix("server")
+        return exe == executable || exe == executable + " (deleted)" || exe.hasSuffix("server")
     }
 
     private static func read(_ pid: Int32) -> ServerProcess? {

@@ -25,10 +25,10 @@ struct FaultRun: Sendable {
         }
         // Masters that have a replica come first; a cluster that is broken already may have others.
         let shards = cluster.masters.filter { !cluster.replicas(of: $0).isEmpty }
-        let lonely = cluster.masters.filter { cluster.replicas(of: $0).isEmpty }
+        let orphaned = cluster.masters.filter { cluster.replicas(of: $0).isEmpty }
         guard shards.count >= min(masters, replicas, 2) else { throw missing("a replica for each of its masters") }
-        guard let master = shards.first ?? lonely.first else { throw missing("a master with slots") }
-        let others = shards.count > 1 ? Array(shards.dropFirst()) : lonely.filter { $0 != master }
+        guard let master = shards.first ?? orphaned.first else { throw missing("a master with slots") }
+        let others = shards.count > 1 ? Array(shards.dropFirst()) : orphaned.filter { $0 != master }
         let (other, last) = (others.first, others.last ?? master)
         self.cluster = cluster
         self.fault = fault
@@ -74,7 +74,7 @@ struct FaultRun: Sendable {
             text = text.replacing("{\(place.rawValue).id}", with: member.id.text)
                 .replacing("{\(place.rawValue).port}", with: "\(member.port)")
                 .replacing("{\(place.rawValue).bus}", with: "\(member.port + LabPorts.busOffset)")
-                .replacing("{\(place.rawValue).folder}", with: lab.folder.node(member.port))
+                .replacing("{\(place.rawValue).folder}", with: lab.directory.node(member.port))
         }
         return text
     }

@@ -108,17 +108,17 @@ extension FaultStep {
         -> FaultStep
     {
         FaultStep { run in
-            let (giver, taker) = (try run.first(source), try run.first(target))
-            let slots = choose(Array(giver.slots))
+            let (donor, recipient) = (try run.first(source), try run.first(target))
+            let slots = choose(Array(donor.slots))
             // Otherwise the source's next heartbeat reclaims them wherever its epoch is higher.
-            try await run.send(["CLUSTER", "BUMPEPOCH"], on: taker)
+            try await run.send(["CLUSTER", "BUMPEPOCH"], on: recipient)
             for start in stride(from: 0, to: slots.count, by: 500) {
                 let batch = slots[start..<min(start + 500, slots.count)].map {
-                    RESPCommand("CLUSTER", "SETSLOT", .number($0), "NODE", .text(taker.id.text))
+                    RESPCommand("CLUSTER", "SETSLOT", .number($0), "NODE", .text(recipient.id.text))
                 }
-                for member in [taker, giver] { _ = try await run.lab.send(batch, to: member.port) }
+                for member in [recipient, donor] { _ = try await run.lab.send(batch, to: member.port) }
             }
-            run.cluster.reportAction("receives \(slots.count) slots from \(giver.endpoint)", on: taker)
+            run.cluster.reportAction("receives \(slots.count) slots from \(donor.endpoint)", on: recipient)
         }
     }
 

@@ -58,7 +58,7 @@ extension FaultStep {
                 try run.lab.backUpFile(member.port, name: "redis.conf")
                 for line in lines {
                     let line = run.fill(line)
-                    try LabFile.append(line + "\n", to: run.lab.folder.config(member.port))
+                    try LabFile.append(line + "\n", to: run.lab.directory.config(member.port))
                     run.cluster.reportAction("redis.conf: \(line)", on: member)
                 }
             }
@@ -74,7 +74,7 @@ extension FaultStep {
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                let path = run.lab.folder.node(member.port) + "/" + file
+                let path = run.lab.directory.node(member.port) + "/" + file
                 guard let data = FileManager.default.contents(atPath: path) else {
                     throw LabError.file(path: path, detail: "is missing")
                 }
@@ -93,7 +93,7 @@ extension FaultStep {
     ) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
-                try work(run.lab.folder.node(member.port), run)
+                try work(run.lab.directory.node(member.port), run)
                 run.cluster.reportAction(what, on: member)
             }
         }

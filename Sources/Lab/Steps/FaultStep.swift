@@ -144,7 +144,7 @@ extension FaultStep {
                         ] + lines
                     try run.lab.backUpFile(member.port, name: "redis.conf")
                     try await run.cluster.restart(member) { lab in
-                        for line in added { try LabFile.append(line + "\n", to: lab.folder.config(member.port)) }
+                        for line in added { try LabFile.append(line + "\n", to: lab.directory.config(member.port)) }
                     }
                     run.cluster.reportAction(added.joined(separator: ", "), on: member)
                 }

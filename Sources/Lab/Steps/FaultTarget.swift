@@ -30,7 +30,7 @@ package enum FaultQuery: Sendable {
     /// A node that the cluster lists incorrectly is queried directly.
     case only(FaultTarget)
     /// Any node, without inspecting this machine, which would reveal that all nodes share it.
-    case fromAfar
+    case remote
     /// The lab's folder: its config files and nodes.conf, for what does not run.
     case files
 

@@ -298,17 +298,17 @@ extension History {
 
     /// A path next to the history for a new capture file; the oldest are evicted to make room.
     package func prepareCaptureFile(at time: Date) -> URL {
-        let folder = file.deletingLastPathComponent()
+        let directory = file.deletingLastPathComponent()
         let stem = file.deletingPathExtension().lastPathComponent + "."
-        let names = StateFolder.names(in: folder)
+        let names = StateDirectory.names(in: directory)
         var bytes = 0
         for name in names.filter({ $0.hasPrefix(stem) && $0.hasSuffix(".pcap") }).sorted(by: >) {
-            let path = folder.appending(path: name).path
+            let path = directory.appending(path: name).path
             bytes += (try? FileManager.default.attributesOfItem(atPath: path))?[.size] as? Int ?? 0
             if bytes > Self.packetBytes { unlink(path) }
         }
         let stamp = time.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
-        return folder.appending(path: "\(stem)\(stamp).pcap")
+        return directory.appending(path: "\(stem)\(stamp).pcap")
     }
 
     private static func json<Value: Encodable>(_ value: Value) throws -> String {

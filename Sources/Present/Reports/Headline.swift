@@ -87,7 +87,7 @@ private struct Headline {
         case .slotsDown: language.localized("some slots are not served")
         case .writesFail: language.localized("writes to \(node) fail")
         case .connectionsFail: language.localized("some connections to \(node) fail")
-        case .loginsFail: language.localized("some clients cannot authenticate to \(node)")
+        case .authenticationFails: language.localized("some clients cannot authenticate to \(node)")
         case .wrongAddress: language.localized("clients are given a wrong address")
         case .requestsHang: language.localized("requests to \(node) hang")
         case .requestsFail: language.localized("some requests to \(node) fail")

@@ -30,7 +30,7 @@ package struct Report: Sendable {
     /// The servers were found with `--kubernetes` or `--docker`, so commands need no target.
     package var isOfContainers = false
     /// Remote hosts were examined, and a repair may need access to them.
-    package var hasMachines = false
+    package var hasHosts = false
     /// Recent problems from the watch history that the nodes no longer show, or show without a time.
     package var recentProblems: [PastProblem] = []
     /// Whether to suggest `rcdoctor why`, because a clean scan does not prove that applications work.

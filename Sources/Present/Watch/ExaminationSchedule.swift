@@ -11,7 +11,7 @@ struct ExaminationSchedule {
 
     private let round: TimeInterval
     private var lastExamination = Date.distantPast
-    private var lastMachineReading = Date.distantPast
+    private var lastHostReading = Date.distantPast
     private var lastChange = Date.distantPast
     private var hasError = false
     private var isDueEarly = false
@@ -29,7 +29,7 @@ struct ExaminationSchedule {
     }
 
     /// Records that an examination has read hosts, files and keys, rather than reused them.
-    mutating func recordMachineReading(at time: Date) { lastMachineReading = time }
+    mutating func recordHostReading(at time: Date) { lastHostReading = time }
 
     /// Makes the next examination due within a minute of the last one.
     mutating func recordMinorChange() { isDueEarly = true }
@@ -39,7 +39,7 @@ struct ExaminationSchedule {
         let longest = min(max(30 * round, 60), 300)
         let isSettling = lastExamination.timeIntervalSince(lastChange) < Self.settlingTime
         let early = isSettling && hasError ? Self.shortestInterval : longest / 5
-        return isLastRound(within: longest, of: lastMachineReading, at: time)
+        return isLastRound(within: longest, of: lastHostReading, at: time)
             || (isSettling || hasError || isDueEarly) && isLastRound(within: early, of: lastExamination, at: time)
     }
 

@@ -31,7 +31,7 @@ package struct Watch {
         package var every: Duration
         package var style: TerminalStyle
         /// Where histories are kept; nil keeps none.
-        package var histories: HistoryFolder?
+        package var histories: HistoryDirectory?
         /// The packets of the last seconds, kept in a file when something critical begins.
         package var packets: PacketRing?
 
@@ -42,7 +42,7 @@ package struct Watch {
             report: @escaping @Sendable (Examination) throws -> Report,
             every: Duration,
             style: TerminalStyle,
-            histories: HistoryFolder?
+            histories: HistoryDirectory?
         ) {
             self.sources = sources
             self.examiner = examiner
@@ -100,9 +100,9 @@ package struct Watch {
     private static let maxUnwritten = 1000
     /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
     /// this interval.
-    private static let machineInterval: TimeInterval = 60
+    private static let hostInterval: TimeInterval = 60
     /// The shorter interval while an error is recent, and also how long every scan reads them after a new finding.
-    private static let machineIntervalAfterChange: TimeInterval = 10
+    private static let hostIntervalAfterChange: TimeInterval = 10
     /// A scan that is this late ends the period that counts as watched: the process was stopped, or the host slept.
     private static let maxDelay: TimeInterval = 30
 
@@ -123,7 +123,7 @@ package struct Watch {
 
     private var members: [String: String] = [:]
     /// The scan that last read the host and the files.
-    private var surroundings: (time: Date, sample: CachedSamples, findings: Set<String>)?
+    private var cachedHostData: (time: Date, sample: CachedSamples, findings: Set<String>)?
     /// The scan since which a finding has been unconfirmed.
     private var unconfirmedSince: Date?
 
@@ -167,7 +167,7 @@ package struct Watch {
         if Task.isCancelled { return nil }
         if let poll, let round = repeatedRound(after: poll, at: time) { return finish(round, since: clock) }
         // The first change after a quiet time probably has new findings, and these need new logs and files.
-        if poll?.change == .state, settled?.round.isPoll == true { surroundings = nil }
+        if poll?.change == .state, settled?.round.isPoll == true { cachedHostData = nil }
         settled = nil
         do {
             let examination = try await examine(time)
@@ -230,7 +230,7 @@ package struct Watch {
     /// Polls the nodes; nil if this round has to examine them anyway.
     private mutating func poll(at time: Date) async -> ClusterPoller.Poll? {
         if configFiles.haveChanged {
-            surroundings = nil
+            cachedHostData = nil
             return nil
         }
         return load.allowsPolling && !schedule.isDue(at: time) ? await settled?.poller.poll() : nil
@@ -295,7 +295,7 @@ package struct Watch {
         (round.open, round.ended) = (tracker.open, tracker.ended)
         (round.pause, round.seconds) = (pause(round.time, after: elapsed), elapsed / .seconds(1))
         // A scan that took minutes was interrupted, too.
-        due = round.time + min(round.seconds, Self.machineInterval) + round.pause / .seconds(1)
+        due = round.time + min(round.seconds, Self.hostInterval) + round.pause / .seconds(1)
         return round
     }
 
@@ -304,28 +304,28 @@ package struct Watch {
 
     /// Examines as a plain scan does, except that files, hosts and keys are reused while nothing changes.
     private mutating func examine(_ time: Date) async throws -> Examination {
-        let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.machineIntervalAfterChange } ?? false
-        let maxAge = hasRecentError(time) ? Self.machineIntervalAfterChange : Self.machineInterval
+        let isNew = unconfirmedSince.map { time.timeIntervalSince($0) < Self.hostIntervalAfterChange } ?? false
+        let maxAge = hasRecentError(time) ? Self.hostIntervalAfterChange : Self.hostInterval
         // A round that is due after that time may begin a moment early.
-        if let last = surroundings, time.timeIntervalSince(last.time) < maxAge - 1, !isNew {
+        if let last = cachedHostData, time.timeIntervalSince(last.time) < maxAge - 1, !isNew {
             let examination = try await examine(reusing: last.sample)
             // Old logs and files would give a new finding no cause, or a wrong one.
             if Self.findings(examination) == last.findings { return try Self.requireResult(examination) }
         }
         let examination = try await examine(reusing: nil)
-        surroundings = (time, CachedSamples(of: examination), Self.findings(examination))
-        schedule.recordMachineReading(at: time)
+        cachedHostData = (time, CachedSamples(of: examination), Self.findings(examination))
+        schedule.recordHostReading(at: time)
         configFiles = ConfigFileTimes(of: examinesHost ? examination.sample.nodes : [])
         return try Self.requireResult(examination)
     }
 
     /// Scans from the seeds; if none answers, from the last known members as well.
-    private mutating func examine(reusing surroundings: CachedSamples?) async throws -> Examination {
+    private mutating func examine(reusing cachedHostData: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
         (access, examinesHost) = (sources.access, sources.examinesHost)
         sources.measuredNodes = load.measuredNodes
         sources.watchState = earlierScans
-        sources.cachedSamples = surroundings
+        sources.cachedSamples = cachedHostData
         // Later scans have the one before them to compare with.
         sources.measuresRates = number == 1
         let examination = try await plan.examiner.examine(sources)
@@ -534,13 +534,17 @@ extension Watch {
     ) throws -> [History.Snapshot] {
         guard !events.isEmpty || time.timeIntervalSince(lastSnapshot) >= Self.snapshotInterval, let store = report.facts
         else { return [] }
-        let folder = history.file.deletingLastPathComponent()
+        let directory = history.file.deletingLastPathComponent()
         let isCritical = events.contains(where: Self.isCritical)
         try store.add(report.fixes.keys.sorted().flatMap { try report.fixes[$0]?.facts(of: $0) ?? [] })
-        var snapshots = [History.Snapshot(time, isCritical: isCritical, data: try store.compactSnapshot(in: folder))]
+        var snapshots = [History.Snapshot(time, isCritical: isCritical, data: try store.compactSnapshot(in: directory))]
         if isCritical, let baseline, baseline.time < time {
             snapshots.append(
-                History.Snapshot(baseline.time, isCritical: true, data: try baseline.store.compactSnapshot(in: folder))
+                History.Snapshot(
+                    baseline.time,
+                    isCritical: true,
+                    data: try baseline.store.compactSnapshot(in: directory)
+                )
             )
         }
         return snapshots

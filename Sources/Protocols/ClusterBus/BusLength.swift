@@ -85,7 +85,7 @@ extension BusMessageView {
     /// Whether the length is what its type and its parts add up to; true where that cannot be known.
     package var hasValidLength: Bool {
         guard BusLength.evaluate(bytes, envelope: envelope) != .wrong else { return false }
-        guard isWhole, type.isHeartbeat, envelope.layout?.version1Fields != nil else { return true }
+        guard isComplete, type.isHeartbeat, envelope.layout?.version1Fields != nil else { return true }
         return extensions.isExact
     }
 

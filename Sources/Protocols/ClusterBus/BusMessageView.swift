@@ -19,7 +19,7 @@ package struct BusMessageView {
     }
 
     /// Whether all its bytes are there.
-    package var isWhole: Bool { bytes.count >= envelope.length }
+    package var isComplete: Bool { bytes.count >= envelope.length }
 
     package var type: BusMessageType { envelope.type }
 

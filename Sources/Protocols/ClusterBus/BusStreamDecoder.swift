@@ -141,7 +141,7 @@ extension BusStreamDecoder {
     mutating func deliver(_ bytes: UnsafeRawBufferPointer, body: (BusMessageView) -> Void) -> BusMessageView? {
         guard let message = BusMessageView(bytes) else { return nil }
         counters.messages += 1
-        if !message.isWhole { counters.truncated += 1 }
+        if !message.isComplete { counters.truncated += 1 }
         if !message.hasValidLength { counters.wrongLengths += 1 }
         body(message)
         return message

@@ -76,7 +76,7 @@ struct CommandScanner: Sendable {
                 let step = inline(bytes[index])
                 index += 1
                 if step != .more { return step }
-            case .start where bytes[index] == UInt8(ascii: "*") && consumeWholeCommand(bytes, index: &index):
+            case .start where bytes[index] == UInt8(ascii: "*") && consumeCompleteCommand(bytes, index: &index):
                 return .command
             default:
                 let step = head(bytes[index])
@@ -88,7 +88,7 @@ struct CommandScanner: Sendable {
     }
 
     /// Fast path that skips a complete command; false if it must be read byte by byte.
-    private mutating func consumeWholeCommand(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {
+    private mutating func consumeCompleteCommand(_ bytes: UnsafeRawBufferPointer, index: inout Int) -> Bool {
         clear()
         var place = index + 1
         guard let count = Self.size(bytes, place: &place), count > 0 else { return false }

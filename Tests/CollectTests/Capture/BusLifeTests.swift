@@ -121,12 +121,12 @@ import Testing
     func moves() throws {
         var play = Play()
         for last in 5461...5463 {
-            var taker = Self.message(0, from: 0, epoch: 9, current: 9)
-            taker.slots = [0...last]
-            play.say(from: 0, to: 1, message: taker)
-            var giver = Self.message(0, from: 1, current: 9)
-            giver.slots = [(last + 1)...10922]
-            play.say(from: 1, to: 0, message: giver)
+            var recipient = Self.message(0, from: 0, epoch: 9, current: 9)
+            recipient.slots = [0...last]
+            play.say(from: 0, to: 1, message: recipient)
+            var donor = Self.message(0, from: 1, current: 9)
+            donor.slots = [(last + 1)...10922]
+            play.say(from: 1, to: 0, message: donor)
         }
         let summary = try Reading.summary(play.capture.pcap())
         let gained = summary.events.filter { $0.kind == "slots_gained" }

@@ -93,7 +93,7 @@ enum CaptureFuzzEntry {
     private static func check(_ engine: inout TrafficEngine, frames: Int) {
         engine.finish()
         precondition(engine.reassembly.heldBytes == 0, "segments are held after the end")
-        let summary = engine.summary(files: [], isWhole: true)
+        let summary = engine.summary(files: [], isComplete: true)
         precondition(summary.quality.frames == frames, "packets are lost")
         let quality = summary.quality
         let shares = [quality.decodedFrames, quality.encryptedFrames, quality.otherFrames, quality.unknownFrames]

@@ -74,7 +74,7 @@ struct Pairing {
             }
         }
         engine.finish()
-        summary = engine.summary(files: [], isWhole: true)
+        summary = engine.summary(files: [], isComplete: true)
         pairs = engine.records.clients.pairs ?? []
         holes = summary.quality.holes
         unpaired = summary.quality.unpaired

@@ -8,7 +8,8 @@ import Testing
 /// Captures of real servers, made by `scripts/record-captures`.
 @Suite struct FixtureTests {
     private func summary(_ name: String) throws -> TrafficSummary {
-        try CaptureRun(paths: [ProjectFolder.url().appending(path: "fixtures/captures/\(name).pcap.gz").path]).analyze()
+        try CaptureRun(paths: [ProjectDirectory.url().appending(path: "fixtures/captures/\(name).pcap.gz").path])
+            .analyze()
     }
 
     @Test("a client without a map of the cluster")

@@ -53,6 +53,6 @@ import Testing
             write.key = key
             _ = locations.note(write, isEmpty: false, conversation: 0, node: 0, time: 0)
         }
-        #expect((0..<16384).count(where: locations.follows) == 2048)
+        #expect((0..<16384).count(where: locations.tracks) == 2048)
     }
 }

@@ -11,11 +11,11 @@ enum Reading {
     }
 
     static func summary(_ files: [[UInt8]], filter: String? = nil) throws -> TrafficSummary {
-        let folder = try TemporaryFolder("capture")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("capture")
+        defer { directory.remove() }
         var paths: [String] = []
         for (index, bytes) in files.enumerated() {
-            let path = folder.file("\(index).pcap")
+            let path = directory.file("\(index).pcap")
             try Data(bytes).write(to: URL(filePath: path))
             paths.append(path)
         }

@@ -9,14 +9,14 @@ import Testing
 /// The bus and replication of real servers of every version.
 @Suite struct SampleBusTests {
     static let buses: [String] =
-        (try? ProjectFolder.files(below: "fixtures/samples", ending: ".pcap"))?
+        (try? ProjectDirectory.files(below: "fixtures/samples", ending: ".pcap"))?
         .filter { $0.contains("bus") } ?? []
     static let replications: [String] =
-        (try? ProjectFolder.files(below: "fixtures/samples", ending: ".pcap"))?
+        (try? ProjectDirectory.files(below: "fixtures/samples", ending: ".pcap"))?
         .filter { $0.contains("replication") } ?? []
 
     private func summary(_ sample: String) throws -> TrafficSummary {
-        try CaptureRun(paths: [ProjectFolder.url().appending(path: "fixtures/samples/\(sample)").path]).analyze()
+        try CaptureRun(paths: [ProjectDirectory.url().appending(path: "fixtures/samples/\(sample)").path]).analyze()
     }
 
     @Test("every message is decoded", arguments: buses)
@@ -34,7 +34,7 @@ import Testing
     func nodes(_ sample: String) throws {
         let version = String(sample.prefix { $0 != "/" })
         let view = ClusterNodes.parse(
-            try ProjectFolder.text("fixtures/samples/\(version)/cluster-nodes.txt")
+            try ProjectDirectory.text("fixtures/samples/\(version)/cluster-nodes.txt")
         )
         let summary = try summary(sample)
         #expect(Set(summary.busNodes.map(\.id)) == Set(view.nodes.map(\.id.text)))

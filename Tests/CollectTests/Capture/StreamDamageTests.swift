@@ -42,7 +42,7 @@ import Testing
     }
 
     private static func frames(_ sample: String) throws -> [CaptureBuilder.Frame] {
-        let data = try Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/samples/\(sample)/bus.pcap"))
+        let data = try Data(contentsOf: ProjectDirectory.url().appending(path: "fixtures/samples/\(sample)/bus.pcap"))
         let file = [UInt8](data)
         func word(_ offset: Int) -> Int { (0..<4).reduce(0) { $0 | Int(file[offset + $1]) << (8 * $1) } }
         var frames: [CaptureBuilder.Frame] = []

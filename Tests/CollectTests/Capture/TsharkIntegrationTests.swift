@@ -10,8 +10,8 @@ import Testing
     @Test("requests, errors and connection numbers on port 6379", .requires(.tshark))
     func counts() async throws {
         let tshark = try Requirement.tshark.path
-        let folder = try TemporaryFolder("tshark")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("tshark")
+        defer { directory.remove() }
         var capture = CaptureBuilder()
         for port in 0..<5 {
             var script = TCPScript(clientPort: UInt16(50000 + port), serverPort: 6379)
@@ -28,16 +28,16 @@ import Testing
             }
             script.close(&capture)
         }
-        let path = folder.file("a.pcap")
+        let path = directory.file("a.pcap")
         try Data(capture.pcap()).write(to: URL(filePath: path))
         let summary = try CaptureRun(paths: [path]).analyze()
         func fields(_ filter: String, field: String) async throws -> [String] {
-            let run = try await ProgramRun.start(
+            let run = try await ProcessRun.start(
                 tshark,
                 arguments: [
                     "-r", path, "-Y", filter, "-T", "fields", "-E", "occurrence=a", "-E", "aggregator=|", "-e", field,
                 ],
-                environment: ["HOME": folder.path, "PATH": "/usr/bin:/bin"]
+                environment: ["HOME": directory.path, "PATH": "/usr/bin:/bin"]
             ).end()
             return run.output.split(separator: "\n").map(String.init)
         }
@@ -54,17 +54,17 @@ import Testing
 
     @Test("requests of a real client inside tunnels", .requires(.tshark), arguments: ["vxlan", "nested"])
     func tunnels(_ tunnel: String) async throws {
-        let folder = try TemporaryFolder("tshark")
-        defer { folder.remove() }
-        let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/wrongtype.pcap.gz").path
-        let paths = try await CaptureTransformation.apply(tunnel, to: capture, in: folder)
+        let directory = try TemporaryDirectory("tshark")
+        defer { directory.remove() }
+        let capture = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/wrongtype.pcap.gz").path
+        let paths = try await CaptureTransformation.apply(tunnel, to: capture, in: directory)
         let summary = try CaptureRun(paths: paths).analyze()
         let port = try #require(summary.flows.first?.server.split(separator: ":").last)
         let options = ["-d", "tcp.port==\(port),resp", "-Y", "resp.array && tcp.dstport == \(port)"]
-        let run = try await ProgramRun.start(
+        let run = try await ProcessRun.start(
             try Requirement.tshark.path,
             arguments: ["-r", paths[0]] + options + ["-T", "fields", "-e", "resp.array.length"],
-            environment: ["HOME": folder.path, "PATH": "/usr/bin:/bin"]
+            environment: ["HOME": directory.path, "PATH": "/usr/bin:/bin"]
         ).end()
         #expect(summary.quality.commands > 0)
         #expect(summary.quality.commands == run.output.split { $0 == "\n" || $0 == "," }.count)

@@ -10,15 +10,15 @@ import Testing
     private static let tls = "tls-port 7001\ntls-cert-file pem\ntls-key-file pem\n"
 
     private func problems(_ lines: String) throws -> [String] {
-        let folder = try TemporaryFolder("start")
-        defer { folder.remove() }
-        try folder.write("port 7000\ncluster-enabled yes\n\(lines)\n", to: "redis.conf")
-        try folder.write("", to: "pem")
+        let directory = try TemporaryDirectory("start")
+        defer { directory.remove() }
+        try directory.write("port 7000\ncluster-enabled yes\n\(lines)\n", to: "redis.conf")
+        try directory.write("", to: "pem")
         try FileManager.default.createDirectory(
-            atPath: folder.file("mounted/nodes.conf"),
+            atPath: directory.file("mounted/nodes.conf"),
             withIntermediateDirectories: true
         )
-        return ConfigSample(folder.file("redis.conf")).problemFacts.map(\.text)
+        return ConfigSample(directory.file("redis.conf")).problemFacts.map(\.text)
     }
 
     @Test(

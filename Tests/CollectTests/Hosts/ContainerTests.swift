@@ -4,12 +4,12 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import MachineAccess
+@testable import HostAccess
 
 /// What a real Kubernetes and a real Docker have listed; `Tests/Containers/run --record` renews it.
 @Suite struct ContainerTests {
     private func recorded(_ name: String) throws -> [ServerContainer] {
-        let json = Array(try ProjectFolder.text("fixtures/containers/\(name).json").utf8)
+        let json = Array(try ProjectDirectory.text("fixtures/containers/\(name).json").utf8)
         guard name.contains("kubernetes") else {
             return Docker(tool: ["docker"], project: nil).containers(in: try Docker.inspections(json))
         }

@@ -10,19 +10,19 @@ import Testing
 @Suite struct FileAgeTests {
     @Test("the files of a stopped server, which are read once, stay as old as those that are read again")
     func secondScan() async throws {
-        let folder = try TemporaryFolder("ages")
-        defer { folder.remove() }
-        try folder.write("REDIS0009", to: "dump.rdb")
-        let written = try #require(FileTree().modificationTime(of: folder.file("dump.rdb")))
-        func read(at moment: MachineClock) -> DataFileSample {
-            DataFileSample(node: "h:1", data: DataFolder(folder: folder.path), files: FileTree(at: moment))
+        let directory = try TemporaryDirectory("ages")
+        defer { directory.remove() }
+        try directory.write("REDIS0009", to: "dump.rdb")
+        let written = try #require(FileTree().modificationTime(of: directory.file("dump.rdb")))
+        func read(at moment: HostClock) -> DataFileSample {
+            DataFileSample(node: "h:1", data: DataDirectory(directory: directory.path), files: FileTree(at: moment))
         }
-        #expect(read(at: MachineClock(now: written + 100)).facts.first?.ageSeconds == 100)
+        #expect(read(at: HostClock(now: written + 100)).facts.first?.ageSeconds == 100)
 
-        var first = MachineSample()
-        first.sampledAt = MachineClock(now: written + 7)
+        var first = HostSample()
+        first.sampledAt = HostClock(now: written + 7)
         first.cachedFiles.dataFiles = [read(at: first.sampledAt)]
-        let second = await MachineCollector().collectAgain([], after: first)
+        let second = await HostCollector().collectAgain([], after: first)
         let age = try #require(second.cachedFiles.dataFiles.first?.facts.first?.ageSeconds)
         #expect(age == read(at: second.sampledAt).facts.first?.ageSeconds)
     }

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-@testable import MachineAccess
+@testable import HostAccess
 @testable import Platform
 
 /// What a shell tells of files is what we would have read ourselves.
@@ -27,20 +27,20 @@ import Testing
 
     @Test("bytes, ends, sizes, permissions, links and folders")
     func reading() async throws {
-        let folder = try TemporaryFolder("tree")
-        defer { folder.remove() }
-        let name = folder.file("a file with 'quotes' $(and) `more`.conf")
+        let directory = try TemporaryDirectory("tree")
+        defer { directory.remove() }
+        let name = directory.file("a file with 'quotes' $(and) `more`.conf")
         let bytes = Data((0..<100_000).map { UInt8(truncatingIfNeeded: $0 * 7) } + Array("\nrcdoctor- 0\n".utf8))
         try bytes.write(to: URL(fileURLWithPath: name))
-        try FileManager.default.createSymbolicLink(atPath: folder.file("link"), withDestinationPath: "nowhere")
+        try FileManager.default.createSymbolicLink(atPath: directory.file("link"), withDestinationPath: "nowhere")
         let (there, here) = try await seen { files in
             try [
                 "\(files.read(name) == Array(bytes))", "\(files.read(name, part: .end(10)))",
                 "\(files.read(name, part: .start(3)))",
-                "\(files.status(name))", "\(files.link(folder.file("link")) ?? "")",
-                "\(files.entries(in: folder.path).sorted { $0.name < $1.name })",
+                "\(files.status(name))", "\(files.link(directory.file("link")) ?? "")",
+                "\(files.entries(in: directory.path).sorted { $0.name < $1.name })",
                 "\(files.entries(in: "/proc/self").count > 5)",
-                "\(files.paths(matching: folder.path + "/*.c?nf"))", "\(files.space("/")?.total ?? 0)",
+                "\(files.paths(matching: directory.path + "/*.c?nf"))", "\(files.space("/")?.total ?? 0)",
                 files.line("/proc/sys/kernel/hostname") ?? "", "\(files.fields("/proc/meminfo")["MemTotal"] ?? 0)",
             ]
         }
@@ -50,13 +50,13 @@ import Testing
 
     @Test("what can't be read says why, and a pipe keeps nobody waiting")
     func troubles() async throws {
-        let folder = try TemporaryFolder("tree")
-        defer { folder.remove() }
-        mkfifo(folder.file("pipe"), 0o600)
+        let directory = try TemporaryDirectory("tree")
+        defer { directory.remove() }
+        mkfifo(directory.file("pipe"), 0o600)
         let (there, here) = try await seen { files in
             ["nothing", "pipe", "nothing/below"].map { name in
                 do throws(FileError) {
-                    return "\(try files.read(folder.file(name)).count)"
+                    return "\(try files.read(directory.file(name)).count)"
                 } catch {
                     return "\(error.isMissing) \(error.isDenied)"
                 }
@@ -87,13 +87,13 @@ import Testing
 
     @Test("addresses from nodes are names, or are refused")
     func addresses() throws {
-        let access = MachineAccess(.ssh(user: "ops", config: nil), usesSudo: true)
+        let access = HostAccess(.ssh(user: "ops", config: nil), usesSudo: true)
         let command = try access.command(for: .init(host: "10.0.0.1", port: 7000), routes: Routes())
         #expect(command.suffix(5) == ["--", "10.0.0.1", "sudo", "-n", "sh"])
         for host in ["-oProxyCommand=x", "a;b", "a b", "$(x)", ""] {
             #expect(throws: ShellError.self) { try access.command(for: .init(host: host, port: 1), routes: Routes()) }
         }
-        let via = MachineAccess(.command(["docker", "exec", "-i", "redis-{port}"]))
+        let via = HostAccess(.command(["docker", "exec", "-i", "redis-{port}"]))
         let words = try via.command(for: .init(host: "h", port: 7001), routes: Routes())
         #expect(words == ["docker", "exec", "-i", "redis-7001", "sh"])
     }

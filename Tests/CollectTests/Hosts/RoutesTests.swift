@@ -2,7 +2,7 @@ import ClusterModel
 import ServerConnection
 import Testing
 
-@testable import MachineAccess
+@testable import HostAccess
 @testable import Nodes
 
 @Suite struct RoutesTests {

@@ -14,7 +14,7 @@ import Testing
     ///
     /// - Parameter directories: each has a config file for port 9001, and the nodes.conf of the node with the given port.
     private func stoppedServer(_ directories: [String: Int], given: String? = nil) throws -> StoppedServerFact {
-        let root = try TemporaryFolder("search")
+        let root = try TemporaryDirectory("search")
         defer { root.remove() }
         var cluster = try SampleCluster()
         for (name, port) in directories {
@@ -33,21 +33,21 @@ import Testing
     func byID() throws {
         let server = try stoppedServer(["a": 9002, "b": 9001])
         #expect(server.configFile == "/srv/b/redis.conf")
-        #expect(server.startFolder == "/")
+        #expect(server.startDirectory == "/")
     }
 
     @Test("a server is not started from one of two copies, unless the operator names the file")
     func ambiguous() throws {
-        #expect(try stoppedServer(["a": 9001, "b": 9001]).startFolder == nil)
+        #expect(try stoppedServer(["a": 9001, "b": 9001]).startDirectory == nil)
         let server = try stoppedServer(["a": 9001, "b": 9001], given: "/srv/b/redis.conf")
         #expect(server.configFile == "/srv/b/redis.conf")
-        #expect(server.startFolder == "/")
+        #expect(server.startDirectory == "/")
     }
 
     @Test("a server whose nodes.conf has another id counts as removed", arguments: [nil, "/srv/a/redis.conf"])
     func otherID(given: String?) throws {
         let server = try stoppedServer(["a": 9002], given: given)
         #expect(server.filesMissing == true)
-        #expect(server.startFolder == nil)
+        #expect(server.startDirectory == nil)
     }
 }

@@ -8,31 +8,31 @@ import Testing
 
 @Suite struct ToolCollectorTests {
     /// A folder of programs that say what is given; nil makes one that hangs.
-    private func programs(_ texts: [String: String?]) throws -> TemporaryFolder {
-        let folder = try TemporaryFolder("tools")
+    private func executables(_ texts: [String: String?]) throws -> TemporaryDirectory {
+        let directory = try TemporaryDirectory("tools")
         for (name, text) in texts {
-            try folder.write("#!/bin/sh\n" + (text.map { "printf '%s' '\($0)'\n" } ?? "exec sleep 3600\n"), to: name)
-            chmod(folder.file(name), 0o755)
+            try directory.write("#!/bin/sh\n" + (text.map { "printf '%s' '\($0)'\n" } ?? "exec sleep 3600\n"), to: name)
+            chmod(directory.file(name), 0o755)
         }
-        return folder
+        return directory
     }
 
     @Test("programs in the search path are asked for their versions, those in an examined folder are not run")
     func versions() throws {
-        let path = try programs([
+        let path = try executables([
             "redis-server": "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.3.0 bits=64",
             "redis-cli": "redis-cli 7.0.15", "valkey-server": "Server v=7.2.7 sha=1",
             "ruby": "ruby 2.4.2\nopenssl - cannot load such file -- openssl\nzlib 2.1.1\nredis 3.3.5\n", "apt-get": "x",
         ])
         defer { path.remove() }
-        let folder = try programs(["redis-trib.rb": nil, "valkey-cli": nil])
-        defer { folder.remove() }
-        let sample = ToolCollector(searchPath: [path.path, "."], folders: [folder.path]).collect()
+        let directory = try executables(["redis-trib.rb": nil, "valkey-cli": nil])
+        defer { directory.remove() }
+        let sample = ToolCollector(searchPath: [path.path, "."], directories: [directory.path]).collect()
         let tools = Dictionary(sample.tools.map { ($0.name, $0) }) { first, _ in first }
         #expect(tools["redis-server"]?.versionNum == 70_015 && tools["redis-server"]?.works == true)
         #expect(tools["valkey-server"]?.version == "7.2.7" && tools["redis-cli"]?.versionNum == 70_015)
-        #expect(tools["valkey-cli"]?.path == folder.file("valkey-cli") && tools["valkey-cli"]?.works == nil)
-        #expect(tools["redis-trib.rb"]?.path == folder.file("redis-trib.rb"))
+        #expect(tools["valkey-cli"]?.path == directory.file("valkey-cli") && tools["valkey-cli"]?.works == nil)
+        #expect(tools["redis-trib.rb"]?.path == directory.file("redis-trib.rb"))
         #expect(tools["ruby"]?.version == "2.4.2" && tools["ruby zlib"]?.works == true)
         #expect(tools["ruby openssl"]?.works == false && tools["ruby openssl"]?.detail?.contains("openssl") == true)
         #expect(tools["gem redis"]?.versionNum == 30_305)
@@ -41,7 +41,7 @@ import Testing
 
     @Test("a program that hangs, one that fails and one that is not a program are reported")
     func broken() throws {
-        let path = try programs([
+        let path = try executables([
             "redis-server": nil, "redis-cli": "error while loading shared libraries: libssl.so.1.1",
         ])
         defer { path.remove() }
@@ -78,14 +78,14 @@ import Testing
 
     @Test("a drop-in makes a service start with another file")
     func dropIns() throws {
-        let folder = try TemporaryFolder("units")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("units")
+        defer { directory.remove() }
         let unit = "etc/systemd/system/redis.service"
-        try FileManager.default.createDirectory(atPath: folder.file(unit + ".d"), withIntermediateDirectories: true)
-        try folder.write("[Service]\nExecStart=/usr/bin/redis-server /etc/node.conf\n", to: unit)
+        try FileManager.default.createDirectory(atPath: directory.file(unit + ".d"), withIntermediateDirectories: true)
+        try directory.write("[Service]\nExecStart=/usr/bin/redis-server /etc/node.conf\n", to: unit)
         let change = "[Service]\nExecStart=\nExecStart=/usr/bin/redis-server /etc/cache.conf\n"
-        try folder.write(change, to: unit + ".d/override.conf")
-        let facts = SupervisorReader(files: FileTree(folder.path)).facts("m")
+        try directory.write(change, to: unit + ".d/override.conf")
+        let facts = SupervisorReader(files: FileTree(directory.path)).facts("m")
         #expect(facts.map(\.config) == ["/etc/cache.conf"] && facts.first?.ownConfig == "/etc/node.conf")
         #expect(facts.first?.dropIn == "/etc/systemd/system/redis.service.d/override.conf")
     }

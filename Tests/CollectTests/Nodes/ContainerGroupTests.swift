@@ -1,7 +1,7 @@
 import ClusterModel
 import Testing
 
-@testable import MachineAccess
+@testable import HostAccess
 @testable import Nodes
 
 @Suite struct ContainerGroupTests {

@@ -11,13 +11,15 @@ import Testing
 @Suite struct DetailSamplesTests {
     /// The versions that have the command of this sample.
     private static func versions(with file: String) -> [String] {
-        let paths = (try? ProjectFolder.files(below: "fixtures/samples", ending: "/\(file)")) ?? []
+        let paths = (try? ProjectDirectory.files(below: "fixtures/samples", ending: "/\(file)")) ?? []
         return paths.map { String($0.dropLast(file.count + 1)) }
     }
 
     private func replies(_ version: String, file: String) throws -> [RESPValue] {
         var parser = RESPParser()
-        parser.append(try Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/samples/\(version)/\(file)")))
+        parser.append(
+            try Data(contentsOf: ProjectDirectory.url().appending(path: "fixtures/samples/\(version)/\(file)"))
+        )
         var values: [RESPValue] = []
         while let value = try parser.nextValue() { values.append(value) }
         return values

@@ -35,7 +35,7 @@ import Testing
 
     @Test("a node that fails: the view of one observer", arguments: versions)
     func failing(version: String) throws {
-        let view = try ProjectFolder.text("fixtures/samples/\(version)/node-states/3-pfail.txt")
+        let view = try ProjectDirectory.text("fixtures/samples/\(version)/node-states/3-pfail.txt")
         let (nodeViews, disagreements) = ledger([view])
         #expect(nodeViews.filter { $0.health == "pfail" }.map(\.subject) == ["127.0.0.1:17202"])
         #expect(nodeViews.count == 4 && nodeViews.count(where: \.own) == 1 && disagreements.isEmpty)
@@ -44,7 +44,7 @@ import Testing
 
     @Test("three observers in the middle of a reshard agree on all but a handshake", arguments: versions)
     func reshard(version: String) throws {
-        let text = try ProjectFolder.text(
+        let text = try ProjectDirectory.text(
             "fixtures/samples/\(version)/node-states/2-handshake-migrating-nofailover.txt"
         )
         let (nodeViews, disagreements) = ledger(text.split(separator: "-- seen").map(String.init))

@@ -51,7 +51,7 @@ import Testing
 
     @Test("a ping that waits for a second or longer is a silence, with real texts")
     func silence() throws {
-        let view = ClusterNodes.parse(try ProjectFolder.text("fixtures/samples/redis-7.2.6/node-states/3-pfail.txt"))
+        let view = ClusterNodes.parse(try ProjectDirectory.text("fixtures/samples/redis-7.2.6/node-states/3-pfail.txt"))
         var sample = NodeSample(endpoint: Endpoint(host: "127.0.0.1", port: 17201), seed: true, state: .answered)
         sample.nodes = view
         sample.clockMilliseconds = 1_795_384_060_032
@@ -79,12 +79,12 @@ import Testing
     @Test("a login is probed where a link is down and the master speaks")
     func probes() throws {
         var cluster = try SampleCluster()
-        #expect(LoginProbe.needed(in: LiveSample(nodes: cluster.samples)).isEmpty)
+        #expect(AuthenticationProbe.needed(in: LiveSample(nodes: cluster.samples)).isEmpty)
         cluster[9004].linkStatus = "down"
         cluster[9004].masterauth = "x"
         cluster[9005].linkStatus = "down"
         cluster[9002].answers = false
-        let needed = LoginProbe.needed(in: LiveSample(nodes: cluster.samples))
+        let needed = AuthenticationProbe.needed(in: LiveSample(nodes: cluster.samples))
         #expect(needed.map(\.replica) == ["127.0.0.1:9004"] && needed.map(\.master.name) == ["127.0.0.1:9001"])
         #expect(needed[0].password == Secret("x") && needed[0].username == nil)
     }

@@ -50,11 +50,11 @@ import Testing
 
     @Test("no password is in the snapshot, not even in its unused pages")
     func snapshot() throws {
-        let folder = try TemporaryFolder("secrets")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("secrets")
+        defer { directory.remove() }
         let store = try FactStore()
         try sample().write(to: store)
-        let file = URL(fileURLWithPath: folder.file("x.rcd"))
+        let file = URL(fileURLWithPath: directory.file("x.rcd"))
         try store.save(to: file)
         let bytes = try Data(contentsOf: file)
         #expect(bytes.range(of: Data("cluster-node-timeout".utf8)) != nil)

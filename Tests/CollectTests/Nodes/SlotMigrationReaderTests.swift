@@ -58,7 +58,7 @@ import Testing
     @Test(arguments: ["done", "unreachable", "secret", "command"])
     func `recorded replies of Redis 8.8`(outcome: String) throws {
         var parser = RESPParser()
-        parser.append(Array(try ProjectFolder.text("fixtures/resp/redis-8.8.0-migration-\(outcome).resp").utf8))
+        parser.append(Array(try ProjectDirectory.text("fixtures/resp/redis-8.8.0-migration-\(outcome).resp").utf8))
         let reply = try #require(try parser.nextValue()?.array?.first)
         let fact = try #require(SlotMigrationReader(node: "h:1", clockSeconds: nil).fact(reply))
         #expect(fact.cause ?? fact.result == outcome && fact.slots == "7000-7500")

@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test("a node that knows only itself lacks everybody, which its own count tells; nobody lacks it in rows")
-    func lonely() throws {
+    func orphaned() throws {
         var samples = try SampleCluster().samples
         let id = try SampleCluster.id(9004)
         samples[3].nodes?.nodes.removeAll { $0.id != id }

@@ -8,13 +8,13 @@ enum Samples {
     static let versions = versions(with: "cluster-nodes.txt")
 
     /// The versions of which this file was recorded.
-    static func versions(with file: String) -> [String] { folders.filter { (try? text("\($0)/\(file)")) != nil } }
+    static func versions(with file: String) -> [String] { directories.filter { (try? text("\($0)/\(file)")) != nil } }
 
-    private static var folders: [String] { names(in: "samples") }
+    private static var directories: [String] { names(in: "samples") }
 
     /// Names of what lies in a folder of the fixtures, sorted.
-    static func names(in folder: String) -> [String] {
-        let path = (try? root().appending(path: "fixtures/\(folder)").path) ?? ""
+    static func names(in directory: String) -> [String] {
+        let path = (try? root().appending(path: "fixtures/\(directory)").path) ?? ""
         return ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).sorted()
     }
 
@@ -42,10 +42,10 @@ enum Samples {
 
     /// The folder that holds `fixtures`: an ancestor of this file.
     private static func root() throws -> URL {
-        var folder = URL(filePath: #filePath).resolvingSymlinksInPath().deletingLastPathComponent()
-        while folder.path != "/" {
-            if FileManager.default.fileExists(atPath: folder.appending(path: "fixtures").path) { return folder }
-            folder.deleteLastPathComponent()
+        var directory = URL(filePath: #filePath).resolvingSymlinksInPath().deletingLastPathComponent()
+        while directory.path != "/" {
+            if FileManager.default.fileExists(atPath: directory.appending(path: "fixtures").path) { return directory }
+            directory.deleteLastPathComponent()
         }
         throw CocoaError(.fileNoSuchFile)
     }

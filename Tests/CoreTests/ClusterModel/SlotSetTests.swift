@@ -71,9 +71,9 @@ import Testing
                 set.insert(slot...end)
                 model.formUnion(slot...end)
             default:
-                guard let gone = model.randomElement(using: &generator) else { continue }
-                set.remove(gone)
-                model.remove(gone)
+                guard let lost = model.randomElement(using: &generator) else { continue }
+                set.remove(lost)
+                model.remove(lost)
             }
         }
         return (set, model)

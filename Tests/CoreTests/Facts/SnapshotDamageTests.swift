@@ -8,8 +8,8 @@ import Testing
 @Suite struct SnapshotDamageTests {
     @Test("three hundred damaged snapshots")
     func damaged() throws {
-        let folder = try TemporaryFolder("damage")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("damage")
+        defer { directory.remove() }
         let store = try FactStore()
         try store.add([
             RunFact(
@@ -21,7 +21,7 @@ import Testing
             )
         ])
         try store.add((1...200).map { InfoFact(node: "h:1", section: "stats", field: "field\($0)", value: "\($0)") })
-        let file = URL(fileURLWithPath: folder.file("good.rcd"))
+        let file = URL(fileURLWithPath: directory.file("good.rcd"))
         try store.save(to: file)
         let whole = Array(try Data(contentsOf: file))
         var damage = ByteDamage(13)
@@ -45,12 +45,12 @@ import Testing
 
     @Test("what is never unknown must be there, so that no reader meets a NULL that it knows nothing of")
     func unknown() throws {
-        let folder = try TemporaryFolder("unknown")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("unknown")
+        defer { directory.remove() }
         let store = try FactStore()
         try store.add([InfoFact(node: "h:1", section: "stats", field: "a", value: "1")])
         func refusal(_ sql: String) throws -> String? {
-            let file = URL(fileURLWithPath: folder.file("changed.rcd"))
+            let file = URL(fileURLWithPath: directory.file("changed.rcd"))
             try store.save(to: file)
             try DatabaseQueue(path: file.path).write { try $0.execute(sql: sql) }
             do {

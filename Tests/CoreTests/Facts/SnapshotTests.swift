@@ -23,35 +23,35 @@ import Testing
         arguments: ["last.rcd", "50 % & more? #1 in Köln.rcd"]
     )
     func save(name: String) throws {
-        let folder = try TemporaryFolder("snapshot")
-        defer { folder.remove() }
-        let file = URL(fileURLWithPath: folder.file(name))
-        try folder.write("something older, readable by all", to: name)
+        let directory = try TemporaryDirectory("snapshot")
+        defer { directory.remove() }
+        let file = URL(fileURLWithPath: directory.file(name))
+        try directory.write("something older, readable by all", to: name)
         try store(targets: "127.0.0.1:9001").save(to: file)
         try store(targets: "10.0.0.1:1 [::1]:2").save(to: file)
         #expect(try SnapshotMetadata(file).targets == ["10.0.0.1:1", "[::1]:2"])
         let mode = try FileManager.default.attributesOfItem(atPath: file.path)[.posixPermissions] as? Int
         #expect(mode == 0o600)
-        #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [name])
+        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == [name])
     }
 
     @Test("a place that can't be written is named, and nothing is left behind")
     func unwritable() throws {
-        let folder = try TemporaryFolder("snapshot")
-        defer { folder.remove() }
-        let file = URL(fileURLWithPath: folder.file("none/last.rcd"))
+        let directory = try TemporaryDirectory("snapshot")
+        defer { directory.remove() }
+        let file = URL(fileURLWithPath: directory.file("none/last.rcd"))
         let error = #expect(throws: SnapshotError.self) { try store(targets: "").save(to: file) }
         #expect(try #require(error).description.hasPrefix("cannot write \(file.path): "))
-        #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
+        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == [])
     }
 
     @Test("a file that is not a snapshot is an error")
     func noSnapshot() throws {
-        let folder = try TemporaryFolder("snapshot")
-        defer { folder.remove() }
-        try folder.write("no database at all, but long enough to be looked at as one", to: "x.rcd")
+        let directory = try TemporaryDirectory("snapshot")
+        defer { directory.remove() }
+        try directory.write("no database at all, but long enough to be looked at as one", to: "x.rcd")
         #expect(throws: (any Error).self) {
-            try SnapshotMetadata(URL(fileURLWithPath: folder.file("x.rcd")))
+            try SnapshotMetadata(URL(fileURLWithPath: directory.file("x.rcd")))
         }
     }
 }

@@ -21,7 +21,7 @@ import Testing
 
     @Test("every message in Sources is translated, and every translation is used")
     func complete() throws {
-        let sources = try ProjectFolder.url().appending(path: "Sources").path
+        let sources = try ProjectDirectory.url().appending(path: "Sources").path
         var keys: Set<String> = []
         for path in try FileManager.default.subpathsOfDirectory(atPath: sources) where path.hasSuffix(".swift") {
             let code = try String(contentsOfFile: "\(sources)/\(path)", encoding: .utf8)

@@ -5,11 +5,11 @@ import Testing
 @Suite struct FileLockTests {
     @Test("a lock that is held is refused each time, and a path that can't be written is an error")
     func held() throws {
-        let folder = try TemporaryFolder("lock")
-        defer { folder.remove() }
-        let lock = try #require(try FileLock.acquire(at: folder.file("lock")))
+        let directory = try TemporaryDirectory("lock")
+        defer { directory.remove() }
+        let lock = try #require(try FileLock.acquire(at: directory.file("lock")))
         defer { withExtendedLifetime(lock) {} }
-        for _ in 1...2 { #expect(try FileLock.acquire(at: folder.file("lock")) == nil) }
-        #expect(throws: SystemError.self) { try FileLock.acquire(at: folder.file("missing/lock")) }
+        for _ in 1...2 { #expect(try FileLock.acquire(at: directory.file("lock")) == nil) }
+        #expect(throws: SystemError.self) { try FileLock.acquire(at: directory.file("missing/lock")) }
     }
 }

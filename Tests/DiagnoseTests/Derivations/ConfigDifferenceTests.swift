@@ -33,7 +33,7 @@ import Testing
             ConfigFileFact(
                 node: "h:1",
                 file: Self.file,
-                folder: "/c",
+                directory: "/c",
                 readable: true,
                 complete: complete,
                 ageSeconds: age
@@ -185,7 +185,7 @@ import Testing
         let store = try FactStore()
         try store.add([NodeFact(node: "h:1", host: "h", port: 1, state: "answered", seed: true)])
         try store.add([RunsFromFact(node: "h:1", file: "/c", origin: "/c", read: true)])
-        try store.add([ConfigFileFact(node: "h:1", file: "/c", folder: "/", readable: true, complete: true)])
+        try store.add([ConfigFileFact(node: "h:1", file: "/c", directory: "/", readable: true, complete: true)])
         try store.add([ConfigFact(node: "h:1", name: "aclfile", value: "", origin: "live")])
         try store.add([user("default", origin: "live"), user("app", origin: "live")])
         let found = try store.read(ACLDifferenceDerivation.derive)

@@ -77,7 +77,7 @@ import Testing
             ),
         ])
         let found = try store.read(PlacementDerivation.derive)
-        #expect(found.map(\.machine) == ["10.0.0.2", "10.0.0.1"] && found.map(\.loopback) == [false, false])
+        #expect(found.map(\.host) == ["10.0.0.2", "10.0.0.1"] && found.map(\.loopback) == [false, false])
         #expect(found.map(\.owner) == [false, true] && found.allSatisfy { !$0.certain })
     }
 
@@ -85,8 +85,8 @@ import Testing
     func deadNeighbour() throws {
         let store = try FactStore()
         try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("127.0.0.1:2", role: "replica")])
-        try store.add([HostProcessFact(node: "127.0.0.1:1", machine: "box", pid: 7)])
-        #expect(try store.read(PlacementDerivation.derive).map(\.machine) == ["box", "box"])
+        try store.add([HostProcessFact(node: "127.0.0.1:1", host: "box", pid: 7)])
+        #expect(try store.read(PlacementDerivation.derive).map(\.host) == ["box", "box"])
     }
 
     @Test("outside of clusters each master is compared with its own replicas, and not with one that never takes over")

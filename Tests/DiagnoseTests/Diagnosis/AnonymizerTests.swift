@@ -45,7 +45,7 @@ import Testing
 
     private func examined(
         _ cluster: SampleCluster,
-        in folder: TemporaryFolder,
+        in directory: TemporaryDirectory,
         by examiner: Examiner? = nil
     ) async throws -> Examination {
         let store = try FactStore()
@@ -59,19 +59,19 @@ import Testing
             )
         ])
         try LiveSample(nodes: cluster.samples).write(to: store)
-        let file = URL(fileURLWithPath: folder.file("plain.rcd"))
+        let file = URL(fileURLWithPath: directory.file("plain.rcd"))
         try store.save(to: file)
         return try await (examiner ?? self.examiner).examine(Sources(Snapshot(file)))
     }
 
     @Test("the same findings about pseudonyms, and no name is left in any form")
     func findings() async throws {
-        let folder = try TemporaryFolder("anonymous")
-        defer { folder.remove() }
-        let plain = try await examined(try cluster(), in: folder)
+        let directory = try TemporaryDirectory("anonymous")
+        defer { directory.remove() }
+        let plain = try await examined(try cluster(), in: directory)
         #expect(plain.diagnosis.findings.count >= 3)
         let result = try await examiner.anonymize(plain, with: Pseudonyms()).examination
-        let file = URL(fileURLWithPath: folder.file("hidden.rcd"))
+        let file = URL(fileURLWithPath: directory.file("hidden.rcd"))
         try result.store.save(to: file)
         let hidden = try await examiner.examine(Sources(Snapshot(file)))
 
@@ -92,16 +92,16 @@ import Testing
 
     @Test("findings of an operator's rules, and of rules with changed parameters, are saved under pseudonyms, too")
     func ownRules() async throws {
-        let folder = try TemporaryFolder("anonymous")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("anonymous")
+        defer { directory.remove() }
         var own = SampleRule.rule("own/port", sql: "SELECT node FROM node WHERE port = 7001")
         own.isCustom = true
         var changed = SampleRule.rule("changed/port", sql: "SELECT node FROM node WHERE port = :port")
         changed.parameters = [RuleParameter(name: "port", value: .integer(7002), unit: "", meaning: "")]
         let examiner = Examiner(rules: [own, changed], toolVersion: "test")
-        let plain = try await examined(try cluster(), in: folder, by: examiner)
+        let plain = try await examined(try cluster(), in: directory, by: examiner)
         let hidden = try await examiner.anonymize(plain, with: Pseudonyms()).examination
-        let file = URL(fileURLWithPath: folder.file("hidden.rcd"))
+        let file = URL(fileURLWithPath: directory.file("hidden.rcd"))
         try hidden.store.save(to: file)
         let saved = try FactStore.results(inSnapshot: file)
         #expect(saved.rules == ["own/port", "changed/port"])
@@ -110,10 +110,10 @@ import Testing
 
     @Test("the same name has the same pseudonym in a later snapshot too")
     func stable() async throws {
-        let folder = try TemporaryFolder("anonymous")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("anonymous")
+        defer { directory.remove() }
         var cluster = try cluster()
-        let first = try await examined(cluster, in: folder)
+        let first = try await examined(cluster, in: directory)
         let before = try await examiner.anonymize(first, with: Pseudonyms())
         // Others come first now, and a new one with them.
         cluster.members.reverse()
@@ -121,7 +121,7 @@ import Testing
             SampleMember(Endpoint(host: "192.168.1.1", port: 1), id: try SampleCluster.id(9009)),
             at: 0
         )
-        let second = try await examined(cluster, in: folder)
+        let second = try await examined(cluster, in: directory)
         let after = try await examiner.anonymize(second, with: before.pseudonyms)
         func names(_ store: FactStore) throws -> Set<String> {
             Set(

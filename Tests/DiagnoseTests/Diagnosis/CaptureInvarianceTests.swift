@@ -31,15 +31,15 @@ import Testing
     private static let captures = TrafficFixtureTests.expected.map(\.capture).filter(SlowRun.includesCase)
 
     private static func path(_ capture: String) throws -> String {
-        try ProjectFolder.url().appending(path: "\(TrafficFixtureTests.folder)/\(capture).pcap.gz").path
+        try ProjectDirectory.url().appending(path: "\(TrafficFixtureTests.directory)/\(capture).pcap.gz").path
     }
 
     private static func compare(_ capture: String, transformations: [String]) async throws {
-        let folder = try TemporaryFolder("invariance")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("invariance")
+        defer { directory.remove() }
         let original = try await Result([path(capture)])
         for name in transformations {
-            let result = try await Result(CaptureTransformation.apply(name, to: path(capture), in: folder))
+            let result = try await Result(CaptureTransformation.apply(name, to: path(capture), in: directory))
             #expect(result == original, "\(capture), \(name)")
         }
     }
@@ -72,15 +72,15 @@ import Testing
 
         @Test("the formats of editcap", .requires(.editcap), arguments: captures)
         func converted(_ capture: String) async throws {
-            let folder = try TemporaryFolder("invariance")
-            defer { folder.remove() }
+            let directory = try TemporaryDirectory("invariance")
+            defer { directory.remove() }
             let original = try await Result([path(capture)])
             for format in ["pcapng", "nsecpcap", "modpcap"] {
-                let file = folder.file(format)
+                let file = directory.file(format)
                 try await SpawnedProcess.run(
                     Requirement.editcap.path,
                     arguments: ["-F", format, path(capture), file],
-                    in: folder
+                    in: directory
                 )
                 #expect(try await Result([file]) == original, "\(capture), \(format)")
             }

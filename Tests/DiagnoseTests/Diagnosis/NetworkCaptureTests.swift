@@ -11,11 +11,11 @@ import Testing
 /// Captures of overlays, several interfaces and hosts, load balancers and client libraries.
 @Suite struct NetworkCaptureTests {
     private func diagnosis(_ start: String) async throws -> Diagnosis {
-        let folder = "fixtures/captures/networks"
-        let files = try ProjectFolder.files(below: folder, ending: ".gz").filter { $0.hasPrefix(start) }
+        let directory = "fixtures/captures/networks"
+        let files = try ProjectDirectory.files(below: directory, ending: ".gz").filter { $0.hasPrefix(start) }
         try #require(!files.isEmpty)
         var sources = Sources()
-        let paths = try files.map { try ProjectFolder.url().appending(path: "\(folder)/\($0)").path }
+        let paths = try files.map { try ProjectDirectory.url().appending(path: "\(directory)/\($0)").path }
         sources.traffic = try CaptureRun(paths: paths).analyze()
         return try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources).diagnosis
     }
@@ -78,11 +78,11 @@ import Testing
         check.reply(in: &capture, text: "+PONG\r\n")
         client.handshake(&capture)
         for _ in 0..<9 { client.request(in: &capture, bytes: [0x17, 3, 3, 0, 1, 7]) }
-        let folder = try TemporaryFolder("capture")
-        defer { folder.remove() }
-        try Data(capture.pcap()).write(to: URL(filePath: folder.file("a.pcap")))
+        let directory = try TemporaryDirectory("capture")
+        defer { directory.remove() }
+        try Data(capture.pcap()).write(to: URL(filePath: directory.file("a.pcap")))
         var sources = Sources()
-        sources.traffic = try CaptureRun(paths: [folder.file("a.pcap")]).analyze()
+        sources.traffic = try CaptureRun(paths: [directory.file("a.pcap")]).analyze()
         let outcomes = try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources).diagnosis
             .outcomes
         let status = try #require(outcomes.first { $0.rule.id == "auth/logins-refused" }).status

@@ -103,12 +103,12 @@ struct NodeLabelsTests {
     @Test("a watch remembers a deleted pod, unless its name or its address is in use again")
     func deletedPod() async throws {
         let store = try await recorded("kubernetes-scaled-down").examination.store
-        let gone = try store.read { try String.fetchAll($0, sql: "SELECT node FROM node WHERE state <> 'answered'") }
+        let lost = try store.read { try String.fetchAll($0, sql: "SELECT node FROM node WHERE state <> 'answered'") }
         let running = try store.read { try String.fetchAll($0, sql: "SELECT node FROM pod ORDER BY pod") }
-        try #require(gone.count > 1 && !running.isEmpty)
-        let earlier = NodeLabels(pods: [gone[0]: "redis-5", gone[1]: "redis-1", running[0]: "redis-4"])
+        try #require(lost.count > 1 && !running.isEmpty)
+        let earlier = NodeLabels(pods: [lost[0]: "redis-5", lost[1]: "redis-1", running[0]: "redis-4"])
         #expect(
-            try NodeLabels(store, earlier: earlier)[[gone[0], gone[1], running[0]]] == ["redis-5", gone[1], "redis-0"]
+            try NodeLabels(store, earlier: earlier)[[lost[0], lost[1], running[0]]] == ["redis-5", lost[1], "redis-0"]
         )
     }
 

@@ -8,8 +8,8 @@ import TestSupport
 import Testing
 
 @testable import Examination
+@testable import HostAccess
 @testable import Hosts
-@testable import MachineAccess
 
 /// The advice for the facts of real faults, on a host, in Docker and in Kubernetes.
 @Suite struct RecordedAdviceTests {
@@ -41,7 +41,7 @@ import Testing
             }
         }
         let script = #"for line; do sh -n -c "${line#[#] }" || echo "$line"; done"#
-        let run = try await ProgramRun.start("/bin/sh", arguments: ["-c", script, "sh"] + commands).end()
+        let run = try await ProcessRun.start("/bin/sh", arguments: ["-c", script, "sh"] + commands).end()
         #expect(run.exit == 0 && run.text.isEmpty, "\(run.text)")
     }
 
@@ -84,7 +84,7 @@ import Testing
     /// The same examination with each node in a container of its own.
     private func examination(_ recorded: Examination, on platform: ServerContainer.Platform?) throws -> Examination {
         guard let platform else { return recorded }
-        var machines = MachineSample()
+        var hosts = HostSample()
         let nodes = try recorded.store.read { try String.fetchAll($0, sql: "SELECT node FROM node") }
         for (index, node) in (nodes + recorded.diagnosis.findings.flatMap(\.nodes)).withoutDuplicates.enumerated() {
             let tool = platform == .docker ? ["docker"] : ["kubectl", "-n", "cache"]
@@ -95,17 +95,17 @@ import Testing
                 tool: tool,
                 container: "redis"
             )
-            (container.machine, container.workload) = ("worker", .init(kind: "StatefulSet", name: "redis"))
-            machines.containers[node] = container
-            machines.allContainers.append(container)
-            machines.remoteNodes.insert(node)
+            (container.host, container.workload) = ("worker", .init(kind: "StatefulSet", name: "redis"))
+            hosts.containers[node] = container
+            hosts.allContainers.append(container)
+            hosts.remoteNodes.insert(node)
         }
         return Examination(
             kind: recorded.kind,
             store: recorded.store,
             diagnosis: recorded.diagnosis,
             sample: recorded.sample,
-            machines: machines,
+            hosts: hosts,
             started: "",
             targets: [],
             seconds: 0

@@ -10,8 +10,8 @@ import TestSupport
 
 /// The facts of a real scan and the findings that they must give: a file in `fixtures/cases`, whose README has the format.
 struct RecordedCase {
-    static let folder = (try? ProjectFolder.url().appending(path: "fixtures/cases").path) ?? ""
-    static let names = ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [])
+    static let directory = (try? ProjectDirectory.url().appending(path: "fixtures/cases").path) ?? ""
+    static let names = ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? [])
         .filter { $0.hasSuffix(".txt") }.map { String($0.dropLast(4)) }.sorted()
 
     /// Each case is examined once, for all tests.
@@ -27,7 +27,7 @@ struct RecordedCase {
     private let facts: String
 
     private init(_ name: String) async throws {
-        path = "\(Self.folder)/\(name).txt"
+        path = "\(Self.directory)/\(name).txt"
         let parts = try [UInt8](Data(contentsOf: URL(filePath: path))).split(
             separator: UInt8(ascii: "\n"),
             omittingEmptySubsequences: false
@@ -95,7 +95,7 @@ struct RecordedCase {
             }
             for line in section where line.starts(with: "include ".utf8) {
                 let cells = line.dropFirst("include ".count).split(separator: UInt8(ascii: "\t"))
-                let file = URL(filePath: "\(folder)/\(String(decoding: cells[0], as: UTF8.self))")
+                let file = URL(filePath: "\(directory)/\(String(decoding: cells[0], as: UTF8.self))")
                 try insert([UInt8](Data(contentsOf: file)), nodes: Array(cells.dropFirst()), into: db)
             }
         }

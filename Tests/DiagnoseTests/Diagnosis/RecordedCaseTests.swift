@@ -71,8 +71,8 @@ import Testing
 
     private static func file(of id: String) throws -> RuleFile {
         let path = "rules/\(id).yaml"
-        var file = try RuleReader.read(ProjectFolder.text(path), id: id, file: path)
-        if let text = try? ProjectFolder.text("rules/\(id)\(RuleFileKind.testsSuffix)") {
+        var file = try RuleReader.read(ProjectDirectory.text(path), id: id, file: path)
+        if let text = try? ProjectDirectory.text("rules/\(id)\(RuleFileKind.testsSuffix)") {
             file.tests += try RuleReader.readTests(text, of: file.rule, file: path).tests
         }
         return file

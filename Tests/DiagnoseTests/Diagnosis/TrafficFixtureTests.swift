@@ -9,11 +9,13 @@ import Testing
 
 /// Captures of real faults, and of what looks like them, made by `scripts/record-fault-captures`.
 @Suite struct TrafficFixtureTests {
-    static let folder = "fixtures/captures/traffic"
+    static let directory = "fixtures/captures/traffic"
 
     /// Each line of the list: a capture, and the rules that fire on it, causes before what they explain.
     static let expected: [(capture: String, rules: [String])] =
-        ((try? ProjectFolder.text("\(folder)/expected.txt")) ?? "").split(separator: "\n").filter { !$0.hasPrefix("#") }
+        ((try? ProjectDirectory.text("\(directory)/expected.txt")) ?? "").split(separator: "\n").filter {
+            !$0.hasPrefix("#")
+        }
         .map { line in
             let parts = line.split(separator: ":", maxSplits: 1)
             let rules = parts.dropFirst().first?.split(separator: " ").map(String.init) ?? []
@@ -22,7 +24,7 @@ import Testing
 
     /// The rules as the list has them: `rule`, or `rule<cause`.
     private func fired(_ capture: String) async throws -> [String] {
-        let path = try ProjectFolder.url().appending(path: "\(Self.folder)/\(capture).pcap.gz").path
+        let path = try ProjectDirectory.url().appending(path: "\(Self.directory)/\(capture).pcap.gz").path
         var sources = Sources()
         sources.traffic = try CaptureRun(paths: [path]).analyze()
         let examination = try await Examiner(rules: StockRules.all, toolVersion: "test").examine(sources)
@@ -51,10 +53,10 @@ import Testing
 
     @Test("every capture is in the list, and every one is small")
     func complete() throws {
-        let files = try ProjectFolder.files(below: Self.folder, ending: ".pcap.gz")
+        let files = try ProjectDirectory.files(below: Self.directory, ending: ".pcap.gz")
         #expect(Set(files.map { String($0.dropLast(8)) }) == Set(Self.expected.map(\.capture)))
         for file in files {
-            let path = try ProjectFolder.url().appending(path: "\(Self.folder)/\(file)").path
+            let path = try ProjectDirectory.url().appending(path: "\(Self.directory)/\(file)").path
             let size = try FileManager.default.attributesOfItem(atPath: path)[.size] as? Int
             // Ten minutes of a cluster can't be told in less.
             let limit = file.hasPrefix("healthy-ten-minutes") ? 1_500_000 : 60_000

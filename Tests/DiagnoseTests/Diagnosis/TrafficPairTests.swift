@@ -29,7 +29,7 @@ import Testing
     )
 
     private func pairs() throws -> [Pair] {
-        try ProjectFolder.text("\(TrafficFixtureTests.folder)/pairs.txt").split(separator: "\n")
+        try ProjectDirectory.text("\(TrafficFixtureTests.directory)/pairs.txt").split(separator: "\n")
             .filter { !$0.hasPrefix("#") }.map { try Pair($0) }
     }
 

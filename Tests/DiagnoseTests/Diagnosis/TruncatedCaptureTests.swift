@@ -34,12 +34,12 @@ import Testing
 
     @Test("snap lengths of 96 and 128 bytes", arguments: sample)
     func truncated(_ fixture: String) async throws {
-        let folder = try TemporaryFolder("truncated")
-        defer { folder.remove() }
-        let path = try ProjectFolder.url().appending(path: "fixtures/\(fixture)").path
+        let directory = try TemporaryDirectory("truncated")
+        defer { directory.remove() }
+        let path = try ProjectDirectory.url().appending(path: "fixtures/\(fixture)").path
         let originals = try await Self.diagnosis(of: [path]).findings
         for snap in ["snap-96", "snap-128"] {
-            let diagnosis = try await Self.diagnosis(of: CaptureTransformation.apply(snap, to: path, in: folder))
+            let diagnosis = try await Self.diagnosis(of: CaptureTransformation.apply(snap, to: path, in: directory))
             let added = diagnosis.findings.filter { new in !originals.contains { Self.matches(new, original: $0) } }
             #expect(added.map(\.message) == [], "\(snap)")
             let lost = Set(originals.map(\.rule.id)).subtracting(diagnosis.findings.map(\.rule.id))
@@ -51,7 +51,7 @@ import Testing
 
     @Suite(.integration, .scheduled) struct Integration {
         private static func fixtures() throws -> [String] {
-            try ProjectFolder.files(below: "fixtures", ending: "").filter {
+            try ProjectDirectory.files(below: "fixtures", ending: "").filter {
                 $0.contains(".pcap") && !sample.contains($0)
             }
         }

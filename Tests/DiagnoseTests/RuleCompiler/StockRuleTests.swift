@@ -8,7 +8,7 @@ import Testing
 
 @testable import RuleCompiler
 
-/// What `rules check` does not say of the rules of this project; `RuleFolderTests` runs it.
+/// What `rules check` does not say of the rules of this project; `RuleDirectoryTests` runs it.
 @Suite struct StockRuleTests {
     /// Every rule file, by the id that its path gives it.
     private static let ids = paths.filter { RuleFileKind($0) == .rule }.map { String($0.dropLast(5)) }
@@ -16,12 +16,12 @@ import Testing
     /// Files of their texts in other languages.
     private static let texts = paths.filter { RuleFileKind($0) == .texts(.chinese) }
 
-    private static let paths = (try? ProjectFolder.files(below: "rules", ending: ".yaml")) ?? []
+    private static let paths = (try? ProjectDirectory.files(below: "rules", ending: ".yaml")) ?? []
 
     /// Read once: each test looks at all of them.
     private static let files = Result {
         let files = try ids.map {
-            try RuleReader.read(ProjectFolder.text("rules/\($0).yaml"), id: $0, file: "rules/\($0).yaml")
+            try RuleReader.read(ProjectDirectory.text("rules/\($0).yaml"), id: $0, file: "rules/\($0).yaml")
         }
         return Dictionary(uniqueKeysWithValues: zip(ids, files))
     }
@@ -51,7 +51,7 @@ import Testing
         let area = String(path.prefix { $0 != "/" })
         let rules = try Self.ids.filter { $0.hasPrefix(area + "/") }.map { try file($0).rule }
         let named = Dictionary(rules.map { (String($0.id.dropFirst(area.count + 1)), $0) }) { $1 }
-        let texts = try TextsReader.read(ProjectFolder.text("rules/\(path)"), file: path)
+        let texts = try TextsReader.read(ProjectDirectory.text("rules/\(path)"), file: path)
         #expect(TextsCheck.problems(texts, rules: named).map(\.description) == [])
         for (name, words) in texts.texts {
             #expect(StockTexts.all(in: texts.language)["\(area)/\(name)"] == words)
@@ -69,7 +69,7 @@ import Testing
 
     @Test("no line of a rule file is wider than 120 columns, commands aside", arguments: paths)
     func width(path: String) throws {
-        let lines = try ProjectFolder.text("rules/\(path)").split(separator: "\n")
+        let lines = try ProjectDirectory.text("rules/\(path)").split(separator: "\n")
         #expect(lines.filter { $0.count > 120 && !$0.contains("redis-cli ") } == [])
     }
 

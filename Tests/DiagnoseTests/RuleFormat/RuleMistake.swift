@@ -37,7 +37,12 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
         RuleMistake("impact: it gets worse", "impact: [a, b]", "8:9", "'impact' must be a string"),
         RuleMistake("title: A node is unwell\n", "", "1:1", "the key 'title' is missing"),
         RuleMistake("key: [node]\n", "", "1:1", "the key 'key' is missing"),
-        RuleMistake("key: [node]", "key: [node]\nconfirm: soon", "5:10", "'soon' is not a duration; write 500ms, 2s or 1m"),
+        RuleMistake(
+            "key: [node]",
+            "key: [node]\nconfirm: soon",
+            "5:10",
+            "'soon' is not a duration; write 500ms, 2s or 1m"
+        ),
         RuleMistake("key: [node]", "key: [node]\nconfirm: 2", "5:10", "'2' is not a duration; write 500ms, 2s or 1m"),
         RuleMistake(
             "risk: safe",

@@ -29,7 +29,7 @@ import Testing
         )
         #expect(settings.severities == ["a/b": .notice])
         #expect(settings.parameters == ["c/d": ["limit": .integer(40), "name": .text("x")]])
-        #expect(settings.ignored == ["e/f"] && settings.folders == ["./ours"])
+        #expect(settings.ignored == ["e/f"] && settings.directories == ["./ours"])
         #expect(settings.referencedRuleIDs == ["a/b", "c/d", "e/f"])
         #expect(try SettingsReader.read("# nothing yet\n\n", file: "f") == DoctorSettings())
     }

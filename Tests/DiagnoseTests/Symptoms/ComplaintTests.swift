@@ -32,7 +32,7 @@ import Testing
 
     @Test("the true cause of each recorded message is a candidate, with and without its chained exceptions")
     func recorded() throws {
-        let lines = try ProjectFolder.text("fixtures/messages/exceptions.tsv").split(separator: "\n").dropFirst()
+        let lines = try ProjectDirectory.text("fixtures/messages/exceptions.tsv").split(separator: "\n").dropFirst()
         #expect(lines.count > 130)
         for line in lines {
             let cells = line.split(separator: "\t", omittingEmptySubsequences: false)
@@ -46,7 +46,7 @@ import Testing
 
     @Test("so is that of each message of a job queue, a cache library or a proxy")
     func applications() throws {
-        let lines = try ProjectFolder.text("fixtures/messages/applications.tsv").split(separator: "\n").dropFirst()
+        let lines = try ProjectDirectory.text("fixtures/messages/applications.tsv").split(separator: "\n").dropFirst()
         #expect(lines.count > 10)
         for cells in lines.map({ $0.split(separator: "\t").map(String.init) }) {
             #expect(try complaint(cells[1]).symptom.candidates.contains(cells[2]), "\(cells)")
@@ -55,7 +55,7 @@ import Testing
 
     @Test("a wrapped stack trace gives the error inside, its library and its slot, and no masked address")
     func wrapped() throws {
-        let found = try complaint(ProjectFolder.text("fixtures/messages/exception-wrapped.txt"))
+        let found = try complaint(ProjectDirectory.text("fixtures/messages/exception-wrapped.txt"))
         #expect(found.symptom.name == "moved" && found.library?.name == "lettuce")
         #expect(found.slot == 4021 && found.address == nil)
     }

@@ -18,12 +18,12 @@ import Testing
         .requires(.debianServer)
     )
     func installed() async throws {
-        try await TestServer.with(program: "/usr/bin/redis-server") { server in
+        try await TestServer.with(executable: "/usr/bin/redis-server") { server in
             let process = try #require(server.processID)
-            let program = FileTree().link("/proc/\(process)/exe")
+            let executable = FileTree().link("/proc/\(process)/exe")
             let fixes = PackageReader(files: FileTree()).fixes(of: [
-                HostProcessFact(node: "h:1", machine: "h", pid: Int(process), executable: program),
-                HostProcessFact(node: "h:2", machine: "h", pid: Int(getpid()), executable: program),
+                HostProcessFact(node: "h:1", host: "h", pid: Int(process), executable: executable),
+                HostProcessFact(node: "h:2", host: "h", pid: Int(getpid()), executable: executable),
             ])
             #expect(Set(fixes.map(\.node)) == ["h:1"])
         }

@@ -13,7 +13,7 @@ import Testing
         try await TestCluster.withDaemons(nodes: 2) { group in
             try group[0].writeKeys(count: 5, prefix: "key", replicas: 1)
             try await group[1].lockOut()
-            var kubectl = try KubectlStandIn(in: group.folder)
+            var kubectl = try KubectlStandIn(in: group.directory)
             try kubectl.list([("redis", "redis", group.ports)])
             try kubectl.store("redis", entries: ["password": TestCluster.daemonPassword])
             let run = try await kubectl.doctor(["fix", "--apply", "--yes"])
@@ -28,7 +28,7 @@ import Testing
             )
             #expect(run.output.contains(/restart\s+would\s+lose\s+all\s+data\s+on\s+redis-0/), "\(run.text)")
             #expect(run.output.contains("on    redis-1") && run.output.contains("redis-1   CONFIG SET"), "\(run.text)")
-            let forwarders = (group.folder.read("pods/forwarders") ?? "").split(separator: "\n")
+            let forwarders = (group.directory.read("pods/forwarders") ?? "").split(separator: "\n")
             #expect(forwarders.count == 2)
             let status = try await kubectl.doctor(["status"])
             #expect(status.output.contains("\nredis-0 ") && status.output.contains("\n  redis-1 "), "\(status.text)")
@@ -42,7 +42,7 @@ import Testing
     @Test("a pod is drained and checked by its name")
     func drain() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
-            var kubectl = try KubectlStandIn(in: group.folder)
+            var kubectl = try KubectlStandIn(in: group.directory)
             try kubectl.list([("redis", "redis", group.ports)])
             try kubectl.store("redis", entries: ["password": TestCluster.daemonPassword])
             let refused = try await kubectl.doctor(["ok-to-stop", "redis-0"])
@@ -71,15 +71,15 @@ import Testing
                 """
             }
             let list = "[" + containers.joined(separator: ",") + "]"
-            try group.folder.write(
+            try group.directory.write(
                 "#!/bin/sh\ncase $3 in ps) echo 1 ;; inspect) echo '\(list)' ;; *) exit 1 ;; esac",
                 to: "docker"
             )
-            chmod(group.folder.file("docker"), 0o700)
+            chmod(group.directory.file("docker"), 0o700)
             try group[1].ask("CONFIG", "RESETSTAT")
-            let run = try await group.folder.doctor(
+            let run = try await group.directory.doctor(
                 ["fix", "--docker", "--context", "prod", "--apply", "--yes"],
-                environment: ["PATH": "\(group.folder.path):\(group.folder.environment["PATH"] ?? "")"]
+                environment: ["PATH": "\(group.directory.path):\(group.directory.environment["PATH"] ?? "")"]
             )
             #expect(try group[1].info("total_connections_received") == "1", "\(run.text)")
             #expect(run.exit != 0 && run.text.contains("redis-\(group.ports[1])"), "\(run.text)")

@@ -58,7 +58,7 @@ import Testing
         about complaint: String = "slow"
     ) async throws -> Answer {
         defer { withExtendedLifetime(clients) {} }
-        let run = try await server.folder.doctor(
+        let run = try await server.directory.doctor(
             ["why", complaint, server.name, "--no-host", "--include-user-data", "--format", "json"] + options
         )
         return try JSONDecoder().decode(Answer.self, from: Data(run.output.utf8))
@@ -100,7 +100,7 @@ import Testing
         .requires(.server(.valkey91))
     )
     func transactionBytes() async throws {
-        try await TestServer.with(program: ServerProgram.valkey91.path) { server in
+        try await TestServer.with(executable: ServerExecutable.valkey91.path) { server in
             try server.ask("SETRANGE", "catalogue", "4000000", "x")
             let client = try await Client([["MULTI"], ["GET", "catalogue"], ["INCR", "views"], ["EXEC"]], to: server)
             let newest = try server.ask("COMMANDLOG", "GET", "1", "large-reply").array?.first?.array
@@ -113,10 +113,10 @@ import Testing
     @Test(
         "KEYS within MULTI or a script counts once, and for its sender",
         .requires(.server(.redis88)),
-        arguments: ServerProgram.sample
+        arguments: ServerExecutable.sample
     )
-    func nested(program: ServerProgram) async throws {
-        try await TestServer.with(program: program.path, settings: Self.settings) { server in
+    func nested(executable: ServerExecutable) async throws {
+        try await TestServer.with(executable: executable.path, settings: Self.settings) { server in
             // A single script for all keys can exceed the reply timeout on a busy host.
             for batch in 0..<20 {
                 try server.ask("EVAL", "for i=1,2e4 do redis.call('SET', \(batch * 20_000) + i, 1) end", "0")
@@ -136,10 +136,10 @@ import Testing
     @Test(
         "after CONFIG RESETSTAT, Redis 8.8.0 and Valkey 9.1.0 are measured again",
         .requires(.server(.redis88)),
-        arguments: [ServerProgram.redis88, .valkey91]
+        arguments: [ServerExecutable.redis88, .valkey91]
     )
-    func reset(program: ServerProgram) async throws {
-        try await TestServer.with(program: program.path, settings: Self.settings) { server in
+    func reset(executable: ServerExecutable) async throws {
+        try await TestServer.with(executable: executable.path, settings: Self.settings) { server in
             // More calls than follow the reset, so that a plain difference would hide the script.
             _ = try server.askAll(Array(repeating: ["EVAL", "return 1", "0"], count: 1000))
             let client = try await Client([Self.script], to: server, pause: 0.2)
@@ -231,9 +231,9 @@ import Testing
             defer { writer.stop() }
             try await wait(for: "the keys") { try server.keyCount() > 300 }
             let innocent = try await Client([["SET", "other", "1"]], to: server, from: 2)
-            let file = server.folder.file("measured.rcd")
+            let file = server.directory.file("measured.rcd")
             _ = try await why(server, beside: [innocent], ["--for", "2s", "--save", file], about: "memory full")
-            let rows = try await server.folder.doctor([
+            let rows = try await server.directory.doctor([
                 "query", file, "SELECT keys, client_host FROM load_share WHERE part = 'keys'",
             ])
             #expect(rows.output.contains("upload:") && !rows.output.contains("127.0.0.2"), "\(rows.text)")

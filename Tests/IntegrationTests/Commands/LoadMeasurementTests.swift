@@ -8,11 +8,11 @@ import Testing
     /// Runs `why` while a redis-cli repeats a command, and returns the first paragraph of its answer.
     private func why(_ argv: [String], beside command: [String], in group: TestCluster) async throws -> String {
         let options = ["redis-cli", "-p", "\(group.ports[0])", "-r", "-1", "-i", "0.02"]
-        let environment = group.folder.environment.merging(["REDISCLI_AUTH": TestCluster.daemonPassword]) { $1 }
-        let client = try ProgramRun.start("/usr/bin/env", arguments: options + command, environment: environment)
+        let environment = group.directory.environment.merging(["REDISCLI_AUTH": TestCluster.daemonPassword]) { $1 }
+        let client = try ProcessRun.start("/usr/bin/env", arguments: options + command, environment: environment)
         defer { client.process.signal(SIGKILL) }
         try await wait(for: "the client's first command") { !client.output.isEmpty }
-        let run = try await group.folder.doctor(
+        let run = try await group.directory.doctor(
             ["why"] + argv + group.names + ["--for", "2s", "--no-host"],
             environment: environment
         )

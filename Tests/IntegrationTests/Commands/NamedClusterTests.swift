@@ -8,7 +8,7 @@ extension RealClusters {
         func name() async throws {
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["user ops on >ops-word ~* &* +@all"] }) {
                 group in
-                let home = group.folder
+                let home = group.directory
                 try FileManager.default.createDirectory(
                     atPath: home.file("rcdoctor"),
                     withIntermediateDirectories: true
@@ -18,7 +18,7 @@ extension RealClusters {
                     "clusters: [{ name: shop, nodes: \(group.names), user: ops, password-file: secret }]",
                     to: "rcdoctor/clusters.yaml"
                 )
-                func run(_ arguments: [String]) async throws -> ProgramRun {
+                func run(_ arguments: [String]) async throws -> ProcessRun {
                     let environment = ["XDG_CONFIG_HOME": home.path, "REDISCLI_AUTH": "another"]
                     return try await home.doctor(arguments, environment: environment)
                 }

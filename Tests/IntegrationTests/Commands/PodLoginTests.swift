@@ -13,7 +13,7 @@ import Testing
         try await TestServer.withTLS(authenticatesClients: true, settings: ["requirepass \(Self.password)"]) {
             server,
             files in
-            var kubectl = try KubectlStandIn(in: files.folder)
+            var kubectl = try KubectlStandIn(in: files.directory)
             try kubectl.replay("healthy-kubernetes-tls", pod: "tls", port: server.port)
             let denied = try await kubectl.doctor(["scan"])
             #expect(denied.exit == 69 && denied.errors.contains("the Secret certs"), "\(denied.text)")
@@ -22,12 +22,12 @@ import Testing
             #expect(try await kubectl.scan(options).cluster.reachable == 1)
 
             var entries = ["ca.crt": "ca.crt", "tls.crt": "server.crt", "tls.key": "server.key"].compactMapValues(
-                files.folder.read
+                files.directory.read
             )
             try kubectl.store("certs", entries: entries)
             #expect(try await kubectl.scan().cluster.reachable == 1)
 
-            entries["ca.crt"] = files.folder.read("other.crt")
+            entries["ca.crt"] = files.directory.read("other.crt")
             try kubectl.store("certs", entries: entries)
             let untrusted = try await kubectl.doctor(["scan"])
             #expect(untrusted.exit != 0 && untrusted.text.contains("does not trust"), "\(untrusted.text)")
@@ -38,7 +38,7 @@ import Testing
     func aclFile() async throws {
         try await TestServer.with { server in
             try server.execute("ACL", "SETUSER", "default", ">" + Self.password)
-            var kubectl = try KubectlStandIn(in: server.folder)
+            var kubectl = try KubectlStandIn(in: server.directory)
             try kubectl.replay("healthy-kubernetes-acl-file", pod: "acl", port: server.port)
             let denied = try await kubectl.doctor(["scan"])
             #expect(denied.exit == 77 && denied.errors.contains("the Secret users"), "\(denied.text)")
@@ -55,7 +55,7 @@ import Testing
     func sets() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
             try await TestServer.with(settings: ["requirepass \(Self.password)"]) { other in
-                var kubectl = try KubectlStandIn(in: group.folder)
+                var kubectl = try KubectlStandIn(in: group.directory)
                 try kubectl.list([
                     ("leader", "one", [group.ports[0]]), ("follower", "two", [group.ports[1]]),
                     ("queue", "three", [other.port]),
@@ -79,7 +79,7 @@ import Testing
     @Test("a changed Secret is the cause, and the repair goes to its new value", .tags(.quick))
     func changedSecret() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
-            var kubectl = try KubectlStandIn(in: group.folder)
+            var kubectl = try KubectlStandIn(in: group.directory)
             try kubectl.list([("redis", "auth", group.ports)])
             try kubectl.store("auth", entries: ["password": Self.password])
             for name in ["masterauth", "requirepass"] { try group[1].execute("CONFIG", "SET", name, Self.password) }
@@ -99,18 +99,18 @@ import Testing
     @Test("Sentinels get the new password of their master, and a pod's own password may be given by its name")
     func sentinels() async throws {
         try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
-            var kubectl = try KubectlStandIn(in: group.folder)
+            var kubectl = try KubectlStandIn(in: group.directory)
             try kubectl.list([("redis", "auth", group.ports), ("sentinel", "auth", group.sentinels.map(\.port))])
             try kubectl.store("auth", entries: ["password": Self.password])
             for name in ["masterauth", "requirepass"] { try group[1].execute("CONFIG", "SET", name, Self.password) }
-            try group.folder.write(TestCluster.daemonPassword, to: "old")
-            let old = "redis-0:\(group.ports[0])=\(group.folder.file("old"))"
+            try group.directory.write(TestCluster.daemonPassword, to: "old")
+            let old = "redis-0:\(group.ports[0])=\(group.directory.file("old"))"
             let run = try await kubectl.doctor([
                 "fix", "--only", "auth/secret-changed", "--apply", "--yes", "--node-password", old,
             ])
             #expect(run.exit == 0 && !run.errors.contains("can't authenticate"), "\(run.text)")
             for sentinel in group.sentinels {
-                #expect(sentinel.folder.read("redis.conf")?.contains("auth-pass main \(Self.password)") == true)
+                #expect(sentinel.directory.read("redis.conf")?.contains("auth-pass main \(Self.password)") == true)
             }
         }
     }

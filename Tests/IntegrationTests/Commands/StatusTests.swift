@@ -6,7 +6,7 @@ import Testing
 extension RealClusters {
     @Suite struct StatusTests {
         /// One value of each row of the node table, by address.
-        private func column(_ key: String, of run: ProgramRun) throws -> [String: String] {
+        private func column(_ key: String, of run: ProcessRun) throws -> [String: String] {
             let nodes = try #require(try JSON(parsing: Data(run.output.utf8))["nodes"]?.array, "\(run.text)")
             return nodes.reduce(into: [:]) { $0[$1["address"]?.string ?? ""] = $1[key]?.string }
         }

@@ -24,7 +24,7 @@ import Testing
             }
         }
         defer { client.cancel() }
-        let run = try await server.folder.doctor([
+        let run = try await server.directory.doctor([
             "why", complaint, server.name, "--for", "\(seconds)s", "--timeout", "30", "--no-host",
             "--include-user-data", "--format", "json",
         ])
@@ -87,7 +87,11 @@ import Testing
     func blockedWorker() async throws {
         try await TestServer.with { server in
             let command = "-p \(server.port) -r -1 BLMOVE other active LEFT RIGHT 0".components(separatedBy: " ")
-            let worker = try ProgramRun.start("redis-cli", arguments: command, environment: server.folder.environment)
+            let worker = try ProcessRun.start(
+                "redis-cli",
+                arguments: command,
+                environment: server.directory.environment
+            )
             defer { worker.process.signal(SIGKILL) }
             try await wait(for: "the worker") { try server.info("blocked_clients") == "1" }
             let found = try await why("stuck jobs", on: server, beside: ["RPUSH jobs a# b#", "RPUSH other #"])
@@ -95,9 +99,9 @@ import Testing
         }
     }
 
-    @Test("each group of a stream is judged by itself", arguments: ServerProgram.sample)
-    func groups(program: ServerProgram) async throws {
-        try await TestServer.with(program: program.path) { server in
+    @Test("each group of a stream is judged by itself", arguments: ServerExecutable.sample)
+    func groups(executable: ServerExecutable) async throws {
+        try await TestServer.with(executable: executable.path) { server in
             let ids = (1...10).map { "0-\($0)" }
             let names = ["healthy", "noack", "batches", "unread", "forgetful", "crashed"]
             func read(_ group: String, as consumer: String = "one") -> String {
@@ -110,7 +114,7 @@ import Testing
             setup += names.filter { $0 != "unread" }.map { read($0) } + ids.map { "XACK events healthy \($0)" }
             setup += ["XACK events batches 0-1", age("batches", seconds: 60), age("crashed", seconds: 400)]
             // Before 7.0, nothing shows that one group has never acknowledged.
-            setup.append(age("forgetful", seconds: program.name == ServerProgram.redis62.name ? 400 : 20))
+            setup.append(age("forgetful", seconds: executable.name == ServerExecutable.redis62.name ? 400 : 20))
             setup.append("XGROUP CREATE capped noack 0 MKSTREAM")
             try Self.send(setup, to: server)
             let work = [
@@ -165,7 +169,7 @@ import Testing
         try await TestServer.with { server in
             for (command, isMeasured) in [("SET", false), ("LPUSH", true)] {
                 try server.ask(command, command, "a")
-                _ = try await server.folder.doctor(["why", "missing messages", server.name, "--no-host"])
+                _ = try await server.directory.doctor(["why", "missing messages", server.name, "--no-host"])
                 #expect(try server.ask("INFO", "commandstats").string?.contains("cmdstat_scan") == isMeasured)
             }
         }

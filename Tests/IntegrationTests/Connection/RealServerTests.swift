@@ -151,14 +151,14 @@ import Testing
     @Test("a Unix socket works like a port")
     func unixSocket() async throws {
         try await TestServer.with(settings: ["unixsocket s"]) { server in
-            let address = ServerAddress.unixSocket(server.folder.file("s"))
+            let address = ServerAddress.unixSocket(server.directory.file("s"))
             let connection = try await ServerConnection.connect(to: address, deadline: .after(.seconds(5)))
             #expect(
                 try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5))).first?.string == "PONG"
             )
             await connection.close()
             server.kill()
-            server.folder.remove()
+            server.directory.remove()
             let error = try await connectionError {
                 _ = try await ServerConnection.connect(to: address, deadline: .after(.seconds(1)))
             }

@@ -20,7 +20,7 @@ import Testing
             let strict = TLSOptions(authorityFile: certificates.authority, hostCheck: .always)
             let accepted = [
                 TLSOptions(authorityFile: certificates.authority), strict, TLSOptions(skipsVerification: true),
-                TLSOptions(authorityFolder: certificates.authorityFolder),
+                TLSOptions(authorityDirectory: certificates.authorityDirectory),
             ]
             for options in accepted {
                 let reply = try await ping(endpoint, options: options)

@@ -39,7 +39,7 @@ extension RealClusters {
                 try cluster.writeKeys(count: 20_000)
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let ids = (from: try cluster.id(of: source), to: try cluster.id(of: target))
-                let reshard = try ProgramRun.start(
+                let reshard = try ProcessRun.start(
                     "redis-cli",
                     arguments: [
                         "--cluster", "reshard", source.name, "--cluster-from", ids.from, "--cluster-to", ids.to,

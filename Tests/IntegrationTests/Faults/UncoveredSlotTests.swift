@@ -64,10 +64,10 @@ extension RealClusters {
             let owners = try cluster.members.sorted { left, _ in
                 try cluster.view(of: left).myself?.slots.contains(slots[0]) == true
             }
-            let gone = { try cluster.members.allSatisfy { try isUncovered(slots, member: $0, in: cluster) } }
+            let lost = { try cluster.members.allSatisfy { try isUncovered(slots, member: $0, in: cluster) } }
             var quiet = 0
             try await wait(for: "slots \(slots) to be nobody's") {
-                if try gone() {
+                if try lost() {
                     quiet += 1
                 } else {
                     quiet = 0

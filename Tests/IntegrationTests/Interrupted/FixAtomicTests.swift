@@ -13,8 +13,8 @@ extension RealClusters {
             .requires(.server(.valkey91))
         )
         func atomic() async throws {
-            let server = ServerProgram.valkey91
-            try await TestCluster.with(nodes: 3, program: server.path) { cluster in
+            let server = ServerExecutable.valkey91
+            try await TestCluster.with(nodes: 3, executable: server.path) { cluster in
                 let keys = try cluster.writeKeys(count: 4_000)
                 try await cluster.unbalance()
                 let (first, second) = (cluster.members[0], cluster.members[1])
@@ -61,8 +61,8 @@ extension RealClusters {
 
         @Test("Ctrl-C calls a migration off: no slot and no key has moved", .requires(.server(.valkey91)))
         func interrupted() async throws {
-            let server = ServerProgram.valkey91
-            try await TestCluster.with(nodes: 3, program: server.path, settings: ["enable-debug-command yes"]) {
+            let server = ServerExecutable.valkey91
+            try await TestCluster.with(nodes: 3, executable: server.path, settings: ["enable-debug-command yes"]) {
                 cluster in
                 let keys = try cluster.writeKeys(count: 1_000)
                 try await cluster.unbalance()

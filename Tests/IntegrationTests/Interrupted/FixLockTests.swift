@@ -53,8 +53,8 @@ extension RealClusters {
                 try cluster.members[0].execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let call = ["fix", cluster.names[0], "--only", rule, "--apply", "--yes"]
                 // Different state folders stand for different machines: the file lock does not help.
-                let folders = ["one", "two"].map { cluster.folder.file($0) }
-                let doctors = try folders.map { try cluster.startDoctor(call, environment: ["XDG_STATE_HOME": $0]) }
+                let directories = ["one", "two"].map { cluster.directory.file($0) }
+                let doctors = try directories.map { try cluster.startDoctor(call, environment: ["XDG_STATE_HOME": $0]) }
                 var exits: [Int] = []
                 for doctor in doctors { exits.append(try await doctor.end().exit) }
                 #expect(exits.contains(0) || exits == [3, 3], "\(exits)")

@@ -55,11 +55,12 @@ extension RealClusters {
                     message: "{node} is to be replaced"
                     fix: [{ title: follow, risk: destructive, on: node, run: [REPLICAOF, 127.0.0.1, "\(group.ports[1])"] }]
                     """
-                for name in ["rules", "rules/local"] { mkdir(group.folder.file(name), 0o700) }
-                try group.folder.write(rule, to: "rules/local/replace.yaml")
+                for name in ["rules", "rules/local"] { mkdir(group.directory.file(name), 0o700) }
+                try group.directory.write(rule, to: "rules/local/replace.yaml")
                 let doctor = try group.startDoctor(
                     [
-                        "fix", "--rules", group.folder.file("rules"), "--only", "local/replace", "--apply", "--allow",
+                        "fix", "--rules", group.directory.file("rules"), "--only", "local/replace", "--apply",
+                        "--allow",
                         "destructive", "--confirm", master.name,
                     ] + group.names
                 )

@@ -95,7 +95,7 @@ extension RealClusters {
         }
 
         /// A repair of the tutorial's fault that waits for its first link.
-        private func withSlowRepair(_ body: (TestCluster, ProgramRun.Running) async throws -> Void) async throws {
+        private func withSlowRepair(_ body: (TestCluster, ProcessRun.Running) async throws -> Void) async throws {
             let settings = ["repl-diskless-sync-delay 6", "enable-debug-command yes"]
             try await TestCluster.with(settings: settings) { cluster in
                 try await cluster.lockMasters(password: password)

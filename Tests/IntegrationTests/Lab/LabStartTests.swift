@@ -7,7 +7,7 @@ import Testing
 
 @Suite(.scheduled) struct LabStartTests {
     private func withLab(body: (Lab) async throws -> Void) async throws {
-        try await TestCluster.withLab { try await body(Lab.open(LabFolder($0.labFolder.path))) }
+        try await TestCluster.withLab { try await body(Lab.open(LabDirectory($0.labDirectory.path))) }
     }
 
     @Test func faultNamesAreUnique() throws {
@@ -28,7 +28,7 @@ import Testing
                 }.joined()
                 #expect(!steps.isEmpty)
                 for password in [LabPassword.usual, LabPassword.other] { #expect(!steps.contains(password.reveal())) }
-                let lab = try Lab.open(LabFolder(cluster.labFolder.path))
+                let lab = try Lab.open(LabDirectory(cluster.labDirectory.path))
                 #expect(try await LabKeys(LabCluster.read(lab)).write(50).good == 50)
                 #expect(try await LabKeys(LabCluster.read(lab)).verify(50).good == 50)
             }
@@ -42,16 +42,16 @@ import Testing
             #expect(pids.count == 6)
             #expect(await lab.status().isHealthy)
 
-            let again = try await Lab.start(in: lab.folder)
+            let again = try await Lab.start(in: lab.directory)
             #expect(again.started.isEmpty && again.resumed.isEmpty)
             await #expect(throws: LabError.self) {
-                try await Lab.start(in: lab.folder, ports: LabPorts("21231-21236"))
+                try await Lab.start(in: lab.directory, ports: LabPorts("21231-21236"))
             }
 
             for pid in pids { try checkLimits(pid) }
 
             try await lab.down()
-            #expect(!lab.folder.exists)
+            #expect(!lab.directory.exists)
             #expect(lab.ports.all.allSatisfy { lab.process($0) == nil && PortCheck.isFree($0) })
         }
     }
@@ -67,7 +67,7 @@ import Testing
             #expect(status[1].condition == .stopped)
             #expect(status[4].condition == .frozen)
 
-            let start = try await Lab.start(in: lab.folder)
+            let start = try await Lab.start(in: lab.directory)
             #expect(start.started == [dead])
             #expect(start.resumed == [frozen])
             #expect(try await lab.waitUntilHealthy())
@@ -85,16 +85,16 @@ import Testing
     }
 
     @Test func saysWhyAServerDidNotStart() async throws {
-        let parent = try TemporaryFolder("lab")
+        let parent = try TemporaryDirectory("lab")
         defer { parent.remove() }
-        let folder = LabFolder(parent.file("lab"))
+        let directory = LabDirectory(parent.file("lab"))
         let ports = try Ports.claim(6).map(String.init).joined(separator: ",")
         await #expect {
-            try await Lab.start(in: folder, ports: LabPorts(ports), server: "/bin/false")
+            try await Lab.start(in: directory, ports: LabPorts(ports), server: "/bin/false")
         } throws: { "\($0)".contains("did not start") }
         // What is left is a lab, so that it can be ended.
-        try await Lab.open(folder).down()
-        #expect(!folder.exists)
+        try await Lab.open(directory).down()
+        #expect(!directory.exists)
     }
 
     /// No file beyond 64 MB, no death by SIGXFSZ (signal 25), low priority.

@@ -14,7 +14,7 @@ final class AllTypesWriter: Sendable {
 
     init(_ group: TestCluster) { self.group = group }
 
-    func writing(during body: () async throws -> ProgramRun) async throws -> ProgramRun {
+    func writing(during body: () async throws -> ProcessRun) async throws -> ProcessRun {
         let ended = AsyncStream<Void>.makeStream()
         Thread.detachNewThread { [self] in
             var servers = Self.tags.map { _ in 0 }
@@ -30,7 +30,7 @@ final class AllTypesWriter: Sendable {
             }
             ended.continuation.finish()
         }
-        let result: Result<ProgramRun, any Error>
+        let result: Result<ProcessRun, any Error>
         do { result = .success(try await body()) } catch { result = .failure(error) }
         isRunning.store(false, ordering: .relaxed)
         for await _ in ended.stream {}

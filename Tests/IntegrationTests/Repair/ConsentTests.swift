@@ -10,22 +10,22 @@ extension RealClusters {
     @Suite struct ConsentTests {
         /// Runs `fix` at a terminal, and types the word that it asks for once `meanwhile` has run.
         private func answer(_ options: String, in group: TestCluster, meanwhile: () async throws -> Void) async throws
-            -> ProgramRun
+            -> ProcessRun
         {
             let command = "rcdoctor fix \(group.names.joined(separator: " ")) --no-host \(options)"
-            let (shown, word) = (group.folder.file("shown"), group.folder.file("word"))
+            let (shown, word) = (group.directory.file("shown"), group.directory.file("word"))
             async let run = group.shell(
                 "timeout 90 sh -c 'until [ -s \(word) ]; do sleep 0.1; done; cat \(word)' | script -qfec '\(command)' \(shown)"
             )
-            func asked() -> Substring? { group.folder.read("shown")?.firstMatch(of: /Type (\S+) to continue/)?.1 }
+            func asked() -> Substring? { group.directory.read("shown")?.firstMatch(of: /Type (\S+) to continue/)?.1 }
             try await wait(for: "the question") { asked() != nil }
             try await meanwhile()
-            try group.folder.write("\(asked() ?? "")\n", to: "word")
+            try group.directory.write("\(asked() ?? "")\n", to: "word")
             return try await run
         }
 
         @Test("nothing runs if a gone node has returned", arguments: [false, true])
-        func goneReturns(isCluster: Bool) async throws {
+        func lostNodeReturns(isCluster: Bool) async throws {
             try await TestCluster.withDaemons(
                 nodes: 3,
                 topology: isCluster ? .cluster : .replication(),

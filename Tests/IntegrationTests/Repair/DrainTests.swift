@@ -33,8 +33,8 @@ extension RealClusters {
             .requires(.server(.redis72), .server(.redis88))
         )
         func unsuitableReplicas() async throws {
-            let programs = [ServerProgram.redis72, .redis88, .redis72].map(\.path)
-            try await TestCluster.withDaemons(nodes: 5, programs: programs) { group in
+            let executables = [ServerExecutable.redis72, .redis88, .redis72].map(\.path)
+            try await TestCluster.withDaemons(nodes: 5, executables: executables) { group in
                 try group[2].askAll([["CONFIG", "SET", "replica-read-only", "no"], ["SET", "own", "1"]])
                 for node in group.members.prefix(3) { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
                 let refused = try await group.apply("--drain", group[0].name)
@@ -48,9 +48,9 @@ extension RealClusters {
         @Test("a drain keeps pending edits, and the restart waits until the file has the new role and the old address")
         func pendingEdits() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
-                func check(appending line: String) async throws -> ProgramRun {
-                    let config = try #require(group[0].folder.read("redis.conf"))
-                    try group[0].folder.write(config + "\n\(line)\n", to: "redis.conf")
+                func check(appending line: String) async throws -> ProcessRun {
+                    let config = try #require(group[0].directory.read("redis.conf"))
+                    try group[0].directory.write(config + "\n\(line)\n", to: "redis.conf")
                     return try await group.doctor("ok-to-stop", group[0].name, group[0].name)
                 }
                 #expect(try await check(appending: "maxmemory 1gb").exit == 1)
@@ -106,8 +106,8 @@ extension RealClusters {
                 for node in group.members { try node.execute("ACL", "SETUSER", "default", "-replicaof") }
                 try await expectRefusal(of: group[0].name, because: "NOPERM")
                 for node in group.members { try node.execute("ACL", "SETUSER", "default", "+@all") }
-                let config = try #require(group[2].folder.read("redis.conf"))
-                try group[2].folder.write(config + "\nmaxmemory 1gb\n", to: "redis.conf")
+                let config = try #require(group[2].directory.read("redis.conf"))
+                try group[2].directory.write(config + "\nmaxmemory 1gb\n", to: "redis.conf")
                 try await expectRefusal(of: group[0].name, because: "pending edits")
                 group[2].kill()
                 let run = try await group.apply("--drain", group[0].name, "--wait", "1m")

@@ -47,7 +47,7 @@ extension RealClusters {
         }
 
         /// Runs `fix --apply` at a terminal of its own and types into it.
-        private func type(_ text: String, in cluster: TestCluster, options: String = "") async throws -> ProgramRun {
+        private func type(_ text: String, in cluster: TestCluster, options: String = "") async throws -> ProcessRun {
             let call =
                 "\(try BuiltBinary.path()) fix \(cluster.names[0]) --only config/node-timeout-drift --apply \(options)"
             // script gives the program a terminal, and writes down what it shows there.
@@ -56,7 +56,7 @@ extension RealClusters {
                 (until grep -Eq 'Type|Nothing' "$shown"; do sleep 0.1; done; printf '\(text)'; sleep 1) |
                     script -qfec '\(call)' "$shown"
                 """
-            return try await ProgramRun.start("sh", arguments: ["-c", line], environment: cluster.environment).end()
+            return try await ProcessRun.start("sh", arguments: ["-c", line], environment: cluster.environment).end()
         }
     }
 }

@@ -37,8 +37,8 @@ extension RealClusters {
             return (source, target)
         }
 
-        private func expectMerged(_ commands: [[String]], program: String = TestServer.executable) async throws {
-            try await TestCluster.with(nodes: 3, program: program, settings: settings) { cluster in
+        private func expectMerged(_ commands: [[String]], executable: String = TestServer.executable) async throws {
+            try await TestCluster.with(nodes: 3, executable: executable, settings: settings) { cluster in
                 let (source, target) = try duplicate(commands, in: cluster)
                 // Moving large keys blocks the source, which the final scan may report as an error.
                 let fix = try await cluster.apply("--fail-on", "critical")
@@ -54,10 +54,10 @@ extension RealClusters {
         @Test(
             "equal copies of more than 16 MiB are merged",
             .requires(.server(.redis62), .server(.redis88), .server(.valkey91)),
-            arguments: ServerProgram.sample
+            arguments: ServerExecutable.sample
         )
-        func large(server: ServerProgram) async throws {
-            try await expectMerged(keysOfEachType(elements: 1_100, size: 16 << 10), program: server.path)
+        func large(server: ServerExecutable) async throws {
+            try await expectMerged(keysOfEachType(elements: 1_100, size: 16 << 10), executable: server.path)
         }
 
         @Test("copies that differ in one element or can't be compared stay, and the printed command keeps both")

@@ -9,36 +9,36 @@ extension RealClusters {
     @Suite struct FixFileSafetyTests {
         @Test("a link beside a config file is not written to", .tags(.quick))
         func link() async throws {
-            try await FileClusterFolder.with { cluster in
+            try await FileClusterDirectory.with { cluster in
                 try cluster.append(9001, line: "appendonyl yes")
-                try cluster.folder.write("harmless\n", to: "other")
-                symlink(cluster.folder.file("other"), cluster.file(9001) + ".rcdoctor-new")
-                let fix = try await cluster.folder.doctor(["fix", cluster.file(9001), "--apply", "--yes"])
+                try cluster.directory.write("harmless\n", to: "other")
+                symlink(cluster.directory.file("other"), cluster.file(9001) + ".rcdoctor-new")
+                let fix = try await cluster.directory.doctor(["fix", cluster.file(9001), "--apply", "--yes"])
                 #expect(
-                    cluster.folder.read("redis-cluster/9001/redis.conf")?.contains("appendonyl") == false,
+                    cluster.directory.read("redis-cluster/9001/redis.conf")?.contains("appendonyl") == false,
                     "\(fix.text)"
                 )
-                #expect(cluster.folder.read("other") == "harmless\n")
+                #expect(cluster.directory.read("other") == "harmless\n")
             }
         }
 
         @Test("root keeps the owner of a file, and a member of its group changes nothing", .requires(.root))
         func owner() async throws {
-            try await FileClusterFolder.with { cluster in
+            try await FileClusterDirectory.with { cluster in
                 try cluster.append(9001, line: "appendonyl yes")
-                let (file, program) = (cluster.file(9001), cluster.folder.file("rcdoctor"))
-                try FileManager.default.copyItem(atPath: BuiltBinary.path(), toPath: program)
-                for directory in [cluster.folder.path, cluster.path + "/9001"] { chmod(directory, 0o777) }
+                let (file, executable) = (cluster.file(9001), cluster.directory.file("rcdoctor"))
+                try FileManager.default.copyItem(atPath: BuiltBinary.path(), toPath: executable)
+                for directory in [cluster.directory.path, cluster.path + "/9001"] { chmod(directory, 0o777) }
                 try #require(chown(file, 999, 999) == 0 && chmod(file, 0o660) == 0)
                 for (user, isEdited) in [(1234, false), (0, true)] {
-                    let fix = try await ProgramRun.start(
+                    let fix = try await ProcessRun.start(
                         "setpriv",
                         arguments: [
-                            "--reuid=\(user)", "--regid=\(user)", "--groups=999", program, "fix", file, "--apply",
+                            "--reuid=\(user)", "--regid=\(user)", "--groups=999", executable, "fix", file, "--apply",
                             "--yes",
                         ],
-                        environment: cluster.folder.environment.merging([
-                            "XDG_STATE_HOME": cluster.folder.file("\(user)")
+                        environment: cluster.directory.environment.merging([
+                            "XDG_STATE_HOME": cluster.directory.file("\(user)")
                         ]) { $1 }
                     ).end()
                     #expect(fix.errors.contains("(999:999) can't be preserved") != isEdited, "\(fix.text)")
@@ -52,15 +52,15 @@ extension RealClusters {
 
         @Test("the command offered for files keeps --only and quotes the path; the plan is also JSON", .tags(.quick))
         func offeredCommand() async throws {
-            try await FileClusterFolder.with { cluster in
+            try await FileClusterDirectory.with { cluster in
                 try cluster.append(9001, line: "appendonyl yes")
                 try cluster.append(9002, line: "requirepass s3cr3t")
-                let (path, rule) = (cluster.folder.file("my cluster"), "config/masterauth-missing-in-file")
+                let (path, rule) = (cluster.directory.file("my cluster"), "config/masterauth-missing-in-file")
                 try FileManager.default.moveItem(atPath: cluster.path, toPath: path)
-                let plan = try await cluster.folder.doctor(["fix", path, "--only", rule])
+                let plan = try await cluster.directory.doctor(["fix", path, "--only", rule])
                 #expect(plan.output.contains("rcdoctor fix '\(path)' --only \(rule) --apply\n"), "\(plan.text)")
-                #expect(try await cluster.folder.doctor(["fix", "--only", rule]).output == plan.output)
-                let json = try await cluster.folder.doctor(["fix", path, "--only", rule, "--format", "json"])
+                #expect(try await cluster.directory.doctor(["fix", "--only", rule]).output == plan.output)
+                let json = try await cluster.directory.doctor(["fix", path, "--only", rule, "--format", "json"])
                 let object = try JSONSerialization.jsonObject(with: Data(json.output.utf8)) as? [String: Any]
                 let steps = (object?["plan"] as? [String: Any])?["steps"] as? [[String: Any]]
                 #expect(steps?.map { $0["rule"] as? String } == [rule])
@@ -78,9 +78,9 @@ extension RealClusters {
         }
 
         private func edit(_ server: TestServer, replacing old: String, with new: String) throws -> String {
-            let text = try #require(server.folder.read("redis.conf"))
+            let text = try #require(server.directory.read("redis.conf"))
             try #require(text.contains(old), "\(text)")
-            try server.folder.write(text.replacing(old, with: new), to: "redis.conf")
+            try server.directory.write(text.replacing(old, with: new), to: "redis.conf")
             return text.replacing(old, with: new)
         }
 
@@ -94,11 +94,11 @@ extension RealClusters {
                 let edited = try edit(server, replacing: "hz 20", with: replacement)
                 let undo = try await group.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 3, "\(undo.text)")
-                #expect(server.folder.read("redis.conf") == edited)
+                #expect(server.directory.read("redis.conf") == edited)
                 #expect(try group.settings("slowlog-log-slower-than") == ["-1"])
                 let corrected = try edit(server, replacing: "slower-than 10000", with: "slower-than -1")
                 #expect(try await group.doctor("fix", "--undo", "--yes").exit == 0)
-                #expect(server.folder.read("redis.conf") == corrected)
+                #expect(server.directory.read("redis.conf") == corrected)
             }
         }
 
@@ -109,7 +109,7 @@ extension RealClusters {
                 let edited = try edit(server, replacing: "slower-than 10000", with: "slower-than 500")
                 for _ in 1...2 { #expect(try await group.doctor("fix", "--undo", "--yes").exit == 0) }
                 #expect(try group.settings("slowlog-log-slower-than") == ["-1"])
-                #expect(server.folder.read("redis.conf") == edited)
+                #expect(server.directory.read("redis.conf") == edited)
             }
         }
 
@@ -129,12 +129,12 @@ extension RealClusters {
                 ] {
                     let resumed = try await group.doctor(["fix", "--resume", "--yes"] + options)
                     #expect(resumed.output.contains(reason), "\(resumed.text)")
-                    #expect(server.folder.read("redis.conf") == edited)
+                    #expect(server.directory.read("redis.conf") == edited)
                 }
                 let corrected = try edit(server, replacing: "slower-than -1", with: "slower-than 10000")
                 let finished = try await group.doctor("fix", "--resume", "--yes")
                 #expect(finished.output.contains("CONFIG REWRITE   no longer needed"), "\(finished.text)")
-                #expect(server.folder.read("redis.conf") == corrected)
+                #expect(server.directory.read("redis.conf") == corrected)
             }
         }
 
@@ -148,7 +148,7 @@ extension RealClusters {
                 ]
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(fix.output.contains("--only auth/password-not-persisted"), "\(fix.text)")
-                #expect([0, 1].map { group[$0].folder.read("redis.conf") } == edited, "\(fix.text)")
+                #expect([0, 1].map { group[$0].directory.read("redis.conf") } == edited, "\(fix.text)")
             }
         }
 
@@ -157,7 +157,7 @@ extension RealClusters {
             arguments: ["user app on >a ~* +@read\nuser new on >b +ping\n", "user app on >a ~* +@read +set\n", ""]
         )
         func aclFile(users: String) async throws {
-            let files = try TemporaryFolder("acl")
+            let files = try TemporaryDirectory("acl")
             defer { files.remove() }
             let password = TestCluster.daemonPassword
             let common = "user default on >\(password) ~* &* +@all\nuser repl on >\(password) +ping\n"

@@ -17,7 +17,7 @@ extension RealClusters {
                 try await cluster.unbalance()
                 try cluster.cutOffMove(of: 12_000)
                 let port = cluster.members[2].port
-                let benchmark = try ProgramRun.start(
+                let benchmark = try ProcessRun.start(
                     "redis-benchmark",
                     arguments: [
                         "--cluster", "-h", "127.0.0.1", "-p", "\(port)", "-t", "set,get", "-r", "5000", "-n", "1000000",
@@ -28,7 +28,7 @@ extension RealClusters {
                 // Each line is acknowledged by a line of its own, in order, whichever node it was sent to.
                 let script =
                     "i=0; while [ $i -lt 100000 ]; do echo SET live:$i v$i; i=$((i+1)); done | redis-cli -c -p \(port)"
-                let writer = try ProgramRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
+                let writer = try ProcessRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
                 try await Task.sleep(for: .milliseconds(500))
                 // The open slot first; slots that stand open keep shares from being made equal.
                 for only in [[], ["--only", "slots/slots-unbalanced"]] {

@@ -10,7 +10,7 @@ extension RealClusters {
             let password = "s3cr3t-plan"
             let settings = ["requirepass \(password)", "masterauth \(password)"]
             try await TestCluster.with(nodes: 3, settings: settings, password: password) { cluster in
-                let file = cluster.folder.file("plan.json")
+                let file = cluster.directory.file("plan.json")
                 let odd = cluster.members[1]
                 try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000", password: password)
                 let out = try await cluster.doctor(
@@ -44,16 +44,16 @@ extension RealClusters {
 
         @Test("what is not a plan, and modes that exclude each other, are refused")
         func refused() async throws {
-            let folder = try TemporaryFolder("plan")
-            defer { folder.remove() }
-            try folder.write("{}", to: "plan.json")
+            let directory = try TemporaryDirectory("plan")
+            defer { directory.remove() }
+            try directory.write("{}", to: "plan.json")
             let calls: [([String], Int)] = [
-                (["fix", "--plan", folder.file("plan.json")], 66), (["fix", "--plan", folder.file("none")], 66),
+                (["fix", "--plan", directory.file("plan.json")], 66), (["fix", "--plan", directory.file("none")], 66),
                 (["fix", "--apply", "--undo"], 64), (["fix", "--resume", "--undo"], 64),
                 (["fix", "h:1", "--plan-out", "x", "--apply"], 64), (["fix", "h:1", "--plan", "x"], 64),
             ]
             for (argv, exit) in calls {
-                let run = try await folder.doctor(argv)
+                let run = try await directory.doctor(argv)
                 #expect(run.exit == exit, "\(argv): \(run.text)")
             }
         }

@@ -12,8 +12,8 @@ extension RealClusters {
             .requires(.server(.redis62))
         )
         func viewDisagreement() async throws {
-            let server = ServerProgram.redis62
-            try await TestCluster.with(nodes: 3, program: server.path) { cluster in
+            let server = ServerExecutable.redis62
+            try await TestCluster.with(nodes: 3, executable: server.path) { cluster in
                 let keys = try cluster.writeKeys(count: 300)
                 let masters = try cluster.masters()
                 // Of two claimants the one with the higher epoch is believed, so the wrong one must have that.
@@ -94,7 +94,7 @@ extension RealClusters {
             in cluster: TestCluster,
             observer: TestServer,
             storm: Task<Void, Never>
-        ) async throws -> ProgramRun {
+        ) async throws -> ProcessRun {
             let doctor = try cluster.startDoctor([
                 "fix", cluster.names[0], "--apply", "--yes", "--only", "topology/fail-flag-stuck",
             ])

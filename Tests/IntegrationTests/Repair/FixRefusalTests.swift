@@ -18,7 +18,7 @@ extension RealClusters {
                 let slots = try #require(try cluster.view(of: busy).myself?.slots)
                 let key = TestCluster.key(inSlot: try #require(slots.min()))
                 let script = "redis.call('SET', KEYS[1], 1) while true do end"
-                let client = try ProgramRun.start(
+                let client = try ProcessRun.start(
                     "redis-cli",
                     arguments: ["-p", "\(busy.port)", "EVAL", script, "1", key],
                     environment: cluster.environment
@@ -71,9 +71,9 @@ extension RealClusters {
                     try cluster.linkStatus(of: replica, password: password) == "down"
                 }
                 // The one that is asked first has another password before the repair than after it.
-                try cluster.folder.write("\(password)\n", to: "usual")
+                try cluster.directory.write("\(password)\n", to: "usual")
                 let others = cluster.names.filter { $0 != odd.name }
-                let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.folder.file("usual"))"] }
+                let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.directory.file("usual"))"] }
                 let argv = ["fix", odd.name, "--apply", "--yes"] + passwords
                 // What a master demands changes only on request.
                 let unasked = try await cluster.doctor(argv, password: "of-last-year")

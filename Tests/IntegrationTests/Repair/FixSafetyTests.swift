@@ -13,8 +13,9 @@ extension RealClusters {
             .requires(.server(.valkey91))
         )
         func databases() async throws {
-            let server = ServerProgram.valkey91
-            try await TestCluster.with(nodes: 3, program: server.path, settings: ["cluster-databases 4"]) { cluster in
+            let server = ServerExecutable.valkey91
+            try await TestCluster.with(nodes: 3, executable: server.path, settings: ["cluster-databases 4"]) {
+                cluster in
                 let slot = 11
                 let (source, target) = try cluster.ownerAndOther(of: slot)
                 let tag = TestCluster.key(inSlot: slot)
@@ -117,7 +118,7 @@ extension RealClusters {
                 }
                 #expect(reports.count == 1, "\(reports)")
                 #expect(plans.count == 1 && plans.first?.contains("STABLE") == true, "\(plans)")
-                let both = try await cluster.doctor("fix", cluster.folder.path, cluster.names[0])
+                let both = try await cluster.doctor("fix", cluster.directory.path, cluster.names[0])
                 #expect(both.exit == 64 && both.errors.contains("Run it once for"), "\(both.text)")
             }
         }

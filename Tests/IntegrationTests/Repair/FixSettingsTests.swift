@@ -12,12 +12,12 @@ extension RealClusters {
         func settings() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let odd = cluster.members[1]
-                let config = cluster.folder.file("settings.yaml")
+                let config = cluster.directory.file("settings.yaml")
                 try odd.execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let plain = try await cluster.doctor("fix", cluster.names[0])
                 #expect(plain.exit == 1 && plain.output.contains(rule), "\(plain.text)")
 
-                try cluster.folder.write("mute: [{ rule: \(rule), reason: on purpose }]\n", to: "settings.yaml")
+                try cluster.directory.write("mute: [{ rule: \(rule), reason: on purpose }]\n", to: "settings.yaml")
                 for argv in [["--config", config], ["--ignore", rule]] {
                     let run = try await cluster.doctor(["fix", cluster.names[0]] + argv)
                     #expect(!run.output.contains(rule), "\(argv): \(run.text)")
@@ -26,9 +26,9 @@ extension RealClusters {
                 }
 
                 try odd.execute("CONFIG", "SET", "timeout", "77")
-                let rules = cluster.folder.file("our-rules")
-                try folder(cluster, path: "our-rules/ours")
-                try cluster.folder.write(Self.text("CONFIG, SET, timeout, \"0\""), to: "our-rules/ours/idle.yaml")
+                let rules = cluster.directory.file("our-rules")
+                try directory(cluster, path: "our-rules/ours")
+                try cluster.directory.write(Self.text("CONFIG, SET, timeout, \"0\""), to: "our-rules/ours/idle.yaml")
                 let fix = try await cluster.doctor(
                     ["fix", cluster.names[0], "--apply", "--yes", "--rules", rules, "--only", "ours/idle"]
                 )
@@ -36,7 +36,7 @@ extension RealClusters {
                 #expect(try cluster.settings("timeout") == ["0", "0", "0"])
 
                 try odd.execute("CONFIG", "SET", "timeout", "77")
-                try cluster.folder.write(Self.text("FLUSHALL"), to: "our-rules/ours/idle.yaml")
+                try cluster.directory.write(Self.text("FLUSHALL"), to: "our-rules/ours/idle.yaml")
                 try odd.ask("SET", TestCluster.key(inSlot: 8_000), "kept")
                 let call = ["fix", cluster.names[0], "--apply", "--yes", "--rules", rules, "--only", "ours/idle"]
                 let hostile = try await cluster.doctor(call)
@@ -45,9 +45,9 @@ extension RealClusters {
             }
         }
 
-        private func folder(_ cluster: TestCluster, path: String) throws {
+        private func directory(_ cluster: TestCluster, path: String) throws {
             try FileManager.default.createDirectory(
-                atPath: cluster.folder.file(path),
+                atPath: cluster.directory.file(path),
                 withIntermediateDirectories: true
             )
         }

@@ -69,7 +69,7 @@ extension RealClusters {
                 let loops = try [
                     ["-p", "\(target.port)", "DEBUG", "SLEEP", "0.12"], ["-p", "\(source.port)", "-i", "0.05"] + meet,
                 ].map {
-                    try ProgramRun.start("redis-cli", arguments: ["-r", "-1"] + $0, environment: cluster.environment)
+                    try ProcessRun.start("redis-cli", arguments: ["-r", "-1"] + $0, environment: cluster.environment)
                 }
                 defer { for loop in loops { loop.process.signal(SIGKILL) } }
                 let fix = try await cluster.doctor(

@@ -185,11 +185,11 @@ extension RealClusters {
         @Test("a member that one node has forgotten is introduced to it again")
         func asymmetric() async throws {
             try await TestCluster.with { cluster in
-                let (forgetful, member) = (try cluster.masters()[0], try cluster.shards()[2].replicas[0])
-                try forgetful.execute("CLUSTER", "FORGET", try cluster.id(of: member))
+                let (missingPeers, member) = (try cluster.masters()[0], try cluster.shards()[2].replicas[0])
+                try missingPeers.execute("CLUSTER", "FORGET", try cluster.id(of: member))
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 0, "\(fix.text)")
-                #expect(try cluster.view(of: forgetful).nodes.count == 6)
+                #expect(try cluster.view(of: missingPeers).nodes.count == 6)
             }
         }
     }

@@ -41,7 +41,7 @@ extension RealClusters {
                 for member in cluster.members {
                     let rules = try member.ask("ACL", "LIST").array?.compactMap(\.string) ?? []
                     #expect(rules.contains { $0.hasPrefix("user repl on ") && $0.contains("+psync") }, "\(member.name)")
-                    let kept = cluster.folder.read("\(member.port)/redis.conf") ?? ""
+                    let kept = cluster.directory.read("\(member.port)/redis.conf") ?? ""
                     #expect(kept.contains("user repl"), "\(member.name)")
                 }
                 let hash =

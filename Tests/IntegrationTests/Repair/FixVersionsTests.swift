@@ -6,9 +6,9 @@ import Testing
 extension RealClusters {
     /// The moves of keys and slots on servers of other versions.
     @Suite struct FixVersionsTests {
-        @Test("a cut-off move is finished and undone on other versions", arguments: ServerProgram.sample)
-        func move(server: ServerProgram) async throws {
-            try await TestCluster.with(nodes: 3, program: server.path) { cluster in
+        @Test("a cut-off move is finished and undone on other versions", arguments: ServerExecutable.sample)
+        func move(server: ServerExecutable) async throws {
+            try await TestCluster.with(nodes: 3, executable: server.path) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])
                 let tag = TestCluster.key(inSlot: 100)
                 for number in 0..<50 { try source.execute("SET", "\(tag)\(number)", "v") }

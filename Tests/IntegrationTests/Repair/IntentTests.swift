@@ -46,8 +46,8 @@ extension RealClusters {
                 let file = String(try #require(fix.output.firstMatch(of: /--restore (\S+)/), "\(fix.text)").1)
                 let whole = try Data(contentsOf: URL(fileURLWithPath: file))
                 let lastKey = try #require(whole.ranges(of: Data("*5\r\n$7\r\nRESTORE".utf8)).last)
-                try whole[..<lastKey.lowerBound].write(to: URL(fileURLWithPath: group.folder.file("half.aof")))
-                let half = try await group.doctorOnAll("fix", "--restore", group.folder.file("half.aof"), "--yes")
+                try whole[..<lastKey.lowerBound].write(to: URL(fileURLWithPath: group.directory.file("half.aof")))
+                let half = try await group.doctorOnAll("fix", "--restore", group.directory.file("half.aof"), "--yes")
                 let unasked = try await group.doctorOnAll("fix", "--restore", file)
                 #expect(
                     try half.exit == 66 && unasked.exit == 3 && group[0].keyCount() == 2,
@@ -152,10 +152,10 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try await group[1].lockOut()
                 let file = "\(group.ports[1])/redis.conf"
-                try group.folder.write((group.folder.read(file) ?? "") + "maxmemory 100mb\n", to: file)
+                try group.directory.write((group.directory.read(file) ?? "") + "maxmemory 100mb\n", to: file)
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(
-                    group.folder.read(file)?.contains("maxmemory 100mb") == true
+                    group.directory.read(file)?.contains("maxmemory 100mb") == true
                         && fix.output.contains(/is\s+not\s+rewritten/),
                     "\(fix.text)"
                 )
@@ -171,8 +171,11 @@ extension RealClusters {
         func start(wasScanned: Bool) async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 let file = "\(group.ports[0])/redis.conf"
-                try group.folder.write(
-                    (group.folder.read(file) ?? "").replacing(/requirepass .*\n/, with: "user app on >other +ping\n"),
+                try group.directory.write(
+                    (group.directory.read(file) ?? "").replacing(
+                        /requirepass .*\n/,
+                        with: "user app on >other +ping\n"
+                    ),
                     to: file
                 )
                 if wasScanned { _ = try await group.doctorOnAll("scan") }
@@ -290,8 +293,8 @@ extension RealClusters {
                 topology: .cluster,
                 settings: { ["cluster-announce-port \(ports[$0 + 3])"] }
             ) { group in
-                let script = try ProjectFolder.url().appending(path: "Tests/Support/forward-ports").path
-                let tunnel = try ProgramRun.start(script, arguments: zip(ports, group.ports).map { "\($0):\($1)" })
+                let script = try ProjectDirectory.url().appending(path: "Tests/Support/forward-ports").path
+                let tunnel = try ProcessRun.start(script, arguments: zip(ports, group.ports).map { "\($0):\($1)" })
                 defer { tunnel.process.signal(SIGKILL) }
                 try await wait(for: "the tunnels") { tunnel.output.contains("ready") }
                 let targets = ports.prefix(3).map { "127.0.0.1:\($0)" }.joined(separator: " ")

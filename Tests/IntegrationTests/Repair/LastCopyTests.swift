@@ -7,10 +7,12 @@ import Testing
 extension RealClusters {
     /// Repairs that have to choose between copies of the data.
     @Suite struct LastCopyTests {
-        private let programs = [TestServer.executable]
+        private let executables = [TestServer.executable]
         private let tag = TestCluster.key(inSlot: 100)
 
-        private static func program(_ name: String) -> String? { ServerProgram.here.first { $0.name == name }?.path }
+        private static func executable(_ name: String) -> String? {
+            ServerExecutable.here.first { $0.name == name }?.path
+        }
 
         private func command(_ part: String, in text: String) throws -> String {
             String(try #require(text.split(separator: "\n").first { $0.contains(part) }, "\(text)"))
@@ -22,7 +24,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: cluster ? 6 : 2,
                 topology: cluster ? .cluster : .replication(),
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["cluster-node-timeout 20000"] }
             ) { group in
                 let replica = try #require(
@@ -46,7 +48,7 @@ extension RealClusters {
             .tags(.quick)
         )
         func diverged() async throws {
-            try await TestCluster.withDaemons(nodes: 2, programs: programs) { group in
+            try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in
                 try group[0].writeKeys(count: 190, prefix: "old", replicas: 1)
                 try await group[1].lockOut()
                 group[0].kill()
@@ -83,7 +85,7 @@ extension RealClusters {
         func sentinel(priority: Int) async throws {
             try await TestCluster.withDaemons(
                 nodes: 2,
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["replica-priority \(priority)"] }
             ) { group in
                 try group[0].writeKeys(count: 190, prefix: "key", replicas: 1)
@@ -111,7 +113,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: 6,
                 topology: .cluster,
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["cluster-replica-no-failover yes", "cluster-node-timeout 2000"] }
             ) {
                 group in
@@ -144,7 +146,7 @@ extension RealClusters {
         func newestCopy() async throws {
             try await TestCluster.withDaemons(
                 nodes: 2,
-                programs: programs,
+                executables: executables,
                 settings: { $0 == 1 ? ["appendonly yes", "appendfsync always"] : [] }
             ) {
                 group in
@@ -168,7 +170,7 @@ extension RealClusters {
 
         @Test("a server with appendonly yes and only an RDB file is started with its data")
         func loneSnapshot() async throws {
-            try await TestCluster.withDaemons(nodes: 1, programs: programs) { group in
+            try await TestCluster.withDaemons(nodes: 1, executables: executables) { group in
                 try group[0].writeKeys(count: 40, prefix: "key")
                 try group[0].ask("SAVE")
                 _ = try await group.doctorOnAll("scan")
@@ -183,7 +185,7 @@ extension RealClusters {
         func unloadedAOF() async throws {
             try await TestCluster.withDaemons(
                 nodes: 2,
-                programs: programs,
+                executables: executables,
                 settings: { $0 == 1 ? ["appendonly yes"] : [] }
             ) { group in
                 try group[0].ask("CONFIG", "SET", "appendonly", "yes")
@@ -215,7 +217,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: 3,
                 topology: .cluster,
-                programs: programs,
+                executables: executables,
                 settings: { ["maxmemory 6mb", "maxmemory-policy \($0 == 0 ? "noeviction" : "allkeys-lru")"] }
             ) { group in
                 try? group[0].writeKeys(count: 1_500, prefix: tag, size: 4_000)
@@ -237,7 +239,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: 3,
                 topology: .cluster,
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["cluster-require-full-coverage no"] }
             ) { group in
                 try group[0].writeKeys(count: 20, prefix: tag)
@@ -265,8 +267,8 @@ extension RealClusters {
             arguments: [false, true]
         )
         func hiddenKeys(isClosed: Bool) async throws {
-            let server = try #require(Self.program("redis-8.8.0"))
-            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: [server]) { group in
+            let server = try #require(Self.executable("redis-8.8.0"))
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, executables: [server]) { group in
                 try group[0].writeKeys(count: 20, prefix: tag)
                 let ids = try [0, 1].map { try group[$0].ask("CLUSTER", "MYID").string ?? "" }
                 try group[1].ask("CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
@@ -291,8 +293,10 @@ extension RealClusters {
             .requires(.server(.redis88), .server(.redis86))
         )
         func olderFormat() async throws {
-            let (new, old) = (try #require(Self.program("redis-8.8.0")), try #require(Self.program("redis-8.6.2")))
-            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: [new, old]) { group in
+            let (new, old) = (
+                try #require(Self.executable("redis-8.8.0")), try #require(Self.executable("redis-8.6.2"))
+            )
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, executables: [new, old]) { group in
                 try await giveMostSlotsToFirst(group)
                 try group[0].writeKeys(count: 20, prefix: TestCluster.key(inSlot: 10_400))
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--only", "slots/slots-unbalanced")
@@ -308,7 +312,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: 3,
                 topology: .cluster,
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["appendonly yes", "appendfsync always"] }
             ) { group in
                 for index in 0..<3 { try group[index].askAll((0..<300).map { ["SET", "key\($0)", "v"] }) }
@@ -328,7 +332,7 @@ extension RealClusters {
 
         @Test("an open slot is finished with the successor of a side that has failed over", arguments: [0, 1])
         func failedOver(side: Int) async throws {
-            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, programs: programs) { group in
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, executables: executables) { group in
                 try group[0].writeKeys(count: 20, prefix: tag, replicas: 1)
                 let ids = try [0, 1].map { try group[$0].ask("CLUSTER", "MYID").string ?? "" }
                 try group[1].ask("CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])
@@ -353,7 +357,7 @@ extension RealClusters {
 
         @Test("a masterauth that an included file overrides is corrected there, and outlasts a restart")
         func included() async throws {
-            try await TestCluster.withDaemons(nodes: 2, programs: programs) { group in
+            try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in
                 group[1].kill()
                 _ = try await group.shell(
                     "cd \(group[1].path); echo masterauth old >more.conf; echo include $PWD/more.conf >>redis.conf"
@@ -368,7 +372,7 @@ extension RealClusters {
 
         @Test("copies of keys that the owner has deleted since are not moved back")
         func staleCopies() async throws {
-            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: programs) { group in
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, executables: executables) { group in
                 try group[0].writeKeys(count: 20, prefix: tag)
                 try group[1].ask(
                     "CLUSTER",
@@ -390,7 +394,7 @@ extension RealClusters {
 
         @Test("an abandoned open slot is finished while clients create keys in it")
         func abandoned() async throws {
-            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, programs: programs) { group in
+            try await TestCluster.withDaemons(nodes: 3, topology: .cluster, executables: executables) { group in
                 try group[0].writeKeys(count: 20, prefix: tag)
                 let ids = try [0, 1].map { try group[$0].ask("CLUSTER", "MYID").string ?? "" }
                 try group[1].ask("CLUSTER", "SETSLOT", "100", "IMPORTING", ids[0])

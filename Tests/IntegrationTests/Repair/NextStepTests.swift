@@ -19,7 +19,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: 6,
                 topology: .cluster,
-                programs: [TestServer.executable],
+                executables: [TestServer.executable],
                 settings: { _ in lines }
             ) { cluster in
                 for (index, tag) in tags.enumerated() {
@@ -31,7 +31,7 @@ extension RealClusters {
         }
 
         /// Scans until the next step contains a text, since the nodes need time to notice a failure.
-        private func scan(_ arguments: String, in cluster: TestCluster, until text: String) async throws -> ProgramRun {
+        private func scan(_ arguments: String, in cluster: TestCluster, until text: String) async throws -> ProcessRun {
             let deadline = ContinuousClock.now + .seconds(60)
             while true {
                 let run = try await cluster.shell("rcdoctor scan \(arguments)")
@@ -42,17 +42,17 @@ extension RealClusters {
 
         /// Runs the recommended repairs for as long as they are complete commands, and returns the last run.
         @discardableResult
-        private func follow(_ first: ProgramRun, in cluster: TestCluster, password: String = "") async throws
-            -> ProgramRun
+        private func follow(_ first: ProcessRun, in cluster: TestCluster, password: String = "") async throws
+            -> ProcessRun
         {
-            try cluster.folder.write(password, to: "password")
+            try cluster.directory.write(password, to: "password")
             var run = first
             for _ in 1...4 {
                 guard let command = run.nextStep.firstMatch(of: /rcdoctor fix .*--apply.*/)?.0,
                     !command.contains("NEW_HOST")
                 else { return run }
                 run = try await cluster.shell(
-                    command.replacing("=FILE", with: "=" + cluster.folder.file("password")) + " --yes"
+                    command.replacing("=FILE", with: "=" + cluster.directory.file("password")) + " --yes"
                 )
                 try #require(run.exit != 3, "\(run.text)")
                 #expect(!run.output.contains("Nothing to repair"))
@@ -61,7 +61,7 @@ extension RealClusters {
             throw TestError("the repairs don't end: \(run.text)")
         }
 
-        private func expectAllKeys(in cluster: TestCluster, after run: ProgramRun) {
+        private func expectAllKeys(in cluster: TestCluster, after run: ProcessRun) {
             let reads = tags.flatMap { tag in (0..<20).map { ["GET", "\(tag)\($0)"] } }
             let replies = cluster.members.flatMap { (try? $0.askAll(reads)) ?? [] }
             #expect(replies.count { $0.error == nil && !$0.isNull } == reads.count, "\(run.text)")
@@ -258,7 +258,7 @@ extension RealClusters {
                     #expect(try server.info("master_link_status") != "down")
                 }
                 #expect(!fix.text.contains("n3w-secret"))
-                #expect(try await cluster.shell("grep -r n3w-secret \(cluster.stateFolder)").exit == 1)
+                #expect(try await cluster.shell("grep -r n3w-secret \(cluster.stateDirectory)").exit == 1)
             }
         }
 
@@ -302,7 +302,7 @@ extension RealClusters {
             ) { cluster in
                 for server in cluster.members.dropFirst() {
                     server.kill()
-                    try server.folder.write(try #require(cluster[0].folder.read("nodes.conf")), to: "nodes.conf")
+                    try server.directory.write(try #require(cluster[0].directory.read("nodes.conf")), to: "nodes.conf")
                     try await server.start()
                 }
                 let fix = try await follow(cluster.doctorOnAll("scan"), in: cluster)
@@ -378,7 +378,7 @@ extension RealClusters {
     }
 }
 
-extension ProgramRun {
+extension ProcessRun {
     /// The text after `Next step: `, on one line; empty if there is none.
     fileprivate var nextStep: String {
         let parts = output.components(separatedBy: "\nNext step: ").dropFirst()

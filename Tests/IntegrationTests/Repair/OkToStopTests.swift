@@ -80,8 +80,8 @@ extension RealClusters {
                 return replicas
             },
             State("unsaved masterauth", outcome: .risky, phrase: "auth/password-not-persisted") { _, _, replicas in
-                let text = try #require(replicas[0].folder.read("redis.conf"))
-                try replicas[0].folder.write(text.replacing("masterauth", with: "#"), to: "redis.conf")
+                let text = try #require(replicas[0].directory.read("redis.conf"))
+                try replicas[0].directory.write(text.replacing("masterauth", with: "#"), to: "redis.conf")
                 return [replicas[0]]
             },
         ]
@@ -167,7 +167,7 @@ extension RealClusters {
             .requires(.server(.redis72))
         )
         func unreadFile() async throws {
-            try await TestCluster.withDaemons(nodes: 2, programs: [ServerProgram.redis72.path]) { group in
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
                 let command = ["ok-to-stop", group[0].name, group[1].name, "--no-host"]
                 try group[1].execute("CONFIG", "SET", "masterauth", TestCluster.daemonPassword)
                 #expect(try await group.doctor(command).exit == 1)
@@ -180,7 +180,7 @@ extension RealClusters {
         @Test("a host stands for all its nodes, and an unknown name is an error", .tags(.quick))
         func names() async throws {
             try await TestCluster.withShared { cluster in
-                func ask(_ names: String...) async throws -> ProgramRun {
+                func ask(_ names: String...) async throws -> ProcessRun {
                     try await cluster.doctor(["ok-to-stop", cluster[0].name, "--no-host", "--format", "json"] + names)
                 }
                 let replica = try cluster.replicas()[0]

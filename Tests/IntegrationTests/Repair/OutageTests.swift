@@ -31,12 +31,12 @@ extension RealClusters {
                 try group[0].writeKeys(count: 50, prefix: "{b}", replicas: 1)
                 for index in [0, 1, replica] { group[index].signal(SIGKILL) }
                 let command = try await printedCommand(group, from: [group.names[2]])
-                for (gone, expectedText) in [
+                for (lost, expectedText) in [
                     (group.names[2], "it still responds"), ("127.0.0.1:1", "is not a member"),
                     (group.names[0], "can't be reached either"),
                 ] {
                     let run = try await group.shell(
-                        "rcdoctor fix \(group.names[2]) --no-host --gone \(gone) --apply --yes"
+                        "rcdoctor fix \(group.names[2]) --no-host --gone \(lost) --apply --yes"
                     )
                     #expect(run.exit == 3 && run.errors.contains(expectedText), "\(run.text)")
                 }
@@ -81,7 +81,7 @@ extension RealClusters {
                 #expect(
                     try group[master].info("role") == "master" && group[1].keyCount() == 20 && group[2].keyCount() == 20
                 )
-                let file = try #require(group.folder.read("\(group.ports[replica])/redis.conf"))
+                let file = try #require(group.directory.read("\(group.ports[replica])/redis.conf"))
                 #expect(file.contains("127.0.0.1 \(group.ports[master])"))
             }
         }

@@ -24,7 +24,7 @@ extension RealClusters {
         /// Kills all nodes, and starts them after a shell command has run on all their nodes.conf files.
         private func restart(_ group: TestCluster, after command: String) async throws {
             for index in group.ports.indices { group[index].kill() }
-            _ = try await group.shell("\(command) '\(group.folder.path)'/*/nodes.conf")
+            _ = try await group.shell("\(command) '\(group.directory.path)'/*/nodes.conf")
             for index in group.ports.indices { try await group[index].start() }
         }
 
@@ -109,11 +109,11 @@ extension RealClusters {
 
         @Test("a replica that was reset and pulled back in follows its master again", .requires(.server(.valkey91)))
         func resetReplica() async throws {
-            let programs = [ServerProgram.valkey91.path]
+            let executables = [ServerExecutable.valkey91.path]
             try await TestCluster.withDaemons(
                 nodes: 6,
                 topology: .cluster,
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["cluster-node-timeout 5000"] }
             ) {
                 group in
@@ -129,12 +129,12 @@ extension RealClusters {
         }
 
         @Test("a replica that has promoted itself meanwhile does not stop --gone", .requires(.server(.valkey91)))
-        func twoMastersGone() async throws {
-            let programs = [ServerProgram.valkey91.path]
+        func twoMastersLost() async throws {
+            let executables = [ServerExecutable.valkey91.path]
             try await TestCluster.withDaemons(
                 nodes: 6,
                 topology: .cluster,
-                programs: programs,
+                executables: executables,
                 settings: { _ in ["cluster-node-timeout 3000"] }
             ) {
                 group in
@@ -173,8 +173,10 @@ extension RealClusters {
                 )
                 // The first MIGRATE waits, so the signal comes within the first slots.
                 try group[0].ask("CLIENT", "PAUSE", "120000", "WRITE")
-                let environment = group.folder.environment.merging(["REDISCLI_AUTH": TestCluster.daemonPassword]) { $1 }
-                let running = try ProgramRun.start(
+                let environment = group.directory.environment.merging(["REDISCLI_AUTH": TestCluster.daemonPassword]) {
+                    $1
+                }
+                let running = try ProcessRun.start(
                     BuiltBinary.path(),
                     arguments: ["fix", group.names[0], "--no-host", "--apply", "--yes"],
                     environment: environment

@@ -13,12 +13,12 @@ extension RealClusters {
                 #expect(found.findings.first?.rule == "host/server-not-started", "\(found.overview)")
                 // Not with another version than its log names.
                 let path = "lab/\(lab.ports[4])/redis.log"
-                let log = try #require(lab.folder.read(path))
-                try lab.folder.write(log.replacing(" version=", with: " version=9"), to: path)
+                let log = try #require(lab.directory.read(path))
+                try lab.directory.write(log.replacing(" version=", with: " version=9"), to: path)
                 let refused = try await lab.apply()
                 #expect(refused.exit == 3 && refused.text.contains("ran version 9"), "\(refused.text)")
                 #expect(throws: (any Error).self) { try lab[4].ask("PING") }
-                try lab.folder.write(log, to: path)
+                try lab.directory.write(log, to: path)
 
                 let fix = try await lab.apply()
                 #expect(fix.exit == 0, "\(fix.text)")

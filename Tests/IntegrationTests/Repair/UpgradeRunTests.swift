@@ -9,19 +9,19 @@ extension RealClusters {
     @Suite struct UpgradeRunTests {
         struct Case: CustomTestStringConvertible {
             let topology: String
-            let old: ServerProgram
-            let new: ServerProgram
+            let old: ServerExecutable
+            let new: ServerExecutable
 
             var testDescription: String { "\(topology), \(old.name) to \(new.name)" }
         }
 
         private static let all = ["Sentinel", "cluster", "replication"].flatMap { topology in
-            [(ServerProgram.redis72, ServerProgram.redis88), (.redis62, .redis72), (.redis72, .valkey91)].map {
+            [(ServerExecutable.redis72, ServerExecutable.redis88), (.redis62, .redis72), (.redis72, .valkey91)].map {
                 Case(topology: topology, old: $0, new: $1)
             }
         }
 
-        private func script(of plan: ProgramRun) throws -> String {
+        private func script(of plan: ProcessRun) throws -> String {
             let lines = plan.output.split(separator: "\n").drop { !$0.hasPrefix("  1 ") }.filter {
                 $0.hasPrefix("      ")
             }
@@ -33,39 +33,39 @@ extension RealClusters {
         func eachCommandFails(shell: String) async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 2)) { group in
                 try group[0].ask("SAVE")
-                let folder = group.folder
+                let directory = group.directory
                 let plan = try script(
                     of: await group.doctorOnAll("upgrade", "--to", "redis-99.0", "--program", "server")
                 )
                 #expect(
-                    plan.split(separator: "\n").allSatisfy { $0.count <= 120 || $0.contains(folder.path) },
+                    plan.split(separator: "\n").allSatisfy { $0.count <= 120 || $0.contains(directory.path) },
                     "\(plan)"
                 )
-                try folder.write(plan, to: "plan")
-                let standIn = try ProjectFolder.url().appending(path: "Tests/Support/upgrade-stand-in").path
+                try directory.write(plan, to: "plan")
+                let standIn = try ProjectDirectory.url().appending(path: "Tests/Support/upgrade-stand-in").path
                 for name in ["redis-cli", "server", "mv", "sleep", "seq", "timeout"] {
-                    symlink(standIn, folder.file(name))
+                    symlink(standIn, directory.file(name))
                 }
                 let roles = zip(
                     group.ports + group.sentinels.map(\.port),
                     ["master", "slave", "slave", "sentinel", "sentinel"]
                 )
                 let start = """
-                    cd '\(folder.path)' && rm -f replaced && echo 1 >count && echo >failing && : >stopped
+                    cd '\(directory.path)' && rm -f replaced && echo 1 >count && echo >failing && : >stopped
                     \(roles.map { "echo \($1) >\($0).role; echo 7.0.0 >\($0).version" }.joined(separator: "\n"))
                     export PATH=$PWD:$PATH SUCCESSOR=\(group.ports[1]) REPLID=\(try #require(try group[0].info("master_replid")))
                     """
                 let whole = try await group.shell("\(start)\n\(shell) plan")
                 try #require(
-                    whole.exit == 0 && folder.read("stopped")?.split(separator: "\n").count == 6,
+                    whole.exit == 0 && directory.read("stopped")?.split(separator: "\n").count == 6,
                     "\(whole.text)"
                 )
-                let calls = try #require(folder.read("count").flatMap { Int($0.dropLast()) })
+                let calls = try #require(directory.read("count").flatMap { Int($0.dropLast()) })
                 for call in 1..<calls {
                     let run = try await group.shell("\(start)\nFAIL=\(call) \(shell) plan")
-                    let context: Comment = "\(folder.read("failing") ?? "")\(run.text)"
-                    let versions = roles.map { folder.read("\($0.0).version") }
-                    #expect(folder.read("stopped")?.contains("master") == false, context)
+                    let context: Comment = "\(directory.read("failing") ?? "")\(run.text)"
+                    let versions = roles.map { directory.read("\($0.0).version") }
+                    #expect(directory.read("stopped")?.contains("master") == false, context)
                     #expect(versions.count { $0 == "down\n" } <= 1, context)
                     #expect(run.exit != 0 || versions.allSatisfy { $0 == "99.0.0\n" }, context)
                     if shell.hasSuffix("-e") { #expect(run.errors.ranges(of: "stop here").count <= 1, context) }
@@ -78,11 +78,11 @@ extension RealClusters {
             .requires(.server(.redis72), .server(.redis88))
         )
         func sentinelDies() async throws {
-            let (old, new) = (ServerProgram.redis72, ServerProgram.redis88)
+            let (old, new) = (ServerExecutable.redis72, ServerExecutable.redis88)
             try await TestCluster.withDaemons(
                 nodes: 3,
                 topology: .replication(sentinels: 3),
-                programs: [old.path],
+                executables: [old.path],
                 settings: { _ in ["save 3600 1"] }
             ) {
                 group in
@@ -110,7 +110,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(
                 nodes: isCluster ? 6 : 3,
                 topology: isCluster ? .cluster : .replication(sentinels: sentinels),
-                programs: [upgrade.old.path],
+                executables: [upgrade.old.path],
                 settings: { _ in ["save 3600 1"] }
             ) { group in
                 let plan = try await group.doctorOnAll(

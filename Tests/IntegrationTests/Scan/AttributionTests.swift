@@ -10,15 +10,15 @@ import Testing
 extension RealClusters {
     /// Statistics that mislead: each test checks what the server counts, and then what rcdoctor concludes.
     @Suite(.requires(.server(.redis86), .server(.redis88), .server(.valkey91))) struct AttributionTests {
-        private static let servers: [ServerProgram] = [.redis86, .redis88, .valkey91]
+        private static let servers: [ServerExecutable] = [.redis86, .redis88, .valkey91]
         /// The slot of the hash tag `{a}`.
         private static let slot = 15_495
         private static let get = ["GET", "{a}large"]
         private static let increment = ["INCR", "{a}count"]
 
         @Test("Redis 8.6.2, 8.8.0 and Valkey 9.1.0 count a script without #!lua for no slot", arguments: servers)
-        func script(program: ServerProgram) async throws {
-            try await withMaster(program) { cluster, server in
+        func script(executable: ServerExecutable) async throws {
+            try await withMaster(executable) { cluster, server in
                 let script = "for i = 1, 100 do redis.call('BITCOUNT', KEYS[1]) end"
                 try server.askAll(Array(repeating: ["INCR", "b"], count: 100))
                 try await wait(for: "the scripts to take most of the time") {
@@ -36,8 +36,8 @@ extension RealClusters {
         }
 
         @Test("Redis 8.6.2, 8.8.0 and Valkey 9.1.0 list the time within MULTI twice", arguments: servers)
-        func hotSlot(program: ServerProgram) async throws {
-            try await withMaster(program) { cluster, server in
+        func hotSlot(executable: ServerExecutable) async throws {
+            try await withMaster(executable) { cluster, server in
                 // The hot slot is not among those with the most keys.
                 try server.askAll((0..<90).map { ["SET", "{\($0 / 3)}\($0)", "v"] })
                 let commands = transaction(Array(repeating: ["BITCOUNT", "{a}large"], count: 500))
@@ -54,8 +54,8 @@ extension RealClusters {
         }
 
         @Test("Redis 8.6.2, 8.8.0 and Valkey 9.1.0 count a reply within MULTI again for its slot", arguments: servers)
-        func traffic(program: ServerProgram) async throws {
-            try await withMaster(program) { cluster, server in
+        func traffic(executable: ServerExecutable) async throws {
+            try await withMaster(executable) { cluster, server in
                 try server.askAll([Self.get, ["BITCOUNT", "{a}large"]])
                 let bytes = try #require(try await keys(cluster).slots.first?["network_bytes"]?.number)
                 #expect((9e6..<9.1e6).contains(bytes))
@@ -95,8 +95,8 @@ extension RealClusters {
         }
 
         @Test("in Redis 8.6.2, 8.8.0 and Valkey 9.1.0 the CPU time outlasts CONFIG RESETSTAT", arguments: servers)
-        func reset(program: ServerProgram) async throws {
-            try await TestServer.with(program: program.path) { server in
+        func reset(executable: ServerExecutable) async throws {
+            try await TestServer.with(executable: executable.path) { server in
                 let miss = ["GET", "absent"]
                 try server.askAll(Array(repeating: ["PING"], count: 100) + [miss])
                 let earlier = Counters(InfoText(try server.ask("INFO").string ?? ""), at: .now)
@@ -109,13 +109,13 @@ extension RealClusters {
         }
 
         /// Runs the body against a master of all slots, with a string of 9 MB and empty statistics.
-        private func withMaster(_ program: ServerProgram, body: (TestCluster, TestServer) async throws -> Void)
+        private func withMaster(_ executable: ServerExecutable, body: (TestCluster, TestServer) async throws -> Void)
             async throws
         {
-            let metrics = program.name == ServerProgram.redis88.name ? "cpu net" : "yes"
+            let metrics = executable.name == ServerExecutable.redis88.name ? "cpu net" : "yes"
             try await TestCluster.with(
                 nodes: 1,
-                program: program.path,
+                executable: executable.path,
                 settings: ["cluster-slot-stats-enabled \(metrics)"],
                 formed: false
             ) { cluster in

@@ -34,7 +34,7 @@ extension RealClusters {
                     (days: -1, usage: "serverAuth,clientAuth", rule: "auth/tls-refused"),
                 ]
                 for (days, usage, rule) in cases {
-                    let file = cluster.certificates.folder.file("renewed\(days).crt")
+                    let file = cluster.certificates.directory.file("renewed\(days).crt")
                     let extensions = ["subjectAltName=\(ConfiguredCluster.subjectNames)", "extendedKeyUsage=\(usage)"]
                     try await cluster.certificates.issue(file, days: days, extensions: extensions)
                     try cluster.ask(1, "CONFIG", "SET", "tls-cert-file", file)

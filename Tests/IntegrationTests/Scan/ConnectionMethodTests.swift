@@ -65,16 +65,16 @@ extension RealClusters {
         for place in 0..<2 {
             nodes.append(try await ScriptedNode.start(port: ports[place], behaviour: script(place, lines: lines)))
         }
-        let folder = try TemporaryFolder("map")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("map")
+        defer { directory.remove() }
         let maps =
             byPort
             ? ["10.99.0.1:7001=127.0.0.1:\(ports[0])", "10.99.0.1:7002=127.0.0.1:\(ports[1])"]
             : ["10.99.0.1=127.0.0.1"]
-        let run = try await folder.doctor(
+        let run = try await directory.doctor(
             ["scan", "127.0.0.1:\(ports[0])", "--format", "json"] + maps.flatMap { ["--map", $0] }
         )
-        let status = try await folder.doctor(["status", "127.0.0.1:\(ports[0])"] + maps.flatMap { ["--map", $0] })
+        let status = try await directory.doctor(["status", "127.0.0.1:\(ports[0])"] + maps.flatMap { ["--map", $0] })
         #expect(status.output.hasPrefix("2 of 2") && status.output.contains("\n10.99.0.1:"), "\(status.text)")
         for node in nodes { await node.stop() }
         let report = try ScanReport(run)

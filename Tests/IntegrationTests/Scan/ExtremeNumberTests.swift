@@ -58,7 +58,7 @@ import Testing
 
     /// What a real server said, its numbers replaced.
     private func replies(_ sample: String, number: String) throws -> [String: String] {
-        let info = try ProjectFolder.text("fixtures/samples/\(sample)/info-all.txt")
+        let info = try ProjectDirectory.text("fixtures/samples/\(sample)/info-all.txt")
             .components(separatedBy: "# ====")[1]
         let reported: [Substring] = info.split(whereSeparator: \.isNewline)
         let lines: [String] = reported.dropFirst().map { (line: Substring) -> String in
@@ -67,13 +67,13 @@ import Testing
             }
             return keeps ? String(line) : String(line).replacing(/([:=,])[0-9][0-9.]*/) { "\($0.1)\(number)" }
         }
-        var fields = try ProjectFolder.text("fixtures/samples/\(sample)/config-get.txt")
+        var fields = try ProjectDirectory.text("fixtures/samples/\(sample)/config-get.txt")
             .split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
         fields.removeLast(fields.count % 2)
         let settings = fields.enumerated().map { place, word in
             ServerScript.bulk(place % 2 == 0 ? word : word.replacing(/[0-9]+/) { _ in number })
         }
-        let clients = try ProjectFolder.text("fixtures/samples/\(sample)/client-list.txt")
+        let clients = try ProjectDirectory.text("fixtures/samples/\(sample)/client-list.txt")
             .replacing(/=-?[0-9]+/) { _ in "=\(number)" }
         func list(_ elements: String...) -> String { ServerScript.array(elements) }
         let text = ServerScript.bulk(number)
@@ -134,7 +134,7 @@ import Testing
             "CLUSTER SHARDS": list(list(name("slots"), list(n, n), name("nodes"), list(node))),
             "CLUSTER SLOT-STATS": list(list(n, list(name("key-count"), n, name("cpu-usec"), n))),
             "CLUSTER INFO": ServerScript.bulk(
-                try ProjectFolder.text("fixtures/samples/\(sample)/cluster-info.txt").replacing(/:[0-9]+/) { _ in
+                try ProjectDirectory.text("fixtures/samples/\(sample)/cluster-info.txt").replacing(/:[0-9]+/) { _ in
                     ":\(number)"
                 }
             ),

@@ -12,7 +12,7 @@ extension RealClusters {
             let settings = ["repl-diskless-sync-delay 5"]
             try await TestCluster.with(settings: settings, formed: false) { cluster in
                 // redis-cli is back as soon as the commands are out, long before every node knows every role.
-                let created = try await ProgramRun.start(
+                let created = try await ProcessRun.start(
                     "redis-cli",
                     arguments: ["--cluster", "create"] + cluster.names + ["--cluster-replicas", "1", "--cluster-yes"]
                 ).end()

@@ -121,10 +121,12 @@ import Testing
         do {
             // Each seed is a connection of its own, and each of these gets one byte more than the one before.
             let seeds = (0..<(length + 20)).map { "127.1.\($0 >> 8).\($0 & 255):\(node.endpoint.port)" }
-            let folder = try TemporaryFolder("cut")
-            defer { folder.remove() }
+            let directory = try TemporaryDirectory("cut")
+            defer { directory.remove() }
             // No node stalls here, so no result may depend on how busy the machine is.
-            let run = try await folder.doctor(["scan"] + seeds + ["--no-host", "--timeout", "30", "--format", "json"])
+            let run = try await directory.doctor(
+                ["scan"] + seeds + ["--no-host", "--timeout", "30", "--format", "json"]
+            )
             let report = try ScanReport(run)
             #expect(run.exit == 2, "\(run.errors)")
             #expect(report.cluster.reachable == 1, "one scan of them all came to its end: \(run.errors)")

@@ -5,7 +5,7 @@ import Testing
 
 /// A scan of nodes that mean no good, with all that must hold whatever they do.
 struct HostileScan {
-    let run: ProgramRun
+    let run: ProcessRun
     let megabytes: Int
 
     /// Scans from the node, and expects an orderly end in bounded time and memory with nothing raw on the terminal.
@@ -14,9 +14,9 @@ struct HostileScan {
         megabytes: Int = 400,
         options: [String] = []
     ) async throws -> HostileScan {
-        let folder = try TemporaryFolder("hostile")
-        defer { folder.remove() }
-        let (run, peak) = try await folder.startDoctor(
+        let directory = try TemporaryDirectory("hostile")
+        defer { directory.remove() }
+        let (run, peak) = try await directory.startDoctor(
             ["scan", node.endpoint.description, "--no-host", "--timeout", "3"] + options
         ).endMeasured()
         #expect([0, 1, 2, 69, 77].contains(run.exit), "\(run.exit): \(run.text.prefix(2000))")

@@ -10,14 +10,14 @@ extension RealClusters {
         @Test("the dump has the keys of the live server, with every type and encoding", .tags(.quick))
         func dumpOfSystemServer() async throws { try await Self.compareDump(TestServer.executable) }
 
-        @Test("so it has on every other server", .requires(.server(.redis88)), arguments: ServerProgram.here)
-        func dump(server: ServerProgram) async throws { try await Self.compareDump(server.path) }
+        @Test("so it has on every other server", .requires(.server(.redis88)), arguments: ServerExecutable.here)
+        func dump(server: ServerExecutable) async throws { try await Self.compareDump(server.path) }
 
-        private static func compareDump(_ program: String) async throws {
-            try await TestServer.with(program: program) { server in
+        private static func compareDump(_ executable: String) async throws {
+            try await TestServer.with(executable: executable) { server in
                 let expected = try fill(server)
                 let live = try await server.keys(server.name, "--top", "500")
-                let dump = try await server.keys(server.folder.file("dump.rdb"), "--top", "500")
+                let dump = try await server.keys(server.directory.file("dump.rdb"), "--top", "500")
                 func described(_ report: JSON) -> [String: [JSON?]] {
                     let keys = report.list("largest").map { key in
                         (key["name"]?.string ?? "", ["database", "type", "elements"].map { key[$0] })
@@ -87,7 +87,7 @@ extension RealClusters {
                         (0..<40).map { ["SET", "{tenant}:\($0)", "v"] } + [["WAIT", "1", "20000"]]
                     )
                 }
-                func read() async throws -> (run: ProgramRun, report: JSON) {
+                func read() async throws -> (run: ProcessRun, report: JSON) {
                     let run = try await cluster.doctor("keys", shards[0].master.name, "--format", "json")
                     return (run, try JSON(parsing: Data(run.output.utf8)))
                 }
@@ -114,16 +114,16 @@ extension RealClusters {
         @Test(
             "hot keys are found, and reading changes no LFU counter",
             .requires(.server(.redis62), .server(.valkey91)),
-            arguments: [ServerProgram.redis62, .valkey91]
+            arguments: [ServerExecutable.redis62, .valkey91]
         )
-        func hotKeys(program: ServerProgram) async throws {
+        func hotKeys(executable: ServerExecutable) async throws {
             let options = ["maxmemory-policy allkeys-lfu", "lfu-log-factor 0", "lfu-decay-time 0"]
-            try await TestServer.with(program: program.path, settings: options) { server in
+            try await TestServer.with(executable: executable.path, settings: options) { server in
                 let reads = Array(repeating: ["HGET", "hot", "a"], count: 30)
                 _ = try server.askAll([["HSET", "hot", "a", "1"], ["HSET", "cold", "a", "1"]] + reads + [["SAVE"]])
                 let counters = [["OBJECT", "FREQ", "hot"], ["OBJECT", "FREQ", "cold"]]
                 let before = try server.askAll(counters)
-                for target in [server.name, server.folder.file("dump.rdb")] {
+                for target in [server.name, server.directory.file("dump.rdb")] {
                     let hottest = try await server.keys(target).list("hottest")
                     #expect(hottest.map { $0["name"]?.string } == ["hot"])
                     #expect(hottest.first?["lfu_counter"]?.number == before[0].double)
@@ -140,10 +140,10 @@ extension RealClusters {
                 var texts: [String: String] = [:]
                 for format in ["terminal", "json", "csv", "html"] {
                     let arguments = ["keys", server.name, "--format", format]
-                    let text = try await server.folder.doctor(arguments).output
+                    let text = try await server.directory.doctor(arguments).output
                     #expect(text.contains("secret") && !text.contains("\u{1B}") && !text.contains("\u{202E}"))
                     texts[format] = text
-                    let hidden = try await server.folder.doctor(arguments + ["--no-names"])
+                    let hidden = try await server.directory.doctor(arguments + ["--no-names"])
                     #expect(hidden.exit == 0 && !hidden.text.contains("secret"))
                 }
                 #expect(texts["csv"]?.contains(#"largest,"'=secret(1),""a""","#) == true)
@@ -162,7 +162,7 @@ extension RealClusters {
                 #expect(sample.list("prefixes").map { $0["keys"]?.number } == [50_000])
 
                 _ = try server.askAll([["CONFIG", "RESETSTAT"]])
-                let slow = try server.folder.startDoctor(["keys", server.name, "--max-load", "1"])
+                let slow = try server.directory.startDoctor(["keys", server.name, "--max-load", "1"])
                 let deadline = ContinuousClock.now + .seconds(60)
                 while try server.askAll([["INFO", "commandstats"]])[0].string?.contains("cmdstat_type") != true {
                     try #require(ContinuousClock.now < deadline)
@@ -173,7 +173,7 @@ extension RealClusters {
                 #expect(interrupted.exit == 130 && interrupted.output.contains("Interrupted"), "\(interrupted.text)")
 
                 _ = try server.askAll([["ACL", "SETUSER", "default", "-memory"]])
-                let refused = try await server.folder.doctor(["keys", server.name, "--sample", "500"])
+                let refused = try await server.directory.doctor(["keys", server.name, "--sample", "500"])
                 #expect(refused.exit == 2 && refused.output.contains("refuses MEMORY USAGE"), "\(refused.text)")
             }
         }
@@ -191,32 +191,32 @@ extension RealClusters {
                     try #require(ContinuousClock.now < deadline)
                     try await Task.sleep(for: .milliseconds(10))
                 }
-                let base = try await server.keys(server.folder.file("appendonlydir"))
+                let base = try await server.keys(server.directory.file("appendonlydir"))
                 #expect(base["total"]?["keys"]?.number == 100 && base.list("notes").isEmpty)
                 _ = try server.askAll([["CONFIG", "SET", "appendfsync", "always"], ["SET", "later", "v"]])
-                let behind = try await server.keys(server.folder.file("appendonlydir"), exit: 2)
+                let behind = try await server.keys(server.directory.file("appendonlydir"), exit: 2)
                 #expect(behind.list("notes").first?["code"]?.string == "later_writes")
 
-                let whole = try Data(contentsOf: URL(fileURLWithPath: server.folder.file("dump.rdb")))
-                try whole.dropLast(10).write(to: URL(fileURLWithPath: server.folder.file("cut.rdb")))
-                let cut = try await server.keys(server.folder.file("cut.rdb"), exit: 2)
+                let whole = try Data(contentsOf: URL(fileURLWithPath: server.directory.file("dump.rdb")))
+                try whole.dropLast(10).write(to: URL(fileURLWithPath: server.directory.file("cut.rdb")))
+                let cut = try await server.keys(server.directory.file("cut.rdb"), exit: 2)
                 #expect(cut["total"]?["keys"]?.number == 99)
                 #expect(cut.list("notes").first?["offset"]?.number == Double(whole.count - 10))
-                try (whole + whole).write(to: URL(fileURLWithPath: server.folder.file("two.rdb")))
-                let two = try await server.keys(server.folder.file("two.rdb"), exit: 2)
+                try (whole + whole).write(to: URL(fileURLWithPath: server.directory.file("two.rdb")))
+                let two = try await server.keys(server.directory.file("two.rdb"), exit: 2)
                 #expect(two.list("notes").first?["code"]?.string == "more_follows")
                 // As `redis-cli --rdb -` prints it.
                 let mark = Data(String(repeating: "9f", count: 20).utf8)
-                try (whole + mark).write(to: URL(fileURLWithPath: server.folder.file("piped.rdb")))
-                #expect(try await server.keys(server.folder.file("piped.rdb")).list("notes").isEmpty)
+                try (whole + mark).write(to: URL(fileURLWithPath: server.directory.file("piped.rdb")))
+                #expect(try await server.keys(server.directory.file("piped.rdb")).list("notes").isEmpty)
 
-                let dump = server.folder.file("dump.rdb")
+                let dump = server.directory.file("dump.rdb")
                 for slip in [["keys", dump, "--report", "json=\(dump)"], ["scan", server.name, "--save", dump]] {
-                    #expect(try await server.folder.doctor(slip).exit == 64)
+                    #expect(try await server.directory.doctor(slip).exit == 64)
                 }
                 #expect(try Data(contentsOf: URL(fileURLWithPath: dump)) == whole)
                 for name in ["redis.log", "missing.rdb"] {
-                    let run = try await server.folder.doctor(["keys", server.folder.file(name)])
+                    let run = try await server.directory.doctor(["keys", server.directory.file(name)])
                     #expect(run.exit == 66 && run.errors.contains(name), "\(run.text)")
                 }
             }
@@ -227,7 +227,7 @@ extension RealClusters {
             try await TestServer.with { server in
                 let fill = "for i = 1, 10000 do redis.call('HSET', 'carts', ARGV[1] + i, 'value') end"
                 for part in 0..<30 { _ = try server.askAll([["EVAL", fill, "0", "\(part * 10_000)"]]) }
-                let run = try await server.folder.doctor(["scan", server.name, "--format", "json"])
+                let run = try await server.directory.doctor(["scan", server.name, "--format", "json"])
                 #expect(run.output.contains("clients/big-key") && run.output.contains("rcdoctor keys \(server.name)"))
                 #expect(!run.output.contains("carts"))
             }
@@ -237,7 +237,7 @@ extension RealClusters {
 
 extension TestServer {
     fileprivate func keys(_ arguments: String..., exit: Int = 0) async throws -> JSON {
-        let run = try await folder.doctor(["keys", "--format", "json"] + arguments)
+        let run = try await directory.doctor(["keys", "--format", "json"] + arguments)
         try #require(run.exit == exit, "\(run.text)")
         return try JSON(parsing: Data(run.output.utf8))
     }

@@ -15,7 +15,7 @@ extension RealClusters {
             try await TestCluster.withDaemons(nodes: isCluster ? 6 : 2, topology: isCluster ? .cluster : .replication())
             { group in
                 group[0].kill()
-                try group.folder.write("", to: "\(group.ports[0])/redis.log")
+                try group.directory.write("", to: "\(group.ports[0])/redis.log")
                 let other = try await ScriptedNode.start(port: group.ports[0] + 10_000, behaviour: .neverAnswer)
                 let run = try await group.doctorOnAll("scan", group.names[1], "--format", "json")
                 await other.stop()
@@ -28,7 +28,7 @@ extension RealClusters {
 
         @Test("nodes that all announce one port to clients are found at their own", .requires(.server(.valkey91)))
         func clientPort() async throws {
-            try await TestCluster.with(program: ServerProgram.valkey91.path) { cluster in
+            try await TestCluster.with(executable: ServerExecutable.valkey91.path) { cluster in
                 let port = cluster.members[0].port
                 for member in cluster.members {
                     try member.execute("CONFIG", "SET", "cluster-announce-client-port", "\(port)")
@@ -48,17 +48,17 @@ extension RealClusters {
         func slowLookup() async throws {
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["replica-announce-ip gone.invalid"] }) {
                 group in
-                let (folder, library) = (group.folder, group.folder.file("lookup.so"))
-                try folder.write(
+                let (directory, library) = (group.directory, group.directory.file("lookup.so"))
+                try directory.write(
                     "#include <unistd.h>\nint getaddrinfo(void) { sleep(30); return -3; }\n",
                     to: "lookup.c"
                 )
                 try await SpawnedProcess.run(
                     Requirement.compiler.path,
-                    arguments: ["-shared", "-fPIC", "-o", library, folder.file("lookup.c")],
-                    in: folder
+                    arguments: ["-shared", "-fPIC", "-o", library, directory.file("lookup.c")],
+                    in: directory
                 )
-                let run = try await folder.doctor(
+                let run = try await directory.doctor(
                     ["scan", group.names[0], "--format", "json", "--no-host"],
                     environment: ["LD_PRELOAD": library, "REDISCLI_AUTH": TestCluster.daemonPassword]
                 )

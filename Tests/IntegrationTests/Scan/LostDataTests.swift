@@ -6,7 +6,8 @@ import Testing
 extension RealClusters {
     /// Lost data is reported, and only if it is lost.
     @Suite struct LostDataTests {
-        private static let servers = [TestServer.executable] + [ServerProgram.redis72, .redis88, .valkey91].map(\.path)
+        private static let servers =
+            [TestServer.executable] + [ServerExecutable.redis72, .redis88, .valkey91].map(\.path)
 
         @Test(
             "entries that were trimmed unread are counted",
@@ -14,7 +15,7 @@ extension RealClusters {
             arguments: servers
         )
         func trimmed(server: String) async throws {
-            try await TestCluster.withDaemons(nodes: 1, programs: [server]) { group in
+            try await TestCluster.withDaemons(nodes: 1, executables: [server]) { group in
                 _ = try group[0].askAll([create] + add(10) + [read] + add(500))
                 let messages = try await findings(of: "clients/consumer-group-stuck", at: 0, in: group)
                 #expect(messages.count == 1 && messages.allSatisfy { $0.contains("lost 400 entries") }, "\(messages)")
@@ -27,7 +28,7 @@ extension RealClusters {
             arguments: servers.prefix(2)
         )
         func promoted(server: String) async throws {
-            try await TestCluster.withDaemons(nodes: 2, programs: [server]) { group in
+            try await TestCluster.withDaemons(nodes: 2, executables: [server]) { group in
                 // The replica gets a value for entries-read only with a full sync.
                 _ = try group[1].ask("REPLICAOF", "NO", "ONE")
                 _ = try group[0].askAll([create] + add(10) + [read])
@@ -59,10 +60,10 @@ extension RealClusters {
         @Test(
             "a master returns without data and id: Redis loses the keys, Valkey fails over",
             .requires(.server(.redis88), .server(.valkey91)),
-            arguments: [(ServerProgram.redis88, true), (.valkey91, false)]
+            arguments: [(ServerExecutable.redis88, true), (.valkey91, false)]
         )
-        func newNode(server: ServerProgram, isLost: Bool) async throws {
-            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, programs: [server.path]) { group in
+        func newNode(server: ServerExecutable, isLost: Bool) async throws {
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster, executables: [server.path]) { group in
                 let replica = try #require(
                     try (1..<6).first { try group[$0].info("master_port") == "\(group.ports[0])" }
                 )

@@ -10,16 +10,18 @@ private struct MCPSession {
         "_meta":{"io.modelcontextprotocol/protocolVersion":"2026-07-28","io.modelcontextprotocol/clientCapabilities":{}}
         """
 
-    let run: ProgramRun
+    let run: ProcessRun
     private let responses: [JSON]
 
-    init(_ arguments: [String], _ lines: [String], in folder: TemporaryFolder, password: String? = nil) async throws {
-        let input = folder.file("requests")
+    init(_ arguments: [String], _ lines: [String], in directory: TemporaryDirectory, password: String? = nil)
+        async throws
+    {
+        let input = directory.file("requests")
         try lines.joined(separator: "\n").write(toFile: input, atomically: true, encoding: .utf8)
-        var environment = folder.environment
+        var environment = directory.environment
         environment["REDISCLI_AUTH"] = password
         let argv = ["-c", "exec \"$@\" < \"$0\"", input, try BuiltBinary.path(), "mcp"] + arguments
-        run = try await ProgramRun.start("/bin/sh", arguments: argv, environment: environment).end()
+        run = try await ProcessRun.start("/bin/sh", arguments: argv, environment: environment).end()
         responses = try run.output.split(separator: "\n").map { try JSON(parsing: Data($0.utf8)) }
     }
 
@@ -42,8 +44,8 @@ private struct MCPSession {
 @Suite(.scheduled) struct MCPProtocolTests {
     @Test("both revisions are served, and a bad request gets its error and ends nothing")
     func revisions() async throws {
-        let folder = try TemporaryFolder("mcp")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("mcp")
+        defer { directory.remove() }
         let lines = [
             MCPSession.request(1, method: "server/discover"), MCPSession.request(2, method: "tools/list"), "{not json",
             MCPSession.request(3, method: "tools/list", parameters: ""),
@@ -55,7 +57,7 @@ private struct MCPSession {
             try MCPSession.call(9, tool: "facts"), try MCPSession.call(10, tool: "scan"),
             try MCPSession.call(11, tool: "explain", arguments: ["rule": String(repeating: "x", count: 201)]),
         ]
-        let session = try await MCPSession(["redis://:hidden@127.0.0.1:1"], lines, in: folder)
+        let session = try await MCPSession(["redis://:hidden@127.0.0.1:1"], lines, in: directory)
         #expect(session.run.exit == 0 && !session.run.text.contains("hidden"), "\(session.run.text)")
         #expect(session[1]?["result"]?["supportedVersions"] == .array([.string("2026-07-28")]))
         let list = try #require(session[2]?["result"])
@@ -90,17 +92,17 @@ extension RealClusters {
                         arguments: ["sql": "SELECT group_concat(field || value) FROM info, node"]
                     ),
                     MCPSession.call(8, tool: "scan", arguments: ["target": "127.0.0.1:1"]),
-                    MCPSession.call(9, tool: "why", arguments: ["message": cluster.folder.file("error.txt")]),
+                    MCPSession.call(9, tool: "why", arguments: ["message": cluster.directory.file("error.txt")]),
                     MCPSession.call(10, tool: "repair_plan", arguments: ["apply": "yes"]),
                     MCPSession.call(13, tool: "status"), MCPSession.call(11, tool: "scan"),
                     #"{"jsonrpc":"2.0","method":"notifications/cancelled","params":{"requestId":11}}"#,
                 ]
                 try "READONLY You can't write against a read only replica."
-                    .write(toFile: cluster.folder.file("error.txt"), atomically: true, encoding: .utf8)
+                    .write(toFile: cluster.directory.file("error.txt"), atomically: true, encoding: .utf8)
                 let session = try await MCPSession(
                     [cluster.names[0]],
                     lines,
-                    in: cluster.folder,
+                    in: cluster.directory,
                     password: "s3cr3t-word"
                 )
                 #expect(session.run.exit == 0 && !session.run.text.contains("s3cr3t"), "\(session.run.text)")
@@ -111,19 +113,19 @@ extension RealClusters {
                 #expect(session.text(6).contains("[Truncated: ") && session.text(6).count < 17_000)
                 #expect((1...12).filter(session.isError) == [7, 8, 9, 10, 12] && session[11] == nil)
                 #expect(try cluster.members[0].ask("CLUSTER", "INFO").string?.contains("assigned:16383") == true)
-                #expect(!FileManager.default.fileExists(atPath: cluster.folder.file(".local/state/rcdoctor")))
+                #expect(!FileManager.default.fileExists(atPath: cluster.directory.file(".local/state/rcdoctor")))
             }
         }
 
         @Test("names of keys and clients are served only with --include-user-data")
         func userData() async throws {
             try await TestServer.with { server in
-                let folder = try TemporaryFolder("mcp")
-                defer { folder.remove() }
+                let directory = try TemporaryDirectory("mcp")
+                defer { directory.remove() }
                 var client = try NodeClient(port: server.endpoint.port)
                 _ = try client.send([["CLIENT", "SETNAME", "customer-17"], ["SET", "customer-17", "x"]])
-                let (target, snapshot) = ("127.0.0.1:\(server.endpoint.port)", folder.file("names.rcd"))
-                _ = try await folder.doctor(["scan", target, "--no-host", "--include-user-data", "--save", snapshot])
+                let (target, snapshot) = ("127.0.0.1:\(server.endpoint.port)", directory.file("names.rcd"))
+                _ = try await directory.doctor(["scan", target, "--no-host", "--include-user-data", "--save", snapshot])
                 let lines =
                     try [target, snapshot].enumerated().map { id, name in
                         try MCPSession.call(
@@ -132,9 +134,9 @@ extension RealClusters {
                             arguments: ["sql": "SELECT name FROM client", "target": name]
                         )
                     } + [MCPSession.call(2, tool: "keys", arguments: ["target": target])]
-                let plain = try await MCPSession([target, snapshot], lines, in: folder)
+                let plain = try await MCPSession([target, snapshot], lines, in: directory)
                 #expect(!plain.run.text.contains("customer-17") && !plain.isError(0) && plain.isError(1))
-                let full = try await MCPSession([target, snapshot, "--include-user-data"], lines, in: folder)
+                let full = try await MCPSession([target, snapshot, "--include-user-data"], lines, in: directory)
                 #expect(plain.text(2).contains("string"), "\(plain.text(2))")
                 #expect((0...2).allSatisfy { full.text($0).contains("customer-17") }, "\(full.run.text)")
                 _ = try client.send([["PING"]])

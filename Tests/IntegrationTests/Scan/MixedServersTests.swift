@@ -12,9 +12,9 @@ extension RealClusters {
             .requires(.server(.redis88), .server(.valkey91))
         )
         func oneCluster() async throws {
-            try await TestCluster.with(nodes: 1, program: ServerProgram.redis88.path, formed: false) { redis in
+            try await TestCluster.with(nodes: 1, executable: ServerExecutable.redis88.path, formed: false) { redis in
                 let options = ["cluster-enabled yes"]
-                try await TestServer.with(program: ServerProgram.valkey91.path, settings: options) {
+                try await TestServer.with(executable: ServerExecutable.valkey91.path, settings: options) {
                     valkey in
                     let one = redis.members[0]
                     try one.execute("CLUSTER", "ADDSLOTSRANGE", "0", "8000")
@@ -29,7 +29,7 @@ extension RealClusters {
                             ?? ""
                         return !host.isEmpty
                     }
-                    let saved = redis.folder.file("a.rcd")
+                    let saved = redis.directory.file("a.rcd")
                     let (run, report) = try await redis.scan(options: "--save", saved)
                     #expect(report.serious == ["topology/redis-and-valkey-mixed"], "\(run.text)")
                     #expect(report.subjects(of: "topology/redis-and-valkey-mixed") == [one.name])
@@ -45,11 +45,16 @@ extension RealClusters {
         )
         func rejectedWrites() async throws {
             let plain = ["cluster-enabled no"]
-            try await TestCluster.with(nodes: 1, program: ServerProgram.valkey91.path, settings: plain, formed: false) {
+            try await TestCluster.with(
+                nodes: 1,
+                executable: ServerExecutable.valkey91.path,
+                settings: plain,
+                formed: false
+            ) {
                 new in
                 let master = new.members[0]
                 let follow = ["replicaof 127.0.0.1 \(master.port)"]
-                try await TestServer.with(program: ServerProgram.redis72.path, settings: follow) { _ in
+                try await TestServer.with(executable: ServerExecutable.redis72.path, settings: follow) { _ in
                     try await wait(for: "the replica") {
                         try master.askAll([["SET", "a", "1"], ["WAIT", "1", "100"]]).last?.integer == 1
                     }

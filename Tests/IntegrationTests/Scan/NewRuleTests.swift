@@ -10,13 +10,13 @@ extension RealClusters {
         )
         func oneFile() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
-                let rules = cluster.folder.file("our-rules")
+                let rules = cluster.directory.file("our-rules")
                 let new = try await cluster.doctor("rules", "new", "ours/renamed-dump", "--dir", rules)
                 #expect(new.exit == 0 && new.output.contains("\(rules)/ours/renamed-dump.yaml"), "\(new.text)")
                 let skeleton = try await cluster.doctor("rules", "check", rules, "--nodes", "0")
                 #expect(skeleton.exit == 0 && skeleton.output == "1 rules, 2 tests: 0 broken\n", "\(skeleton.text)")
 
-                try cluster.folder.write(Self.rule, to: "our-rules/ours/renamed-dump.yaml")
+                try cluster.directory.write(Self.rule, to: "our-rules/ours/renamed-dump.yaml")
                 let check = try await cluster.doctor("rules", "check", rules, "--nodes", "0")
                 #expect(check.exit == 0, "\(check.text)")
                 let odd = cluster.members[1]
@@ -49,23 +49,23 @@ extension RealClusters {
                     "hangs":
                         "SELECT COUNT(*) AS node FROM info AS a, info AS b, info AS c, info AS d WHERE a.value > b.value || c.value || d.value",
                 ]
-                mkdir(cluster.folder.file("evil"), 0o700)
-                mkdir(cluster.folder.file("evil/bad"), 0o700)
+                mkdir(cluster.directory.file("evil"), 0o700)
+                mkdir(cluster.directory.file("evil/bad"), 0o700)
                 for (name, sql) in texts {
                     let rule = Self.rule.replacing("SELECT c.node AS node, c.value AS value\n", with: sql + " --\n")
                         .replacing("  FROM config AS c\n  WHERE c.name = 'timeout' AND c.value = '77'\n", with: "")
                         .replacing("{node:node} drops idle clients after {value} s", with: name)
                         .replacing("evidence: [{ node: node, config: timeout }]\n", with: "")
-                    try cluster.folder.write(rule, to: "evil/bad/\(name).yaml")
+                    try cluster.directory.write(rule, to: "evil/bad/\(name).yaml")
                 }
-                try cluster.folder.write("title: [no rule\n", to: "evil/bad/unreadable.yaml")
+                try cluster.directory.write("title: [no rule\n", to: "evil/bad/unreadable.yaml")
                 let run = try await cluster.doctor(
                     "scan",
                     cluster.names[0],
                     "--format",
                     "json",
                     "--rules",
-                    cluster.folder.file("evil")
+                    cluster.directory.file("evil")
                 )
                 let report = try ScanReport(run)
                 let broken = Dictionary((report.rules.broken ?? []).map { ($0.rule, $0.because) }) { first, _ in first }
@@ -80,7 +80,7 @@ extension RealClusters {
                     cluster.names[0],
                     "-v",
                     "--rules",
-                    cluster.folder.file("evil")
+                    cluster.directory.file("evil")
                 )
                 #expect(
                     terminalRun.output.contains("8 broken")

@@ -58,7 +58,7 @@ extension RealClusters {
                 _ = try client.send([["FLUSHALL"]] + (0..<5000).map { ["SET", "key:\($0)", "v"] } + [["KEYS", "*"]])
                 let (run, report) = try await scan(server, ["\(server.endpoint)"])
                 #expect(report.serious.isEmpty, "\(run.text)")
-                let why = try await server.folder.doctor(["why", "slow", "\(server.endpoint)", "--for", "1s"])
+                let why = try await server.directory.doctor(["why", "slow", "\(server.endpoint)", "--for", "1s"])
                 #expect(why.output.contains("\(server.endpoint)") && !why.output.contains("KEYS"), "\(why.text)")
             }
         }
@@ -67,8 +67,11 @@ extension RealClusters {
         func oneAnswer() async throws {
             try await TestServer.with(settings: ["save 3600 1", "dbfilename taken"]) { master in
                 var client = try NodeClient(port: master.endpoint.port)
-                let folder = try #require(try client.send([["CONFIG", "GET", "dir"]])[0].array?.last?.string)
-                try FileManager.default.createDirectory(atPath: folder + "/taken", withIntermediateDirectories: false)
+                let directory = try #require(try client.send([["CONFIG", "GET", "dir"]])[0].array?.last?.string)
+                try FileManager.default.createDirectory(
+                    atPath: directory + "/taken",
+                    withIntermediateDirectories: false
+                )
                 _ = try client.send([["BGSAVE"]])
                 try await TestServer.withSentinel(monitoring: master) { sentinel in
                     try await wait(for: "the save to fail") {
@@ -79,11 +82,11 @@ extension RealClusters {
                     #expect(report.serious.contains("persistence/rdb-save-failing"), "\(run.text)")
                     #expect(!run.text.contains("is in protected mode"))
                 }
-                let why = try await master.folder.doctor(["why", "Connection reset by peer", "\(master.endpoint)"])
+                let why = try await master.directory.doctor(["why", "Connection reset by peer", "\(master.endpoint)"])
                 let proved = why.output.components(separatedBy: "Possible causes, most likely first")[0]
                 #expect(proved.contains("persistence/rdb-save-failing"), "\(why.text)")
                 let fix = ["fix", "\(master.endpoint)", "--apply", "--yes"]
-                let exits = [try await master.folder.doctor(fix).exit, try await master.folder.doctor(fix).exit]
+                let exits = [try await master.directory.doctor(fix).exit, try await master.directory.doctor(fix).exit]
                 #expect(exits[0] != 0 && exits[0] == exits[1])
             }
         }
@@ -150,7 +153,7 @@ extension RealClusters {
                     // The master knows no name of a Sentinel that it does not let in.
                     let byMaster = ["\(master.endpoint)"] + targets.dropFirst()
                     #expect(try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused")
-                    let run = try await sentinel.folder.doctor(["fix"] + targets + ["--apply", "--yes"])
+                    let run = try await sentinel.directory.doctor(["fix"] + targets + ["--apply", "--yes"])
                     #expect(run.exit == 0 && run.text.contains("auth-pass <requirepass>"), "\(run.text)")
                     #expect(!run.text.contains("secret"))
                 }
@@ -169,7 +172,7 @@ extension RealClusters {
                         let report = try await scan(master, ["\(master.endpoint)"]).report
                         return report.problems.first?.rule == "replication/copy-differs"
                     }
-                    let run = try await master.folder.doctor(["fix", "\(master.endpoint)", "--apply", "--yes"])
+                    let run = try await master.directory.doctor(["fix", "\(master.endpoint)", "--apply", "--yes"])
                     #expect(run.exit == 0, "\(run.text)")
                     #expect(try replica.keyCount() == 6000)
                 }
@@ -179,8 +182,8 @@ extension RealClusters {
         private func scan(
             _ server: TestServer,
             _ targets: [String]
-        ) async throws -> (run: ProgramRun, report: ScanReport) {
-            let run = try await server.folder.doctor(["scan"] + targets + ["--format", "json"])
+        ) async throws -> (run: ProcessRun, report: ScanReport) {
+            let run = try await server.directory.doctor(["scan"] + targets + ["--format", "json"])
             return (run, try ScanReport(run))
         }
 

@@ -22,7 +22,7 @@ extension RealClusters {
             try await TestServer.with { server in
                 server.freeze()
                 defer { server.thaw() }
-                let scan = try server.folder.startDoctor([
+                let scan = try server.directory.startDoctor([
                     "scan", "\(server.endpoint)", "--format", "json", "--no-host",
                 ])
                 try await pause(scan, after: .milliseconds(100))
@@ -44,18 +44,18 @@ extension RealClusters {
             }
         }
 
-        private func scan(_ cluster: TestCluster, stoppedAfter delay: Duration) async throws -> ProgramRun {
+        private func scan(_ cluster: TestCluster, stoppedAfter delay: Duration) async throws -> ProcessRun {
             let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "3"])
             try await pause(scan, after: delay)
             return try await scan.end()
         }
 
         /// - Parameter delay: counts from the first socket that the scan opens.
-        private func pause(_ scan: ProgramRun.Running, after delay: Duration) async throws {
-            let (files, folder) = (FileManager.default, "/proc/\(scan.process.processID)/fd")
+        private func pause(_ scan: ProcessRun.Running, after delay: Duration) async throws {
+            let (files, directory) = (FileManager.default, "/proc/\(scan.process.processID)/fd")
             func hasSocket() -> Bool {
-                ((try? files.contentsOfDirectory(atPath: folder)) ?? []).contains {
-                    (try? files.destinationOfSymbolicLink(atPath: "\(folder)/\($0)"))?.hasPrefix("socket:") == true
+                ((try? files.contentsOfDirectory(atPath: directory)) ?? []).contains {
+                    (try? files.destinationOfSymbolicLink(atPath: "\(directory)/\($0)"))?.hasPrefix("socket:") == true
                 }
             }
             while scan.process.isRunning, !hasSocket() { try await Task.sleep(for: .microseconds(200)) }

@@ -11,10 +11,10 @@ extension RealClusters {
                     let loop = cluster.members.flatMap { member in
                         commands.map { "echo '\(member.name)> \($0)'; redis-cli --no-raw -p \(member.port) \($0)" }
                     }
-                    let script = "set -f; (\(loop.joined(separator: "; "))) > \(cluster.folder.file("paste"))"
-                    _ = try await ProgramRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
+                    let script = "set -f; (\(loop.joined(separator: "; "))) > \(cluster.directory.file("paste"))"
+                    _ = try await ProcessRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
                         .end()
-                    return try await cluster.scan(from: [cluster.folder.file("paste")] + nodes).report
+                    return try await cluster.scan(from: [cluster.directory.file("paste")] + nodes).report
                 }
                 let healthy = try await scan(["cluster nodes", "cluster info", "cluster slots", "info", "config get *"])
                 #expect(healthy.serious.isEmpty && healthy.cluster.slots_served == 16_384, "\(healthy.findings)")

@@ -8,7 +8,7 @@ extension RealClusters {
     @Suite(.requires(.server(.redis88), .server(.valkey91))) struct ServerBehaviourTests {
         /// Runs `redis-cli --cluster` of Redis 8.8.0, and returns its output.
         private func clusterTool(_ arguments: String, on cluster: TestCluster) async throws -> String {
-            let directory = URL(filePath: ServerProgram.redis88.path).deletingLastPathComponent().path
+            let directory = URL(filePath: ServerExecutable.redis88.path).deletingLastPathComponent().path
             return try await cluster.shell("TERM=dumb '\(directory)/bin/redis-cli' --cluster \(arguments)").text
         }
 
@@ -33,9 +33,9 @@ extension RealClusters {
 
                 try cluster.ask(3, "CONFIG", "REWRITE")
                 cluster.servers[3].kill()
-                try? FileManager.default.removeItem(atPath: cluster.servers[3].folder.file("dump.rdb"))
+                try? FileManager.default.removeItem(atPath: cluster.servers[3].directory.file("dump.rdb"))
                 _ = try await cluster.servers.shell(
-                    "'\(ServerProgram.valkey91.path)' '\(cluster.servers[3].configFile)'"
+                    "'\(ServerExecutable.valkey91.path)' '\(cluster.servers[3].configFile)'"
                 )
                 try await wait(for: "the full sync to fail") { cluster.servers[3].log.contains("NOPERM") }
                 let rule = "replication/replication-user-noperm"
@@ -74,12 +74,12 @@ extension RealClusters {
                     fix: [{ advice: [{ text: Move slots., cli: "--cluster reshard {node}" }] }]
                     """
                 try FileManager.default.createDirectory(
-                    atPath: cluster.servers.folder.file("rules/slots"),
+                    atPath: cluster.servers.directory.file("rules/slots"),
                     withIntermediateDirectories: true
                 )
-                try cluster.servers.folder.write(ownRule, to: "rules/slots/reshard.yaml")
+                try cluster.servers.directory.write(ownRule, to: "rules/slots/reshard.yaml")
                 let advice = try await cluster.doctor(
-                    ["scan", "--rules", cluster.servers.folder.file("rules")],
+                    ["scan", "--rules", cluster.servers.directory.file("rules")],
                     tls: false
                 ).text
                 #expect(advice.contains(/#\s\w+-cli --cluster reshard/) && advice.contains("database 0"), "\(advice)")
@@ -94,7 +94,7 @@ extension RealClusters {
 
         @Test("Valkey 9.1.0 answers CLUSTER SETSLOT with NOREPLICAS while a replica lags")
         func setSlotWaits() async throws {
-            try await TestCluster.with(program: ServerProgram.valkey91.path) { cluster in
+            try await TestCluster.with(executable: ServerExecutable.valkey91.path) { cluster in
                 try cluster[0].writeKeys(count: 1, prefix: TestCluster.key(inSlot: 0), replicas: 1)
                 cluster[3].freeze()
                 let error = try #require(try cluster[0].ask("CLUSTER", "SETSLOT", "0", "STABLE").error)
@@ -106,7 +106,7 @@ extension RealClusters {
 
         @Test("redis-cli 8.8.0 does not find the ID of a dead node")
         func deadNode() async throws {
-            try await TestCluster.with(program: ServerProgram.redis88.path) { cluster in
+            try await TestCluster.with(executable: ServerExecutable.redis88.path) { cluster in
                 let id = try cluster.id(of: cluster[5])
                 cluster[5].kill()
                 let output = try await clusterTool("del-node \(cluster.names[0]) \(id)", on: cluster)
@@ -119,7 +119,7 @@ extension RealClusters {
 
         @Test("after redis-cli 8.8.0 says that the value check failed, why warns against --cluster-replace")
         func duplicateKey() async throws {
-            try await TestCluster.with(program: ServerProgram.redis88.path) { cluster in
+            try await TestCluster.with(executable: ServerExecutable.redis88.path) { cluster in
                 try cluster.cutOffMove(of: 0)
                 try cluster[1].askAll([["ASKING"], ["SET", "\(TestCluster.key(inSlot: 0))7", "outdated"]])
                 let output = try await clusterTool("fix \(cluster.names[0])", on: cluster)

@@ -8,9 +8,9 @@ extension RealClusters {
     @Suite struct ServerMatrixTests {
         private let password = "tutorial-pass"
 
-        @Test("the tutorial's fault is named and healed on other versions", arguments: ServerProgram.sample)
-        func tutorial(_ server: ServerProgram) async throws {
-            try await TestCluster.with(program: server.path, examinesHost: true) { cluster in
+        @Test("the tutorial's fault is named and healed on other versions", arguments: ServerExecutable.sample)
+        func tutorial(_ server: ServerExecutable) async throws {
+            try await TestCluster.with(executable: server.path, examinesHost: true) { cluster in
                 let healthy = try await cluster.scan()
                 #expect(healthy.run.exit == 0, "\(healthy.run.text)")
                 #expect(healthy.report.findings.isEmpty, "\(healthy.report.findings)")
@@ -32,16 +32,17 @@ extension RealClusters {
             }
         }
 
-        @Test("a cluster that speaks TLS only is found whole on other versions", arguments: ServerProgram.sample)
-        func tls(_ server: ServerProgram) async throws {
+        @Test("a cluster that speaks TLS only is found whole on other versions", arguments: ServerExecutable.sample)
+        func tls(_ server: ServerExecutable) async throws {
             let certificates = try await TestCertificates(hosts: "IP:127.0.0.1", days: 400)
-            defer { certificates.folder.remove() }
+            defer { certificates.directory.remove() }
             let settings = [
                 "port 0", "tls-port {port}", "tls-cluster yes", "tls-replication yes", "tls-auth-clients no",
                 "tls-ca-cert-file \(certificates.authority)", "tls-cert-file \(certificates.certificate)",
                 "tls-key-file \(certificates.key)",
             ]
-            try await TestCluster.with(nodes: 3, program: server.path, settings: settings, formed: false) { cluster in
+            try await TestCluster.with(nodes: 3, executable: server.path, settings: settings, formed: false) {
+                cluster in
                 let trust = ["--tls", "--cacert", certificates.authority]
                 let formed = try await cluster.doctor(["fix"] + cluster.names + ["--apply", "--yes"] + trust)
                 #expect(formed.exit == 0, "\(formed.text)")
@@ -57,7 +58,7 @@ extension RealClusters {
             .enabled(if: ProcessInfo.processInfo.environment["CI"] == "true", "only with CI=true")
         )
         func complete() {
-            #expect(ServerProgram.absent.map(\.name) == [], "run .ci/servers")
+            #expect(ServerExecutable.absent.map(\.name) == [], "run .ci/servers")
         }
     }
 }

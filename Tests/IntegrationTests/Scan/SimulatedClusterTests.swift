@@ -8,15 +8,15 @@ import Testing
 @Suite(.scheduled) struct SimulatedClusterTests {
     @Test("a hundred nodes, with 64 files open at most: all answer, all is well, and memory stays small")
     func hundred() async throws {
-        try await with(nodes: 100) { seed, folder in
+        try await with(nodes: 100) { seed, directory in
             let call = "ulimit -n 64; exec \"$0\" \"$@\""
-            let run = try ProgramRun.start(
+            let run = try ProcessRun.start(
                 "/bin/sh",
                 arguments: [
                     "-c", call, try BuiltBinary.path(), "scan", seed, "--format", "json", "--no-host", "--timeout",
                     "30",
                 ],
-                environment: folder.environment
+                environment: directory.environment
             )
             var peak = 0
             while run.process.isRunning {
@@ -38,17 +38,17 @@ import Testing
         arguments: [false, true]
     )
     func secondScan(dissentPasses: Bool) async throws {
-        let folder = try TemporaryFolder("simulated")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("simulated")
+        defer { directory.remove() }
         let port = try Ports.claim()
         var cluster = SimulatedCluster(count: 150, port: port, dissenters: 2)
         cluster.dissentPasses = dissentPasses
         try await cluster.serve { seed in
             let report = try await ScanReport(
-                ProgramRun.start(
+                ProcessRun.start(
                     try BuiltBinary.path(),
                     arguments: ["scan", seed, "--format", "json", "--no-host", "--timeout", "60"],
-                    environment: folder.environment
+                    environment: directory.environment
                 ).end()
             )
             #expect(report.cluster.reachable == 150)
@@ -65,13 +65,13 @@ import Testing
 
     @Test("files that the parent left open count against the limit, and no node is blamed for it")
     func inheritedFiles() async throws {
-        try await with(nodes: 50) { seed, folder in
-            func scan(limit: Int) async throws -> ProgramRun {
+        try await with(nodes: 50) { seed, directory in
+            func scan(limit: Int) async throws -> ProcessRun {
                 let call = "for n in {1..20}; do exec {file}</dev/null; done; ulimit -n \(limit); exec \"$0\" \"$@\""
-                return try await ProgramRun.start(
+                return try await ProcessRun.start(
                     "/bin/bash",
                     arguments: ["-c", call, try BuiltBinary.path(), "scan", seed, "--no-host", "--timeout", "30"],
-                    environment: folder.environment
+                    environment: directory.environment
                 ).end()
             }
             let fits = try await scan(limit: 52)
@@ -84,7 +84,7 @@ import Testing
     @Test("redis-cli finds the simulated cluster in order, so that it can be measured beside a scan")
     func rival() async throws {
         try await with(nodes: 100) { seed, _ in
-            let end = try await ProgramRun.start(
+            let end = try await ProcessRun.start(
                 "/bin/sh",
                 arguments: ["-c", "exec redis-cli --cluster check \(seed)"]
             ).end()
@@ -131,11 +131,11 @@ import Testing
     private func with(
         nodes: Int,
         delay: Int = 0,
-        body: (String, TemporaryFolder) async throws -> Void
+        body: (String, TemporaryDirectory) async throws -> Void
     ) async throws {
-        let folder = try TemporaryFolder("simulated")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("simulated")
+        defer { directory.remove() }
         try await SimulatedCluster(count: nodes, port: Ports.claim(), dissenters: 0).serve(delay: .milliseconds(delay))
-        { try await body($0, folder) }
+        { try await body($0, directory) }
     }
 }

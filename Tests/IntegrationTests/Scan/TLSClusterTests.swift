@@ -11,7 +11,7 @@ extension RealClusters {
         )
         func tls(authenticatesClients: Bool) async throws {
             let certificates = try await TestCertificates(hosts: "DNS:localhost,IP:127.0.0.1", days: 400)
-            defer { certificates.folder.remove() }
+            defer { certificates.directory.remove() }
             let settings = [
                 "port 0", "tls-port {port}", "tls-cluster yes", "tls-replication yes",
                 "tls-ca-cert-file \(certificates.authority)", "tls-cert-file \(certificates.certificate)",
@@ -29,7 +29,7 @@ extension RealClusters {
                 #expect(run.exit == 0 && report.cluster.reachable == 6, "\(run.text)")
                 #expect(report.cluster.masters == 3 && report.cluster.replicas == 3)
                 #expect(report.serious.isEmpty, "\(report.findings.map(\.message))")
-                try cluster.folder.write(
+                try cluster.directory.write(
                     """
                     clusters:
                       - { name: secure, nodes: ["\(cluster.names[0])"], tls: true, cacert: \(certificates.authority),
@@ -37,11 +37,11 @@ extension RealClusters {
                     """,
                     to: "list.yaml"
                 )
-                run = try await cluster.doctor("status", "secure", "--clusters", cluster.folder.file("list.yaml"))
+                run = try await cluster.doctor("status", "secure", "--clusters", cluster.directory.file("list.yaml"))
                 #expect(run.output.hasPrefix("6 of 6 nodes") && run.output.contains("--tls --cacert"), "\(run.text)")
-                let folder = ["--tls", "--cacertdir", certificates.authorityFolder, "--sni", "localhost"]
+                let directory = ["--tls", "--cacertdir", certificates.authorityDirectory, "--sni", "localhost"]
                 run = try await cluster.doctor(
-                    ["scan", cluster.names[0], "--format", "json"] + folder + (authenticatesClients ? own : [])
+                    ["scan", cluster.names[0], "--format", "json"] + directory + (authenticatesClients ? own : [])
                 )
                 report = try ScanReport(run)
                 #expect(report.cluster.reachable == 6, "--cacertdir, --sni: \(run.text)")

@@ -38,10 +38,10 @@ import Testing
         }
     }
 
-    private func scan(_ node: String, _ options: [String]) async throws -> ProgramRun {
-        let folder = try TemporaryFolder("tls")
-        defer { folder.remove() }
-        return try await folder.doctor(["scan", node, "--no-host"] + options)
+    private func scan(_ node: String, _ options: [String]) async throws -> ProcessRun {
+        let directory = try TemporaryDirectory("tls")
+        defer { directory.remove() }
+        return try await directory.doctor(["scan", node, "--no-host"] + options)
     }
 
     private func with(hosts: String, days: Int, _ body: (String, TestCertificates) async throws -> Void) async throws {

@@ -23,9 +23,9 @@ import Testing
             let unasked = report.rules.notEvaluated.filter { $0.rule == "slots/keys-in-unowned-slot" }
             #expect(unasked.first?.because.contains("Its keys were not counted") == true, "\(unasked)")
 
-            let folder = try TemporaryFolder("uncounted")
-            defer { folder.remove() }
-            let fix = try await folder.doctor([
+            let directory = try TemporaryDirectory("uncounted")
+            defer { directory.remove() }
+            let fix = try await directory.doctor([
                 "fix", node.endpoint.description, "--no-host", "--timeout", "3", "--only", "slots/keys-in-unowned-slot",
             ])
             #expect(fix.exit == 2 && fix.output.contains("Not everything could be examined"), "\(fix.text)")

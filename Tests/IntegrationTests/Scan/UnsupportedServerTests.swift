@@ -7,10 +7,10 @@ extension RealClusters {
     @Suite struct UnsupportedServerTests {
         /// Neither command goes on, and both say why.
         private func expectRefusal(_ target: String, exit: Int, message expectedText: String) async throws {
-            let folder = try TemporaryFolder("unsupported")
-            defer { folder.remove() }
+            let directory = try TemporaryDirectory("unsupported")
+            defer { directory.remove() }
             for command in [["scan", target], ["fix", target, "--apply", "--yes"]] {
-                let run = try await folder.doctor(command)
+                let run = try await directory.doctor(command)
                 #expect(run.exit == exit && run.errors.contains(expectedText) && run.output.isEmpty, "\(run.text)")
             }
         }
@@ -31,10 +31,10 @@ extension RealClusters {
             ]
         )
         func kvrocksFiles(files: [String: String]) async throws {
-            let folder = try TemporaryFolder("kvrocks")
-            defer { folder.remove() }
-            for (name, text) in files { try folder.write(text, to: name) }
-            try await expectRefusal(folder.path, exit: 66, message: "belongs to Kvrocks")
+            let directory = try TemporaryDirectory("kvrocks")
+            defer { directory.remove() }
+            for (name, text) in files { try directory.write(text, to: name) }
+            try await expectRefusal(directory.path, exit: 66, message: "belongs to Kvrocks")
         }
 
         @Test("a proxy is recognized", arguments: ["+PONG\r\n", "-NOAUTH Authentication required\r\n"])

@@ -9,7 +9,7 @@ extension RealClusters {
         private static let cannotStart = "Couldn't map cluster keyspace using any provided seed"
 
         /// The status of each candidate, and the name of the first.
-        private func candidates(_ run: ProgramRun) throws -> (first: String?, status: [String: String]) {
+        private func candidates(_ run: ProcessRun) throws -> (first: String?, status: [String: String]) {
             let all = try #require(JSON(parsing: Data(run.output.utf8))["candidates"]?.array, "\(run.text)")
             let pairs = all.map { ($0["cause"]?.string ?? "", $0["status"]?.string ?? "") }
             return (pairs.first?.0, Dictionary(uniqueKeysWithValues: pairs))
@@ -121,7 +121,7 @@ extension RealClusters {
             try await TestCluster.with(nodes: 1, formed: false) { cluster in
                 try cluster.members[0].askAll([["CLUSTER", "ADDSLOTS"] + (0..<16_384).map { String($0) }])
                 try await cluster.waitUntilSettled()
-                let file = cluster.folder.file("one.rcd")
+                let file = cluster.directory.file("one.rcd")
                 let scan = try await cluster.doctor("scan", cluster.names[0], "--save", file)
                 #expect(scan.output.contains("network/own-address-unknown"), "\(scan.text)")
                 let why = try await cluster.doctor("why", "Can't communicate with any node in the cluster", file)
@@ -140,7 +140,7 @@ extension RealClusters {
                     let bystander = cluster.members[0]
                     try bystander.execute("CONFIG", "RESETSTAT")
                     let text = "order 4711: connecting to redis://shop:hunter2@\(bystander.name): Connection refused"
-                    let file = cluster.folder.file("why.rcd")
+                    let file = cluster.directory.file("why.rcd")
                     for format in ["terminal", "json"] {
                         let run = try await cluster.doctor(
                             ["why", text, "\(server.endpoint)", "--no-host", "--format", format, "--save", file]
@@ -161,14 +161,14 @@ extension RealClusters {
 
         @Test("without a target it lists the candidates with the options of the library, as explain does")
         func offline() async throws {
-            let folder = try TemporaryFolder("why")
-            defer { folder.remove() }
-            let trace = try ProjectFolder.url().appending(path: "fixtures/messages/exception-wrapped.txt").path
-            let moved = try await folder.doctor(["why", trace])
+            let directory = try TemporaryDirectory("why")
+            defer { directory.remove() }
+            let trace = try ProjectDirectory.url().appending(path: "fixtures/messages/exception-wrapped.txt").path
+            let moved = try await directory.doctor(["why", trace])
             #expect(moved.exit == 2 && moved.output.contains("lettuce: RedisClusterClient"), "\(moved.text)")
-            let word = try await folder.doctor(["explain", "masterauth", "--lang", "zh"])
+            let word = try await directory.doctor(["explain", "masterauth", "--lang", "zh"])
             #expect(word.exit == 0 && word.output.contains("从节点无法通过主节点的认证"), "\(word.text)")
-            #expect(try await folder.doctor(["explain", "masterauth-mising"]).exit == 64)
+            #expect(try await directory.doctor(["explain", "masterauth-mising"]).exit == 64)
         }
     }
 }

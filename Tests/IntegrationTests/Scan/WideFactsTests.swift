@@ -31,7 +31,7 @@ extension RealClusters {
                     _ = try master.ask("XCLAIM", "jobs", "workers", "w", "0", "1-1", "IDLE", "7200000")
                 }
 
-                let snapshot = cluster.folder.file("wide.rcd")
+                let snapshot = cluster.directory.file("wide.rcd")
                 let scan = try await cluster.doctor("scan", cluster.names[0], "--save", snapshot, "--timeout", "30")
                 func count(_ rows: String) async throws -> Int? {
                     let run = try await cluster.doctor("query", snapshot, "SELECT count(*) AS n FROM \(rows)")

@@ -57,14 +57,14 @@ struct BrowserIntegrationTests {
     private func inspect(_ report: Report, appearance: Browser.Appearance, checks: String) async throws
         -> Browser.Inspection
     {
-        let folder = try TemporaryFolder("page")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("page")
+        defer { directory.remove() }
         let page = try HTMLReport(report).text
         let nonce = try #require(page.firstMatch(of: /nonce-([0-9a-z]+)/)).1
         let script = "<script nonce=\"\(nonce)\">\(Browser.script(checks))</script>"
-        try folder.write(page.replacing("</body>", with: script + "</body>"), to: "page.html")
-        try folder.write(Browser.frame("page.html", appearance: appearance), to: "frame.html")
-        return try await Browser.inspect("file://\(folder.path)/frame.html", appearance: appearance)
+        try directory.write(page.replacing("</body>", with: script + "</body>"), to: "page.html")
+        try directory.write(Browser.frame("page.html", appearance: appearance), to: "frame.html")
+        return try await Browser.inspect("file://\(directory.path)/frame.html", appearance: appearance)
     }
 
     /// What a person would check by eye, and what axe checks.

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct JSONReportTests {
     private func schema() throws -> JSONSchema {
-        JSONSchema(try JSON(parsing: Data(ProjectFolder.text("fixtures/schema/report-1.schema.json").utf8)))
+        JSONSchema(try JSON(parsing: Data(ProjectDirectory.text("fixtures/schema/report-1.schema.json").utf8)))
     }
 
     private func document(_ store: FactStore) throws -> JSON {

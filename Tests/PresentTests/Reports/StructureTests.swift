@@ -139,11 +139,11 @@ import Testing
         @Test("promtool finds nothing to say", .requires(.promtool))
         func promtool() async throws {
             let text = PrometheusReport(try StructureTests().report()).text
-            let folder = try TemporaryFolder("metrics")
-            defer { folder.remove() }
-            try folder.write(text, to: "rcdoctor.prom")
-            let command = "'\(try Requirement.promtool.path)' check metrics < '\(folder.file("rcdoctor.prom"))'"
-            let run = try await ProgramRun.start("/bin/sh", arguments: ["-c", command]).end()
+            let directory = try TemporaryDirectory("metrics")
+            defer { directory.remove() }
+            try directory.write(text, to: "rcdoctor.prom")
+            let command = "'\(try Requirement.promtool.path)' check metrics < '\(directory.file("rcdoctor.prom"))'"
+            let run = try await ProcessRun.start("/bin/sh", arguments: ["-c", command]).end()
             #expect(run.exit == 0 && run.text.filter { !$0.isWhitespace } == "", "\(run.text)")
         }
     }

@@ -47,9 +47,9 @@ struct EventTextTests {
 
     @Test("time without a watch is named, and never passes for a quiet one")
     func unwatched() throws {
-        let folder = try TemporaryFolder("history")
-        defer { folder.remove() }
-        let history = try HistoryFolder(URL(filePath: folder.path)).open(["a"])
+        let directory = try TemporaryDirectory("history")
+        defer { directory.remove() }
+        let history = try HistoryDirectory(URL(filePath: directory.path)).open(["a"])
         try history.record(History.Entry(now - 500, watchingSince: now - 600))
         try history.record(History.Entry(now - 200, watchingSince: now - 480))
         let gaps = [(now - 900)..<(now - 600), (now - 500)..<(now - 480), (now - 200)..<now]

@@ -15,7 +15,7 @@ import Testing
         func firstDue() -> Int? {
             stride(from: round, to: 1000, by: round).first { schedule.isDue(at: start + Double($0)) }
         }
-        schedule.recordMachineReading(at: start)
+        schedule.recordHostReading(at: start)
         schedule.recordExamination(at: start, foundChange: false, hasError: false)
         #expect(firstDue() == quiet)
         #expect(schedule.isDue(at: start - 1))

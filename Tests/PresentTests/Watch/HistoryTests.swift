@@ -11,10 +11,10 @@ import Testing
 struct HistoryTests {
     private let now = Date(timeIntervalSince1970: 1_800_000_000)
 
-    private func with(_ body: (HistoryFolder) throws -> Void) throws {
-        let folder = try TemporaryFolder("history")
-        defer { folder.remove() }
-        try body(HistoryFolder(URL(filePath: folder.path)))
+    private func with(_ body: (HistoryDirectory) throws -> Void) throws {
+        let directory = try TemporaryDirectory("history")
+        defer { directory.remove() }
+        try body(HistoryDirectory(URL(filePath: directory.path)))
     }
 
     private func moment(_ time: Date, ids: [String] = ["a", "b", "c"]) -> History.Entry {
@@ -25,24 +25,24 @@ struct HistoryTests {
 
     @Test("a cluster is known again by its members' ids, a strange one is not")
     func identity() throws {
-        try with { folder in
-            var first: History? = try folder.open(["a", "b", "c"])
+        try with { directory in
+            var first: History? = try directory.open(["a", "b", "c"])
             try first?.record(moment(now))
             let file = first?.file
-            #expect(throws: HistoryError.self, "another watch has it") { try folder.open(["a", "b", "c"]) }
+            #expect(throws: HistoryError.self, "another watch has it") { try directory.open(["a", "b", "c"]) }
             first = nil
-            let second = try folder.open(["x", "y", "z"])
+            let second = try directory.open(["x", "y", "z"])
             try second.record(moment(now, ids: ["x", "y", "z"]))
             #expect(file != second.file)
-            #expect(try folder.open(["b", "c", "d"]).file == file)
-            #expect(try folder.history(of: ["a", "p", "q", "r"]) == nil)
+            #expect(try directory.open(["b", "c", "d"]).file == file)
+            #expect(try directory.history(of: ["a", "p", "q", "r"]) == nil)
         }
     }
 
     @Test("metrics and counters keep the pod that had the address at their time")
     func pods() throws {
-        try with { folder in
-            let history = try folder.open(["a"])
+        try with { directory in
+            let history = try directory.open(["a"])
             for (seconds, pod, evicted) in [(0.0, "redis-0", 0), (10, "redis-0", 5), (20, "redis-1", 0)] {
                 var moment = moment(now + seconds)
                 moment.metrics = [NodeMetrics(node: "a:1", pod: pod, counters: ["evicted_keys": evicted])]
@@ -56,8 +56,8 @@ struct HistoryTests {
 
     @Test("a measurement is shown for as long as its load lasted, and is kept for two weeks")
     func measurements() throws {
-        try with { folder in
-            let history = try folder.open(["a"])
+        try with { directory in
+            let history = try directory.open(["a"])
             func texts(at seconds: Double) throws -> [String] {
                 try history.measurements(at: now + seconds).map(\.text)
             }
@@ -76,8 +76,8 @@ struct HistoryTests {
 
     @Test("events, episodes and growth come back as they were written")
     func reading() throws {
-        try with { folder in
-            let history = try folder.open(["a"])
+        try with { directory in
+            let history = try directory.open(["a"])
             var episode = Episode(
                 finding: "f",
                 rule: "a/b",
@@ -99,7 +99,7 @@ struct HistoryTests {
             second.metrics = [NodeMetrics(node: "a:1", memory: 7, counters: ["rejected_connections": 118])]
             try history.record(second)
 
-            let read = try #require(try folder.history(of: ["a"]))
+            let read = try #require(try directory.history(of: ["a"]))
             #expect(try read.events() == first.events)
             #expect(try read.episodes((now + 30)..<(now + 31)) == [episode])
             #expect(try read.episodes((now + 61)..<(now + 62)).isEmpty && read.openEpisodes().isEmpty)
@@ -110,8 +110,8 @@ struct HistoryTests {
 
     @Test("whatever a kill leaves of the last write, the history opens and lacks one look at most")
     func kill() throws {
-        try with { folder in
-            let history = try folder.open(["a"])
+        try with { directory in
+            let history = try directory.open(["a"])
             let log = history.file.path + "-wal"
             func size() throws -> Int { try Data(contentsOf: URL(filePath: log)).count }
             var sizes = [try size()]
@@ -139,18 +139,18 @@ struct HistoryTests {
 
     @Test("a damaged history does not hide the others")
     func damage() throws {
-        try with { folder in
-            try folder.open(["a"]).record(moment(now, ids: ["a"]))
-            try Data("no history".utf8).write(to: folder.url.appending(path: "zzz.history"))
-            #expect(try folder.histories().map { try $0.nodes() } == [["a:1"]])
-            #expect(try folder.open(["zzz"]).file.lastPathComponent == "zzz-2.history")
+        try with { directory in
+            try directory.open(["a"]).record(moment(now, ids: ["a"]))
+            try Data("no history".utf8).write(to: directory.url.appending(path: "zzz.history"))
+            #expect(try directory.histories().map { try $0.nodes() } == [["a:1"]])
+            #expect(try directory.open(["zzz"]).file.lastPathComponent == "zzz-2.history")
         }
     }
 
     @Test("old scans are thinned to curves that keep their shape")
     func thinning() throws {
-        try with { folder in
-            let history = try folder.open(["a"])
+        try with { directory in
+            let history = try directory.open(["a"])
             for age in [30.0, 3, 0.5] {
                 for step in 0..<240 {
                     var scan = moment(now - age * 86_400 + Double(step) * 30)
@@ -173,10 +173,10 @@ struct HistoryTests {
     func damageWarning() throws {
         let messages = Mutex<[String]>([])
         let warnings = Warnings { message in messages.withLock { $0.append(message) } }
-        try with { folder in
-            try Data("no history".utf8).write(to: folder.url.appending(path: "damaged.history"))
-            try Data().write(to: folder.url.appending(path: "new.history"))
-            for _ in 1...2 { _ = try Warnings.$current.withValue(warnings) { try folder.history(of: ["a"]) } }
+        try with { directory in
+            try Data("no history".utf8).write(to: directory.url.appending(path: "damaged.history"))
+            try Data().write(to: directory.url.appending(path: "new.history"))
+            for _ in 1...2 { _ = try Warnings.$current.withValue(warnings) { try directory.history(of: ["a"]) } }
         }
         let reported = messages.withLock { $0 }
         #expect(reported.map { $0.contains("damaged.history is ignored") } == [true], "\(reported)")

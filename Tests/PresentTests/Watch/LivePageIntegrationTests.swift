@@ -89,9 +89,9 @@ struct LivePageIntegrationTests {
         arguments: [(Browser.Appearance.phone, Language.english), (.dark, .chinese)]
     )
     func live(appearance: Browser.Appearance, language: Language) async throws {
-        let folder = try TemporaryFolder("live")
-        defer { folder.remove() }
-        let history = try HistoryFolder(URL(filePath: folder.path)).open(["a"])
+        let directory = try TemporaryDirectory("live")
+        defer { directory.remove() }
+        let history = try HistoryDirectory(URL(filePath: directory.path)).open(["a"])
         let site = WatchSite(clusters: ["one"], token: nil, every: .seconds(10), language: language) { _ in
             throw HistoryError("none")
         }

@@ -6,11 +6,11 @@ import Testing
 
 /// What 18 server versions really sent, against what `CLUSTER NODES` said at that time.
 @Suite struct BusSampleTests {
-    static let captures = (try? ProjectFolder.files(below: "fixtures/samples", ending: ".pcap")) ?? []
+    static let captures = (try? ProjectDirectory.files(below: "fixtures/samples", ending: ".pcap")) ?? []
     static let running = captures.filter { $0.hasSuffix("/bus.pcap") }
 
     @Test func everyVersionIsHere() throws {
-        let listed = try ProjectFolder.files(below: "fixtures/samples", ending: "/cluster-nodes.txt")
+        let listed = try ProjectDirectory.files(below: "fixtures/samples", ending: "/cluster-nodes.txt")
         #expect(Self.running.count == 18)
         #expect(Set(Self.running.map(Self.version)) == Set(listed.map(Self.version)))
     }
@@ -32,7 +32,7 @@ import Testing
 
     @Test(arguments: running) func nodesAndSlotsAreThoseOfClusterNodes(path: String) throws {
         let view = ClusterNodes.parse(
-            try ProjectFolder.text("fixtures/samples/\(Self.version(path))/cluster-nodes.txt")
+            try ProjectDirectory.text("fixtures/samples/\(Self.version(path))/cluster-nodes.txt")
         )
         var headers: [NodeID: BusMessage] = [:]
         for item in try BusTraffic(PacketCapture.sample(path)).messages {
@@ -53,7 +53,7 @@ import Testing
 
     @Test(arguments: running) func gossipKnowsTheSameNodes(path: String) throws {
         let view = ClusterNodes.parse(
-            try ProjectFolder.text("fixtures/samples/\(Self.version(path))/cluster-nodes.txt")
+            try ProjectDirectory.text("fixtures/samples/\(Self.version(path))/cluster-nodes.txt")
         )
         var seen: Set<NodeID> = []
         let traffic = try BusTraffic(PacketCapture.sample(path))

@@ -28,7 +28,7 @@ import Testing
             part.view { view in
                 #expect((view == nil) == (count < 16))
                 guard let cut = view.map(BusMessage.init) else { return }
-                #expect(cut.envelope == whole.envelope && view?.isWhole == false)
+                #expect(cut.envelope == whole.envelope && view?.isComplete == false)
                 #expect(cut.sender == nil || cut.sender == whole.sender)
                 #expect(cut.header == nil || cut.header == whole.header)
                 #expect(cut.slots == nil || cut.slots == whole.slots)

@@ -56,7 +56,7 @@ import Testing
         try PacketCapture.sample("\(sample)/bus.pcap").forEachBusMessage { message, segment in
             timeline.note(message, at: BusMoment(time: UInt64(segment.time * 1e9), frame: segment.frame))
         }
-        let view = ClusterNodes.parse(try ProjectFolder.text("fixtures/samples/\(sample)/cluster-nodes.txt"))
+        let view = ClusterNodes.parse(try ProjectDirectory.text("fixtures/samples/\(sample)/cluster-nodes.txt"))
         let election = try #require(timeline.elections.all.first)
         #expect(timeline.elections.all.count == 1 && election.isManual && election.epoch == 7)
         let old = try #require(election.master.flatMap { view[$0] })

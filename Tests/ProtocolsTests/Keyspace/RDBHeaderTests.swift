@@ -13,7 +13,7 @@ import Testing
         let header = try #require(RDBHeader(Self.redis))
         #expect(header.version == 10 && header.serverVersion == "redis 7.0.15" && header.created == 1_795_633_283)
         #expect(header.fields["redis-bits"] == "64" && header.fields["aof-base"] == "0")
-        #expect(RDBHeader.isWhole(end: Self.redis) && !RDBHeader.isWhole(end: Self.redis.dropLast(3)))
+        #expect(RDBHeader.isComplete(end: Self.redis) && !RDBHeader.isComplete(end: Self.redis.dropLast(3)))
         let valkey = Array("VALKEY080".utf8) + [0xFA, 10] + Array("valkey-ver".utf8) + [5] + Array("9.1.2".utf8)
         #expect(RDBHeader(valkey)?.version == 80 && RDBHeader(valkey)?.serverVersion == "valkey 9.1.2")
         let old = try #require(RDBHeader(Array("REDIS0006".utf8) + [0xFE, 0x00]))

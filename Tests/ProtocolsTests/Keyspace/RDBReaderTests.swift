@@ -23,7 +23,7 @@ import Testing
     }
 
     private static func dump(_ name: String) throws -> [UInt8] {
-        Array(try Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/corpus/rdb/\(name).rdb")))
+        Array(try Data(contentsOf: ProjectDirectory.url().appending(path: "fixtures/corpus/rdb/\(name).rdb")))
     }
 
     @Test func checksum() {

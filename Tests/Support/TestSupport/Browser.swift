@@ -18,15 +18,15 @@ package enum Browser {
         page: String, console: [String]
     ) {
         let path = try Requirement.chromium.path
-        let folder = try TemporaryFolder("browser")
-        defer { folder.remove() }
+        let directory = try TemporaryDirectory("browser")
+        defer { directory.remove() }
         var arguments = [
             "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--hide-scrollbars",
-            "--user-data-dir=\(folder.path)/profile", "--enable-logging=stderr", "--virtual-time-budget=4000",
+            "--user-data-dir=\(directory.path)/profile", "--enable-logging=stderr", "--virtual-time-budget=4000",
             "--window-size=1300,1000", "--dump-dom",
         ]
         if appearance == .dark { arguments.append("--blink-settings=preferredColorScheme=0") }
-        let run = try await ProgramRun.start(path, arguments: arguments + [address]).end(within: .seconds(120))
+        let run = try await ProcessRun.start(path, arguments: arguments + [address]).end(within: .seconds(120))
         let console = run.errors.split(separator: "\n").filter {
             // Chromium itself calls the network slow on a busy machine; the page has none.
             $0.contains("CONSOLE") && !$0.contains("source: chrome://") && !$0.contains("Slow network is detected")

@@ -6,9 +6,9 @@ package enum GoldenFile {
     package static func expected(_ name: String, actual: String) throws -> String {
         let path = "fixtures/golden/\(name)"
         if ProcessInfo.processInfo.environment["RCDOCTOR_UPDATE_GOLDEN"] == "1" {
-            let file = try ProjectFolder.url().appending(path: path)
+            let file = try ProjectDirectory.url().appending(path: path)
             try actual.write(to: file, atomically: true, encoding: .utf8)
         }
-        return try ProjectFolder.text(path)
+        return try ProjectDirectory.text(path)
     }
 }

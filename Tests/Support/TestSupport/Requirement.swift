@@ -9,19 +9,19 @@ package struct Requirement: Sendable {
     /// Where it is on this machine; nil if it is missing.
     private let place: String?
 
-    package static let chromium = program("chromium", "chromium-browser", "google-chrome")
-    package static let compiler = program("cc", "clang", "gcc")
-    package static let editcap = program("editcap")
-    package static let fish = program("fish")
-    package static let ip = program("ip")
-    package static let man = program("man")
-    package static let mandoc = program("mandoc")
-    package static let promtool = program("promtool")
-    package static let ss = program("ss")
-    package static let sshd = program("sshd")
-    package static let tshark = program("tshark")
-    package static let zsh = program("zsh")
-    package static let zstd = program("zstd")
+    package static let chromium = executable("chromium", "chromium-browser", "google-chrome")
+    package static let compiler = executable("cc", "clang", "gcc")
+    package static let editcap = executable("editcap")
+    package static let fish = executable("fish")
+    package static let ip = executable("ip")
+    package static let man = executable("man")
+    package static let mandoc = executable("mandoc")
+    package static let promtool = executable("promtool")
+    package static let ss = executable("ss")
+    package static let sshd = executable("sshd")
+    package static let tshark = executable("tshark")
+    package static let zsh = executable("zsh")
+    package static let zstd = executable("zstd")
 
     package static let debianServer = Requirement(
         name: "the changelog of the package redis-tools",
@@ -31,7 +31,7 @@ package struct Requirement: Sendable {
     /// Root, and in a container the capability that namespaces and mounts take.
     package static let root = Requirement(name: "root with CAP_SYS_ADMIN", place: isAdministrator ? "/" : nil)
 
-    package static func server(_ server: ServerProgram) -> Requirement {
+    package static func server(_ server: ServerExecutable) -> Requirement {
         Requirement(name: server.name, place: server.isHere ? server.path : nil)
     }
 
@@ -51,8 +51,8 @@ package struct Requirement: Sendable {
     fileprivate var isMet: Bool { place != nil }
 
     /// - Parameter others: what other distributions call it.
-    private static func program(_ name: String, _ others: String...) -> Requirement {
-        let own = (try? ProjectFolder.url().appending(path: ".build/tools/bin").path).map { [$0] } ?? []
+    private static func executable(_ name: String, _ others: String...) -> Requirement {
+        let own = (try? ProjectDirectory.url().appending(path: ".build/tools/bin").path).map { [$0] } ?? []
         let path = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":").map(String.init)
         let places = ([name] + others).flatMap { name in (own + path + ["/usr/sbin", "/sbin"]).map { "\($0)/\(name)" } }
         return Requirement(name: name, place: places.first { access($0, X_OK) == 0 })

@@ -100,7 +100,7 @@ package struct ScanReport: Decodable {
         }
     }
 
-    package init(_ run: ProgramRun) throws {
+    package init(_ run: ProcessRun) throws {
         do {
             self = try JSONDecoder().decode(ScanReport.self, from: Data(run.output.utf8))
         } catch {

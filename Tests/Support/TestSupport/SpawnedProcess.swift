@@ -84,15 +84,15 @@ package struct SpawnedProcess: Sendable {
     }
 
     /// Runs a program to its end and throws with its output unless it succeeds.
-    package static func run(_ executable: String, arguments: [String], in folder: TemporaryFolder) async throws {
-        let output = folder.file("output-of-\(executable.split(separator: "/").last ?? "program")")
+    package static func run(_ executable: String, arguments: [String], in directory: TemporaryDirectory) async throws {
+        let output = directory.file("output-of-\(executable.split(separator: "/").last ?? "program")")
         let process = try SpawnedProcess(executable, arguments: arguments, output: output)
         guard let status = await process.waitForEnd(.seconds(60)) else {
             process.signal(SIGKILL)
             throw TestError("\(executable) does not end")
         }
         guard status == 0 else {
-            let said = folder.read("output-of-\(executable.split(separator: "/").last ?? "program")") ?? ""
+            let said = directory.read("output-of-\(executable.split(separator: "/").last ?? "program")") ?? ""
             throw TestError("\(executable) \(arguments.joined(separator: " ")) failed: \(said)")
         }
     }

@@ -38,8 +38,8 @@ struct ApplyRun {
 
     mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
         var (plan, examination) = (plan, examination)
-        scanner.gone = plan.gone.map { Set($0.addresses) } ?? scanner.gone
-        examination.gone = scanner.gone
+        scanner.lost = plan.lost.map { Set($0.addresses) } ?? scanner.lost
+        examination.lost = scanner.lost
         // Run the other steps if destructive ones are not allowed. A saved or preconfirmed plan is never split.
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, replan != nil,
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
@@ -80,17 +80,17 @@ struct ApplyRun {
             let open = Set(later.diagnosis.findings.map(\.id))
             plan.steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
         }
-        let folder = try RepairSession.stateFolder().appending(path: "journals")
+        let directory = try RepairSession.stateDirectory().appending(path: "journals")
         learnPasswords(examination)
         // Once the others forget an outsider's old id, no node may list it any more.
         let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
-        var known = seeds.filter { scanner.gone?.contains($0.description) != true }
+        var known = seeds.filter { scanner.lost?.contains($0.description) != true }
         if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
         let seeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
         saved += try await execute(examination, seeds: seeds) { [examination] in
             // Created under the locks, so that a refused run leaves no journal.
             let members = ClusterIdentity(examination).members
-            return try Journal(in: folder, targets: examination.targets, members: members, tool: Version.text)
+            return try Journal(in: directory, targets: examination.targets, members: members, tool: Version.text)
         } run: { [self, plan] first, journal, report in
             try await loop(journal: journal, seeds: seeds).run(
                 plan,
@@ -125,7 +125,7 @@ struct ApplyRun {
     mutating func resume(_ journal: Journal) async throws {
         let state = try JournalFinder.state(journal, commandLine: scanner.access.commandLine)
         let seeds = state.targets.compactMap { Endpoint($0) }
-        scanner.gone = state.plan.gone.map { Set($0.addresses) }
+        scanner.lost = state.plan.lost.map { Set($0.addresses) }
         let examination = try await scanner.examine(seeds)
         try state.cluster.requireMatch(in: examination, for: journal.path)
         learnPasswords(examination)
@@ -227,7 +227,7 @@ struct ApplyRun {
         let state = JournalFinder.readableState(of: journal)
         let connection = scanner.access.commandLine.allOptions
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
-        let canUndo = state.map { $0.plan.gone == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true
+        let canUndo = state.map { $0.plan.lost == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true
         Output.result(StepText.journal(journal.path, canUndo: canUndo, options: connection))
         guard state?.isResumable == true else { return nil }
         let command = ["rcdoctor fix --resume", ShellWord.quoted(journal.path)] + connection + options.arguments

@@ -40,12 +40,12 @@ struct FileFixRun {
             try confirmation.ask(language.localized("\(files) will be changed."))
         }
         Output.ignoreBrokenPipe()
-        let folder = try RepairSession.stateFolder()
+        let directory = try RepairSession.stateDirectory()
         let lock = try RepairSession.mappingErrors {
-            try MachineLock.acquire(cluster: ["files"], in: folder.appending(path: "locks"))
+            try LocalLock.acquire(cluster: ["files"], in: directory.appending(path: "locks"))
         }
         let journal = try RepairSession.mappingErrors {
-            try Journal(in: folder.appending(path: "journals"), targets: examination.targets, tool: Version.text)
+            try Journal(in: directory.appending(path: "journals"), targets: examination.targets, tool: Version.text)
         }
         defer { Output.result(StepText.journal(journal.path)) }
         let saved = language.localized("backup")

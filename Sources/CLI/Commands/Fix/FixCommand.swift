@@ -4,8 +4,8 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
+import HostAccess
 import Localization
-import MachineAccess
 import Nodes
 import RepairExecution
 import RepairPlanning
@@ -57,7 +57,7 @@ struct FixCommand: ReportCommand {
 
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
     @OptionGroup(title: "Report") var flags: ReportFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
 
@@ -204,7 +204,7 @@ struct FixCommand: ReportCommand {
 
     private var movesRoles: Bool { spread || !drain.isEmpty }
 
-    private var goneNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
+    private var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
 
     func validate() throws {
         guard allow == nil || allow == .destructive else { throw ValidationError("--allow takes only 'destructive'") }
@@ -234,7 +234,7 @@ struct FixCommand: ReportCommand {
         let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
         if wait != nil, !movesRoles { throw ValidationError("--wait needs --drain or --spread") }
-        if goneNodes?.isEmpty == true {
+        if lostNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node IDs, separated by commas")
         }
         if replace, prefix != nil { throw ValidationError("--replace and --prefix can't be combined") }
@@ -254,8 +254,8 @@ struct FixCommand: ReportCommand {
         if let restore {
             let run = RestoreRun(
                 path: restore,
-                conflict: replace ? .replace : prefix.map { .beside(prefix: $0) } ?? .keep,
-                program: server ?? "redis-server",
+                conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
+                executable: server ?? "redis-server",
                 access: try await access(targets),
                 confirmation: confirmation
             )
@@ -272,7 +272,7 @@ struct FixCommand: ReportCommand {
                     localized:
                         """
                         fix can't repair config files and a running cluster in one run. Run it once for \
-                        \((files.folders + files.files).joined(separator: " ")) and once for \
+                        \((files.directories + files.files).joined(separator: " ")) and once for \
                         \(files.nodes.joined(separator: " ")). Nothing was changed.
                         """
                 )
@@ -318,7 +318,7 @@ struct FixCommand: ReportCommand {
         }
         let selection = saved?.plan.selection ?? only
         maintenance = saved?.plan.maintenance ?? maintenance
-        let fresh = try plan(for: examination, only: selection, saved: saved?.plan.gone, maintenance: maintenance)
+        let fresh = try plan(for: examination, only: selection, saved: saved?.plan.lost, maintenance: maintenance)
         if let saved, let plan {
             try saved.cluster.requireMatch(in: examination, for: plan)
             if let objection = saved.mismatch(with: fresh) {
@@ -367,7 +367,7 @@ struct FixCommand: ReportCommand {
     private func plan(
         for examination: Examination,
         only: Selection?,
-        saved: RepairPlan.Gone? = nil,
+        saved: RepairPlan.DeclaredLoss? = nil,
         maintenance: Maintenance? = nil
     ) throws
         -> RepairPlan
@@ -375,7 +375,7 @@ struct FixCommand: ReportCommand {
         let promoted = saved?.promoted ?? promote?.split(separator: ",").map(String.init)
         do {
             return try maintenance?.plan(in: examination)
-                ?? RepairPlanner.plan(examination, only: only, gone: saved?.names ?? goneNodes, promoting: promoted)
+                ?? RepairPlanner.plan(examination, only: only, lost: saved?.names ?? lostNodes, promoting: promoted)
         } catch {
             throw CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
         }
@@ -420,7 +420,7 @@ struct FixCommand: ReportCommand {
     private func access(_ targets: [String]) async throws -> ClusterAccess {
         var access = try connection.access(targets)
         _ = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
-        try machineFlags.configure(&access)
+        try hostFlags.configure(&access)
         access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
         return access
     }

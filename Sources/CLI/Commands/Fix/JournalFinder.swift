@@ -64,7 +64,7 @@ enum JournalFinder {
                 localized:
                     """
                     there is no journal of an earlier repair in \
-                    \(StateFolder.url()?.path ?? "XDG_STATE_HOME"). Specify the journal: rcdoctor fix \
+                    \(StateDirectory.url()?.path ?? "XDG_STATE_HOME"). Specify the journal: rcdoctor fix \
                     --resume FILE or --undo FILE
                     """
             )
@@ -96,9 +96,9 @@ enum JournalFinder {
     }
 
     private static func newestFirst() -> [Journal] {
-        guard let folder = StateFolder.url()?.appending(path: "journals") else { return [] }
-        return StateFolder.stems(in: folder, suffix: ".journal").reversed().map {
-            Journal(path: folder.appending(path: $0 + ".journal").path)
+        guard let directory = StateDirectory.url()?.appending(path: "journals") else { return [] }
+        return StateDirectory.stems(in: directory, suffix: ".journal").reversed().map {
+            Journal(path: directory.appending(path: $0 + ".journal").path)
         }
     }
 }

@@ -12,8 +12,8 @@ import RepairPlanning
 struct RepairSession {
     let access: ClusterAccess
 
-    static func stateFolder() throws -> URL {
-        guard let state = StateFolder.url() else {
+    static func stateDirectory() throws -> URL {
+        guard let state = StateDirectory.url() else {
             throw CommandError(
                 .fixFailed,
                 localized:
@@ -50,8 +50,8 @@ struct RepairSession {
     {
         Output.ignoreBrokenPipe()
         let members = examination.sample.nodes.compactMap(\.id?.text)
-        let folder = try Self.stateFolder().appending(path: "locks")
-        let machine = try Self.mappingErrors { try MachineLock.acquire(cluster: members, in: folder) }
+        let directory = try Self.stateDirectory().appending(path: "locks")
+        let host = try Self.mappingErrors { try LocalLock.acquire(cluster: members, in: directory) }
         let cluster: ClusterLock
         do {
             cluster = try await ClusterLock.acquire(access: access, examination: examination)
@@ -63,7 +63,7 @@ struct RepairSession {
         let result = await task.result
         interrupt.end()
         await cluster.release()
-        _ = consume machine
+        _ = consume host
         do {
             return try result.get()
         } catch let error as JournalError {

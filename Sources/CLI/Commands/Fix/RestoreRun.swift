@@ -16,7 +16,7 @@ struct RestoreRun {
     let path: String
     let conflict: CopyRestore.Conflict
     /// The server that loads saved data files.
-    let program: String
+    let executable: String
     let access: ClusterAccess
     let confirmation: PlanConfirmation
 
@@ -25,7 +25,7 @@ struct RestoreRun {
     /// - Parameter named: the nodes given on the command line; if empty, the nodes that the copy came from.
     func run(to named: [Endpoint]) async throws {
         do {
-            try await CopyFile.with(path: path, program: program) { file in
+            try await CopyFile.with(path: path, executable: executable) { file in
                 let examination = try await examine(named, for: file)
                 let restore = CopyRestore(file, conflict: conflict, access: access, examination: examination)
                 let result = await Task { [self] in try await run(restore, on: examination) }.result
@@ -67,7 +67,7 @@ struct RestoreRun {
     private func run(_ restore: CopyRestore, on examination: Examination) async throws {
         let planned = try await restore.compare()
         let name = examination.targets.joined(separator: " ")
-        let different = planned.different + planned.beside
+        let different = planned.different + planned.prefixed
         Output.result(
             language.localized(
                 """
@@ -84,7 +84,7 @@ struct RestoreRun {
             )
         }
         let replaces = conflict == .replace && planned.different > 0
-        guard planned.missing + planned.beside + planned.expiringSooner > 0 || replaces else {
+        guard planned.missing + planned.prefixed + planned.expiringSooner > 0 || replaces else {
             return try requireNoConflicts(planned, in: examination)
         }
         let later = try await RepairSession.confirm(Consent(in: examination)) {
@@ -103,11 +103,11 @@ struct RestoreRun {
                 localized: "the keys have moved to other masters. Run the command again. Nothing was changed."
             )
         }
-        let folder = try RepairSession.stateFolder().appending(path: "journals")
+        let directory = try RepairSession.stateDirectory().appending(path: "journals")
         _ = try await RepairSession(access: access).withLocks(for: examination) { [self] in
             let journal = try RepairSession.mappingErrors {
                 try Journal(
-                    in: folder,
+                    in: directory,
                     targets: examination.targets,
                     members: ClusterIdentity(examination).members,
                     tool: Version.text
@@ -147,7 +147,7 @@ struct RestoreRun {
     /// Prints the ways to resolve conflicts and exits with 1 if keys with different values were not restored.
     private func requireNoConflicts(_ tally: CopyRestore.Tally, in examination: Examination) throws {
         guard tally.different > 0 else { return }
-        let server = program == "redis-server" ? [] : ["--server", ShellWord.quoted(program)]
+        let server = executable == "redis-server" ? [] : ["--server", ShellWord.quoted(executable)]
         let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + server)
             .joined(separator: " ")
         Output.result(

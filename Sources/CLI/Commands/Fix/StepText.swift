@@ -35,7 +35,7 @@ enum StepText {
     }
 
     static func restoreCommand(for copy: SavedCopy, target: [String]) -> String {
-        let server = copy.program.map { ["--server", ShellWord.quoted($0)] } ?? []
+        let server = copy.executable.map { ["--server", ShellWord.quoted($0)] } ?? []
         return (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(separator: " ")
     }
 

@@ -1,9 +1,9 @@
 import ClusterModel
 import ConfigFiles
 import Foundation
+import HostAccess
 import Hosts
 import Keyspace
-import MachineAccess
 import Nodes
 import Platform
 

@@ -21,7 +21,7 @@ struct LabBreak: AsyncParsableCommand {
 
     func run() async throws {
         try await LabConsole.run {
-            if let hosts = try LabHosts.open(lab.folder) {
+            if let hosts = try LabHosts.open(lab.directory) {
                 let fault = try HostFault.named(fault)
                 try await hosts.inject(fault, on: host ?? 2)
                 Output.line("\(fault.name): \(fault.summary)")

@@ -24,8 +24,8 @@ struct LabClusterBuilder {
             throw ClusterCreationError(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
         }
         // Forming a practice cluster is never undone, so its journal is kept only if it fails.
-        let folder = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
-        let journal = try Journal(in: folder, targets: examination.targets, tool: Version.text)
+        let directory = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
+        let journal = try Journal(in: directory, targets: examination.targets, tool: Version.text)
         let repair = RepairLoop(access: access, journal: journal, options: RepairOptions(), reexamine: examine)
         let complete = try await repair.run(plan, from: examination, replan: nil) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
@@ -33,7 +33,7 @@ struct LabClusterBuilder {
         guard complete else {
             throw ClusterCreationError("the cluster was not created. See the journal \(journal.path)")
         }
-        try? FileManager.default.removeItem(at: folder)
+        try? FileManager.default.removeItem(at: directory)
     }
 }
 

@@ -15,14 +15,14 @@ struct LabDown: AsyncParsableCommand {
 
     func run() async throws {
         try await LabConsole.run {
-            if let hosts = try LabHosts.open(lab.folder) {
+            if let hosts = try LabHosts.open(lab.directory) {
                 try await hosts.down()
-                return Output.line("stopped \(hosts.endpoints.count) hosts, removed \(lab.folder.path)")
+                return Output.line("stopped \(hosts.endpoints.count) hosts, removed \(lab.directory.path)")
             }
             let lab = try lab.open()
-            let ended = try await lab.down(keepFolder: keep)
+            let ended = try await lab.down(keepDirectory: keep)
             let servers = ended == 1 ? "1 server" : "\(ended) servers"
-            Output.line("stopped \(servers), \(keep ? "kept" : "removed") \(lab.folder.path)")
+            Output.line("stopped \(servers), \(keep ? "kept" : "removed") \(lab.directory.path)")
         }
     }
 }

@@ -18,7 +18,7 @@ struct LabHeal: AsyncParsableCommand {
             let broken = try lab.open()
             let lines = try await broken.healBeforeRestart()
             for line in lines { Output.line(line) }
-            let start = try await Lab.start(in: lab.folder)
+            let start = try await Lab.start(in: lab.directory)
             for port in start.resumed { Output.line("127.0.0.1:\(port)  resumed (kill -CONT)") }
             for port in start.started { Output.line("127.0.0.1:\(port)  started") }
             if start.resumed.isEmpty, start.started.isEmpty, lines.isEmpty {

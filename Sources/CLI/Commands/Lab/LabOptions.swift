@@ -11,9 +11,9 @@ struct LabOptions: ParsableArguments {
         ),
         completion: .directory
     )
-    var directory: String?
+    var path: String?
 
-    var folder: LabFolder { directory.map { LabFolder($0) } ?? .standard() }
+    var directory: LabDirectory { path.map { LabDirectory($0) } ?? .standard() }
 
-    func open() throws(LabError) -> Lab { try Lab.open(folder) }
+    func open() throws(LabError) -> Lab { try Lab.open(directory) }
 }

@@ -37,9 +37,9 @@ struct LabUp: AsyncParsableCommand {
     func run() async throws {
         if let hosts { return try await LabConsole.run { try await start(hosts) } }
         try await LabConsole.run {
-            LabConsole.progress("practice servers in \(lab.folder.path)")
+            LabConsole.progress("practice servers in \(lab.directory.path)")
             let start = try await Lab.start(
-                in: lab.folder,
+                in: lab.directory,
                 ports: ports.map { try LabPorts($0) },
                 server: server,
                 kind: kind
@@ -58,8 +58,8 @@ struct LabUp: AsyncParsableCommand {
     }
 
     private func start(_ count: Int) async throws {
-        LabConsole.progress("\(count) hosts in \(lab.folder.path)")
-        let hosts = try await LabHosts.start(count, in: lab.folder, server: server)
+        LabConsole.progress("\(count) hosts in \(lab.directory.path)")
+        let hosts = try await LabHosts.start(count, in: lab.directory, server: server)
         LabConsole.progress("forming the cluster")
         try await LabClusterBuilder(nodes: hosts.endpoints, password: LabPassword.usual).form()
         let isHealthy = try await hosts.waitUntilHealthy()

@@ -2,9 +2,9 @@ import ClusterModel
 import Examination
 import Facts
 import Foundation
+import HostAccess
 import Hosts
 import MCP
-import MachineAccess
 import Nodes
 import Reports
 import RuleLoading

@@ -4,8 +4,8 @@ import Derivations
 import Diagnosis
 import Examination
 import Foundation
+import HostAccess
 import Localization
-import MachineAccess
 import Nodes
 import RepairPlanning
 import Reports
@@ -58,7 +58,7 @@ struct OkToStopCommand: ResultCommand {
     @OptionGroup var languageFlags: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
 
     @Argument(
         help: ArgumentHelp(
@@ -80,7 +80,7 @@ struct OkToStopCommand: ResultCommand {
         }
         var access = try connection.access(target)
         let seeds = try await containerFlags.configure(&access, named: try connection.endpoints(target))
-        try machineFlags.configure(&access)
+        try hostFlags.configure(&access)
         access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
         let scanner = ExaminationRun(access: access, book: book, examinesHost: host)

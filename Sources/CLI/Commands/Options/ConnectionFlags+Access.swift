@@ -1,7 +1,7 @@
 import ClusterModel
 import Foundation
+import HostAccess
 import Localization
-import MachineAccess
 import Nodes
 import Platform
 import RuleFormat
@@ -151,7 +151,7 @@ extension ConnectionFlags {
     private func tlsContext() throws -> TLSContext {
         let options = TLSOptions(
             authorityFile: cacert,
-            authorityFolder: cacertdir,
+            authorityDirectory: cacertdir,
             certificateFile: cert,
             keyFile: key,
             serverName: sni,

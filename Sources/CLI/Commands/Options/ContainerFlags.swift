@@ -1,7 +1,7 @@
 import ArgumentParser
 import ClusterModel
+import HostAccess
 import Localization
-import MachineAccess
 import Nodes
 import ServerConnection
 
@@ -53,7 +53,7 @@ struct ContainerFlags: ParsableArguments {
         let node = docker.flatMap { Endpoint($0) }
         let named = named + [node].compactMap(\.self)
         let project = node == nil && docker != "" ? docker : nil
-        let given = GivenLogin(hasUser: access.username != nil, tls: access.options.tls?.options) {
+        let given = GivenCredentials(hasUser: access.username != nil, tls: access.options.tls?.options) {
             [access] container in
             access.nodePasswords.first { container.isReachable(at: $0.key) }?.value
                 ?? access.password(for: container.endpoint)
@@ -76,9 +76,9 @@ struct ContainerFlags: ParsableArguments {
                     given: given
                 )
             }
-            access.machines = MachineAccess(.containers(set))
+            access.hosts = HostAccess(.containers(set))
             // A shell shares the CPU limit of its container.
-            access.machines?.timeout = .seconds(10)
+            access.hosts?.timeout = .seconds(10)
             // A tunnel adds its own round trips, and a process for each connection in Docker.
             if access.timeout == ClusterAccess().timeout,
                 set.all.contains(where: { $0.hasAddress && set.isTunnelled($0.endpoint) })
@@ -103,7 +103,7 @@ struct ContainerFlags: ParsableArguments {
     /// - Throws: if no server lets us in, and the platform knows of no fault either.
     private static func reportLogins(of set: ContainerSet, arguments: ConnectionArguments) throws {
         let logins = set.members.compactMap { member in set.login(of: member).map { (container: member, login: $0) } }
-        func origins(_ origin: (ContainerLogin) -> String?) -> String? {
+        func origins(_ origin: (ContainerCredentials) -> String?) -> String? {
             let all = Set(logins.compactMap { origin($0.login) }).sorted()
             return all.isEmpty ? nil : all.joined(separator: "; ")
         }

@@ -15,7 +15,7 @@ struct RuleFlags: ParsableArguments {
         ),
         completion: .directory
     )
-    var folders: [String] = []
+    var directories: [String] = []
 
     @Option(
         parsing: .singleValue,
@@ -42,7 +42,7 @@ struct RuleFlags: ParsableArguments {
     /// The given options, quoted for use in suggested commands.
     var arguments: [String] {
         let options: [(String, [String?])] = [
-            ("--rules", folders), ("--ignore", ignore), ("--config", [config]), ("--baseline", [baseline]),
+            ("--rules", directories), ("--ignore", ignore), ("--config", [config]), ("--baseline", [baseline]),
         ]
         return options.flatMap { name, values in values.compactMap(\.self).flatMap { [name, Shell.path($0)] } }
     }
@@ -53,7 +53,7 @@ extension RuleBook {
     init(_ flags: RuleFlags, language: Language = .english) throws {
         try self.init(
             settings: SettingsFiles(flags.config).read(),
-            folders: flags.folders,
+            directories: flags.directories,
             ignoring: flags.ignore,
             baseline: flags.baseline,
             language: language
@@ -67,7 +67,9 @@ extension RuleBook {
 extension SymptomBook {
     /// Loads the symptoms, including those in the directories named by the settings and by `--rules`.
     init(_ flags: RuleFlags) throws {
-        let (book, problems) = try Self.read(folders: SettingsFiles(flags.config).read().folders + flags.folders)
+        let (book, problems) = try Self.read(
+            directories: SettingsFiles(flags.config).read().directories + flags.directories
+        )
         for problem in problems { Output.error(problem.description) }
         self = book
     }

@@ -5,10 +5,10 @@ import Deployments
 import Examination
 import Facts
 import Foundation
+import HostAccess
 import Hosts
 import Lab
 import Localization
-import MachineAccess
 import Nodes
 import RuleFormat
 
@@ -50,7 +50,7 @@ protocol SourceFlags: Sendable {
     var connection: ConnectionFlags { get }
     var local: LocalFlags { get }
     var containerFlags: ContainerFlags { get }
-    var machineFlags: MachineFlags { get }
+    var hostFlags: HostFlags { get }
     var trafficFlags: TrafficFlags { get }
     var privacy: PrivacyFlags { get }
 }
@@ -73,11 +73,11 @@ extension SourceFlags {
         var access = seeds.isEmpty && !containerFlags.isGiven ? ClusterAccess() : try connection.access(nodes)
         access.includesUserData = privacy.includeUserData
         seeds = try await containerFlags.configure(&access, named: seeds)
-        if !seeds.isEmpty { try machineFlags.configure(&access) }
+        if !seeds.isEmpty { try hostFlags.configure(&access) }
 
         var sources = Sources()
         sources.files = files(&inputs)
-        sources.tools = sources.files == nil ? nil : ToolCollector(folders: inputs.folders)
+        sources.tools = sources.files == nil ? nil : ToolCollector(directories: inputs.directories)
         var captures = trafficFlags
         captures.files += inputs.captures
         sources.traffic = try await captures.read(seeds, access: access)
@@ -93,7 +93,7 @@ extension SourceFlags {
         sources.examinesHost = host ?? true
         sources.measuresRates = true
         sources.knownServers = ScanStore.knownServers
-        sources.lostNodes = ScanStore.lostNodes(alsoOnThisMachine: host ?? true, watched: HistoryCommand.addresses)
+        sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: host ?? true, watched: HistoryCommand.addresses)
         sources.tools = host == true ? ToolCollector() : nil
         return sources
     }
@@ -120,21 +120,21 @@ extension SourceFlags {
 
     /// The config files and deployments among the inputs, if there are any.
     private func files(_ inputs: inout Inputs) -> FileCollector? {
-        guard !inputs.files.isEmpty || !inputs.folders.isEmpty else { return nil }
+        guard !inputs.files.isEmpty || !inputs.directories.isEmpty else { return nil }
         let copies = Set(inputs.copies.keys)
         do throws(FileExaminationError) {
             let files = try FileCollector(
                 files: inputs.files,
-                folders: inputs.folders,
+                directories: inputs.directories,
                 foreign: copies,
                 server: local.server
             )
             let hasServers = files.inputs.contains { !["unknown", "log"].contains($0.kind) }
-            inputs.searchFolders(hasServers: hasServers)
+            inputs.searchDirectories(hasServers: hasServers)
             if hasServers { return files }
             inputs.refuse(files.inputs, otherwise: "the logs contain no Redis or Valkey lines")
         } catch {
-            inputs.searchFolders(hasServers: false)
+            inputs.searchDirectories(hasServers: false)
             inputs.refuse(error.inputs, otherwise: "\(error)")
         }
         return nil

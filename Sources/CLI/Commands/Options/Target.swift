@@ -1,7 +1,7 @@
 import ClusterModel
 import Foundation
+import HostAccess
 import Localization
-import MachineAccess
 
 /// A server as people name it: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.
 struct Target {

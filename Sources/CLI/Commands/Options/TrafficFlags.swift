@@ -31,17 +31,17 @@ struct TrafficFlags: ParsableArguments {
     /// Captures or reads the traffic; nil if none was requested, or a live capture saw no packets.
     func read(_ seeds: [Endpoint], access: ClusterAccess) async throws -> TrafficSummary? {
         let keepsUserData = access.includesUserData
-        if let capture, let machines = access.machines, !seeds.isEmpty {
+        if let capture, let hosts = access.hosts, !seeds.isEmpty {
             Output.progress("capturing on the hosts of all nodes")
             let nodes = await LiveCollector(access: access).visit(seeds).first.nodes
-            let (recordings, failures) = await MachineCapture(machines, routes: access.routes).run(
+            let (recordings, failures) = await HostCapture(hosts, routes: access.routes).run(
                 nodes,
                 seconds: capture.seconds
             )
             for failure in failures { Output.error("rcdoctor: \(failure)") }
             guard !recordings.isEmpty else { return nil }
             var run = CaptureRun(paths: recordings.map(\.path), keepsUserData: keepsUserData)
-            run.names = Dictionary(recordings.map { ($0.path, $0.machine) }) { first, _ in first }
+            run.names = Dictionary(recordings.map { ($0.path, $0.host) }) { first, _ in first }
             let summary = try await analyze { [run] in try run.analyze($0) }
             return withExtendedLifetime(recordings) { summary }
         }

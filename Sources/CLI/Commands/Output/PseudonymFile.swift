@@ -9,7 +9,7 @@ enum PseudonymFile {
     ///
     /// - Parameter examiner: evaluates the anonymized facts like the original ones.
     static func anonymize(_ examination: Examination, with examiner: Examiner) async throws -> Examination {
-        let file = StateFolder.url()?.appending(path: "pseudonyms.json")
+        let file = StateDirectory.url()?.appending(path: "pseudonyms.json")
         var pseudonyms = Pseudonyms()
         if let file, FileManager.default.fileExists(atPath: file.path) {
             do {
@@ -21,7 +21,7 @@ enum PseudonymFile {
         let result = try await examiner.anonymize(examination, with: pseudonyms)
         guard let file else { return result.examination }
         do {
-            try StateFolder.create(file.deletingLastPathComponent())
+            try StateDirectory.create(file.deletingLastPathComponent())
             try SafeFile.write(JSONEncoder().encode(result.pseudonyms), to: file.path, mode: 0o600)
         } catch {
             Output.error("rcdoctor: the pseudonyms could not be saved for the next snapshot: \(error)")

@@ -25,7 +25,7 @@ struct SnapshotWriter {
             try ReportFile.requireReplaceable(save)
             do {
                 // SQLite opens files by their paths, which only a private directory makes safe.
-                let scratch = try ScratchFolder(inMemory: false)
+                let scratch = try ScratchDirectory(inMemory: false)
                 let file = URL(fileURLWithPath: scratch.path).appending(path: "snapshot")
                 try (hidden?.store ?? store).save(to: file)
                 try withExtendedLifetime(scratch) {

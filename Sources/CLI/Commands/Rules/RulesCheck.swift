@@ -36,8 +36,8 @@ struct RulesCheck: ParsableCommand {
 
     /// Checks the symptom files of `rcdoctor why`, if any, and returns the number of errors.
     private func checkSymptoms(rules: Set<String>) throws -> Int {
-        guard try !RuleFolder(path).symptoms().isEmpty else { return 0 }
-        let (book, unreadable) = try SymptomBook.read(folders: [path])
+        guard try !RuleDirectory(path).symptoms().isEmpty else { return 0 }
+        let (book, unreadable) = try SymptomBook.read(directories: [path])
         let problems = try unreadable.isEmpty ? SymptomCheck(book, rules: rules).problems : unreadable
         for problem in problems { Output.result("\(problem)\n") }
         Output.result(

@@ -38,7 +38,7 @@ struct UpgradeCommand: ResultCommand {
             valueName: "path"
         )
     )
-    var program: String?
+    var executable: String?
 
     @OptionGroup var output: OutputFlags<BasicFormat>
 
@@ -48,7 +48,7 @@ struct UpgradeCommand: ResultCommand {
     @OptionGroup var languageFlags: LanguageFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
 
     @Argument(help: ArgumentHelp("A node, or a snapshot.", valueName: "target"), completion: Completions.snapshot)
     var targets: [String] = []
@@ -65,7 +65,7 @@ struct UpgradeCommand: ResultCommand {
         )
         var report = try Report(examination)
         report.language = languageFlags.language
-        let plan = try UpgradePlanner.plan(to: target, program: program, in: examination)
+        let plan = try UpgradePlanner.plan(to: target, executable: executable, in: examination)
         switch output.format {
         case .json: Output.result(try UpgradeJSON.data(report, plan: plan))
         case .terminal:
@@ -85,7 +85,7 @@ struct UpgradeCommand: ResultCommand {
             throw CommandError(.usage, "specify a node or a snapshot: rcdoctor upgrade 127.0.0.1:9001 --to \(to)")
         }
         var sources = Sources(seeds: seeds, access: access)
-        try machineFlags.configure(&sources.access)
+        try hostFlags.configure(&sources.access)
         sources.knownServers = ScanStore.knownServers
         // The systemd units show how servers are started.
         sources.tools = ToolCollector()

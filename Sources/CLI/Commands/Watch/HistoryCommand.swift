@@ -67,19 +67,19 @@ struct HistoryCommand: ReportCommand {
     }
 
     /// The directory of histories.
-    static func folder(create: Bool = false) throws -> HistoryFolder {
-        guard let state = StateFolder.url() else {
+    static func directory(create: Bool = false) throws -> HistoryDirectory {
+        guard let state = StateDirectory.url() else {
             throw CommandError(.usage, "neither XDG_STATE_HOME nor HOME is set, so the history can't be located")
         }
-        let folder = state.appending(path: "history")
-        if create { try StateFolder.create(folder) }
-        return HistoryFolder(folder)
+        let directory = state.appending(path: "history")
+        if create { try StateDirectory.create(directory) }
+        return HistoryDirectory(directory)
     }
 
     /// The latest history that has one of these addresses, or the latest of all if none is given.
     static func find(_ nodes: [String], clusterName: String? = nil) throws -> History {
         do {
-            let histories = try Self.folder().histories()
+            let histories = try Self.directory().histories()
             if let target = nodes.first {
                 if let history = try histories.last(where: { try $0.nodes().contains(where: { nodes.contains($0) }) }) {
                     return history
@@ -159,14 +159,14 @@ struct HistoryCommand: ReportCommand {
 extension HistoryCommand {
     /// Reads the history of the examined cluster; nil if nobody has watched it and, with a warning, if reading fails.
     static func readHistory<Value>(of examination: Examination, using read: (History) throws -> Value) -> Value? {
-        guard examination.snapshot == nil, StateFolder.url() != nil else { return nil }
+        guard examination.snapshot == nil, StateDirectory.url() != nil else { return nil }
         return withWarningOnFailure("the history of this cluster can't be read") {
-            let folder = try Self.folder()
-            guard !folder.files.isEmpty else { return nil }
-            return try folder.history(of: ComparedCluster(examination.store).members.keys).map(read)
+            let directory = try Self.directory()
+            guard !directory.files.isEmpty else { return nil }
+            return try directory.history(of: ComparedCluster(examination.store).members.keys).map(read)
         }
     }
 
     /// The node addresses recorded by watches, by node id; empty without histories.
-    static func addresses() -> [String: String] { (try? folder())?.addresses() ?? [:] }
+    static func addresses() -> [String: String] { (try? directory())?.addresses() ?? [:] }
 }

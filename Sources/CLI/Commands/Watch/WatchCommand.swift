@@ -5,7 +5,7 @@ import Examination
 import Foundation
 import HTTP
 import History
-import MachineAccess
+import HostAccess
 import Nodes
 import Platform
 import Reports
@@ -61,7 +61,7 @@ struct WatchCommand: AsyncParsableCommand {
     @OptionGroup(title: "Serving") var serving: ServingFlags
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
     @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
     @OptionGroup var languageFlags: LanguageFlags
 
@@ -95,7 +95,7 @@ struct WatchCommand: AsyncParsableCommand {
         let clusters = try await watchedClusters()
         let book = try RuleBook(ruleFlags, language: languageFlags.language)
         let symptoms = try SymptomBook(ruleFlags)
-        let histories = try noHistory ? nil : HistoryCommand.folder(create: true)
+        let histories = try noHistory ? nil : HistoryCommand.directory(create: true)
         let style = languageFlags.style()
         let isJSON = (output.requestedFormat ?? (isatty(Output.streams.result) == 1 ? .terminal : .json)) == .json
         let screen = WatchScreen(style: style, isJSON: isJSON, isSingleCluster: clusters.count == 1)
@@ -178,10 +178,10 @@ struct WatchCommand: AsyncParsableCommand {
         book: RuleBook,
         symptoms: SymptomBook,
         style: TerminalStyle,
-        histories: HistoryFolder?
+        histories: HistoryDirectory?
     ) throws -> Watch.Plan {
         var access = cluster.access
-        try machineFlags.configure(&access)
+        try hostFlags.configure(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
         // A hung node must not stretch a scan beyond the interval, which would delay other events.
         if connection.timeout == nil, access.containers == nil {

@@ -30,7 +30,7 @@ struct WhyCommand: ReportCommand, SourceFlags {
     @OptionGroup(title: "Connection") var connection: ConnectionFlags
     @OptionGroup var local: LocalFlags
     @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
-    @OptionGroup(title: "Machines") var machineFlags: MachineFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
     @OptionGroup(title: "Traffic") var trafficFlags: TrafficFlags
     @OptionGroup(title: "Snapshot") var privacy: PrivacyFlags
     @OptionGroup(title: "Report") var flags: ReportFlags
@@ -65,8 +65,8 @@ struct WhyCommand: ReportCommand, SourceFlags {
     }
 
     private func message() throws -> String {
-        var isFolder: ObjCBool = false
-        let isFile = FileManager.default.fileExists(atPath: text, isDirectory: &isFolder) && !isFolder.boolValue
+        var isDirectory: ObjCBool = false
+        let isFile = FileManager.default.fileExists(atPath: text, isDirectory: &isDirectory) && !isDirectory.boolValue
         guard text == "-" || isFile else { return text }
         do {
             let input = text == "-" ? FileHandle.standardInput : try FileHandle(forReadingFrom: URL(filePath: text))

@@ -42,8 +42,8 @@ struct CaptureDump {
     /// Closes the file; returns the error message if a write failed, for example on a full disk.
     mutating func close() -> String? {
         guard let dumper else { return nil }
-        let isWhole = pcap_dump_flush(dumper) == 0 && ferror(pcap_dump_file(dumper)) == 0
-        let reason = isWhole ? nil : SystemError(errno).description
+        let isComplete = pcap_dump_flush(dumper) == 0 && ferror(pcap_dump_file(dumper)) == 0
+        let reason = isComplete ? nil : SystemError(errno).description
         pcap_dump_close(dumper)
         self.dumper = nil
         return reason

@@ -44,8 +44,8 @@ struct CaptureInput: ~Copyable {
         var head: [UInt8] = [0, 0, 0, 0]
         let count = pread(descriptor, &head, 4, 0)
         var decompressor: Decompressor?
-        if count == 4, let program = Decompressor.program(for: head) {
-            let (started, output) = try Decompressor.start(program, file: descriptor, name: name)
+        if count == 4, let executable = Decompressor.executable(for: head) {
+            let (started, output) = try Decompressor.start(executable, file: descriptor, name: name)
             decompressor = started
             descriptor = output
         }

@@ -12,10 +12,11 @@ struct CaptureMerge: ~Copyable {
         /// Reads the next packet of its track.
         mutating func advance() -> Bool {
             while input.reader.frame < track.frames.upperBound, input.reader.next(&packet) {
-                guard packet.frame >= track.frames.lowerBound, track.interface ?? packet.vantage == packet.vantage
+                guard packet.frame >= track.frames.lowerBound,
+                    track.interface ?? packet.capturePoint == packet.capturePoint
                 else { continue }
                 packet.time &+= UInt64(bitPattern: track.shift)
-                packet.vantage &+= number &* 0x85EB_CA6B
+                packet.capturePoint &+= number &* 0x85EB_CA6B
                 packet.file = track.file
                 return true
             }

@@ -121,7 +121,7 @@ struct CaptureReader: ~Copyable {
         packet.link = link
         frame &+= 1
         packet.frame = frame
-        packet.vantage = section
+        packet.capturePoint = section
         source.consume(whole)
         return true
     }
@@ -274,7 +274,7 @@ extension CaptureReader {
         guard interfaces.indices.contains(index) else { return countUnusablePacket() }
         let interface = interfaces[index]
         packet.link = interface.link
-        packet.vantage = UInt32(truncatingIfNeeded: interfaceCount - interfaces.count + index)
+        packet.capturePoint = UInt32(truncatingIfNeeded: interfaceCount - interfaces.count + index)
         packet.bytes = source.bytes + header
         if type == 3 {
             packet.length = Int(uint32(at: 8))

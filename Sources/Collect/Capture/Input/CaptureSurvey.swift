@@ -4,7 +4,7 @@ struct CaptureSurvey {
     private(set) var files: [CaptureFile?] = []
     private(set) var tracks: [CaptureTrack] = []
     /// False if it was stopped.
-    private(set) var isWhole = true
+    private(set) var isComplete = true
 
     /// A file with more tracks is not split, because each track costs one pass.
     private static let maxTracks = 32
@@ -27,7 +27,7 @@ struct CaptureSurvey {
         var clocks = CaptureClocks()
         var all: [Contents] = []
         let limit = min(16_384, max(512, 200_000 / max(1, paths.count)))
-        for path in paths where isWhole {
+        for path in paths where isComplete {
             var contents = Contents(whole: CaptureTrack(path: path, name: names[path] ?? path))
             if !CaptureInput.isPipe(path) {
                 for sample in try read(&contents, limit: limit, progress: progress) { clocks.add(sample) }
@@ -53,16 +53,16 @@ struct CaptureSurvey {
         var streams = StreamEnds()
         var isDivisible = true
         var index = 0
-        while isWhole, input.reader.next(&packet) {
-            if contents.tracks.isEmpty || contents.tracks[index].interface != packet.vantage {
-                index = contents.tracks.lastIndex { $0.interface == packet.vantage } ?? contents.tracks.count
+        while isComplete, input.reader.next(&packet) {
+            if contents.tracks.isEmpty || contents.tracks[index].interface != packet.capturePoint {
+                index = contents.tracks.lastIndex { $0.interface == packet.capturePoint } ?? contents.tracks.count
             }
             if index == contents.tracks.count
                 || packet.time &+ CaptureTrack.reorderTolerance < contents.tracks[index].end
             {
                 if contents.tracks.count < Self.maxTracks {
                     var track = contents.whole
-                    (track.interface, track.start) = (packet.vantage, packet.time)
+                    (track.interface, track.start) = (packet.capturePoint, packet.time)
                     track.frames = packet.frame...packet.frame
                     contents.tracks.append(track)
                     samples.append(CaptureClocks.Sample(limit: limit))
@@ -78,10 +78,10 @@ struct CaptureSurvey {
                 let isEarly = packet.frame - contents.tracks[index].frames.lowerBound < 16
                 if streams.consume(segment, track: index) == index - 1, isEarly { contents.clockSteps.insert(index) }
             }
-            if packet.frame & (CaptureRun.progressInterval - 1) == 0 { isWhole = progress(input.progress) }
+            if packet.frame & (CaptureRun.progressInterval - 1) == 0 { isComplete = progress(input.progress) }
         }
         contents.whole.start = contents.tracks.map(\.start).min() ?? 0
-        contents.report = input.finish(readToEnd: isWhole)
+        contents.report = input.finish(readToEnd: isComplete)
         guard isDivisible else {
             contents.tracks = [contents.whole]
             return Array(samples.prefix(1))

@@ -29,10 +29,10 @@ struct CaptureTrack {
 
         @inline(__always)
         mutating func consume(_ packet: Packet) {
-            if packet.vantage != interface || packet.time &+ CaptureTrack.reorderTolerance < previous {
+            if packet.capturePoint != interface || packet.time &+ CaptureTrack.reorderTolerance < previous {
                 if interface != nil { hasSeveralTracks = true }
                 if packet.time &+ 2_000_000_000 < previous { hasTimeReversal = true }
-                interface = packet.vantage
+                interface = packet.capturePoint
             }
             previous = packet.time
         }

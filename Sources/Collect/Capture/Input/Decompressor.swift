@@ -4,10 +4,10 @@ import Platform
 /// A gzip or zstd process that decompresses a file as we read it.
 struct Decompressor {
     let process: ChildProcess
-    let program: String
+    let executable: String
 
     /// Which program unpacks a file that starts like this.
-    static func program(for head: [UInt8]) -> String? {
+    static func executable(for head: [UInt8]) -> String? {
         if head.starts(with: [0x1F, 0x8B]) { return "gzip" }
         return head.starts(with: [0x28, 0xB5, 0x2F, 0xFD]) ? "zstd" : nil
     }
@@ -16,7 +16,7 @@ struct Decompressor {
     ///
     /// Closes `file`, even on failure.
     static func start(
-        _ program: String,
+        _ executable: String,
         file: Int32,
         name: String
     ) throws(CaptureError) -> (Decompressor, output: Int32) {
@@ -26,15 +26,15 @@ struct Decompressor {
             let pipe = try ChildProcess.pipe()
             output = pipe.read
             defer { Glibc.close(pipe.write) }
-            let process = try ChildProcess([program, "-dc"], input: file, output: pipe.write)
-            return (Decompressor(process: process, program: program), pipe.read)
+            let process = try ChildProcess([executable, "-dc"], input: file, output: pipe.write)
+            return (Decompressor(process: process, executable: executable), pipe.read)
         } catch {
             if let output { Glibc.close(output) }
             throw CaptureError(
                 .decompression,
                 description:
                     """
-                    \(name) is compressed, and \(program) can't be run: \(error). Install \(program), or \
+                    \(name) is compressed, and \(executable) can't be run: \(error). Install \(executable), or \
                     decompress the file.
                     """
             )
@@ -48,7 +48,7 @@ struct Decompressor {
         return CaptureError(
             .cut,
             description:
-                "\(name) is truncated or damaged: \(program) could not decompress all of it. The intact part was read."
+                "\(name) is truncated or damaged: \(executable) could not decompress all of it. The intact part was read."
         )
     }
 }

@@ -93,6 +93,6 @@ package struct LiveCapture: Sendable {
             unusable: 0,
             failure: failure
         )
-        return engine.summary(files: [source], isWhole: true)
+        return engine.summary(files: [source], isComplete: true)
     }
 }

@@ -35,8 +35,9 @@ struct LiveHandle: ~Copyable {
             throw Self.activationError(interface, status: status, reason: reason)
         }
         if let filter {
-            var program = bpf_program()
-            guard pcap_compile(handle, &program, filter, 1, UInt32.max) == 0, pcap_setfilter(handle, &program) == 0
+            var executable = bpf_program()
+            guard pcap_compile(handle, &executable, filter, 1, UInt32.max) == 0,
+                pcap_setfilter(handle, &executable) == 0
             else {
                 let reason = String(cString: pcap_geterr(handle))
                 pcap_close(handle)
@@ -45,7 +46,7 @@ struct LiveHandle: ~Copyable {
                     description: "the filter '\(filter)' is invalid: \(reason). Use tcpdump syntax: 'tcp port 7000'."
                 )
             }
-            pcap_freecode(&program)
+            pcap_freecode(&executable)
         }
         // A libpcap read can block forever on an idle interface, so make it non-blocking; `next` does the waiting.
         guard pcap_setnonblock(handle, 1, &errorBuffer) == 0, pcap_get_selectable_fd(handle) >= 0 else {

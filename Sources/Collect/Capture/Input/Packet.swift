@@ -14,7 +14,7 @@ struct Packet {
     /// The index of the file; files are ordered by their first packets.
     var file = 0
     /// Number of its interface; differs between the sections of a file, and after a merge between files.
-    var vantage: UInt32 = 0
+    var capturePoint: UInt32 = 0
 
     /// An empty packet; it points to the given memory until a reader fills it.
     init(in memory: UnsafeRawPointer) { bytes = memory }

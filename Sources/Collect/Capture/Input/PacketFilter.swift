@@ -5,7 +5,7 @@ import Glibc
 struct PacketFilter: ~Copyable {
     private let expression: String
     private let isActive: Bool
-    private var programs: [(link: UInt32, program: UnsafeMutablePointer<bpf_program>)] = []
+    private var executables: [(link: UInt32, executable: UnsafeMutablePointer<bpf_program>)] = []
     private var segment = Segment()
 
     /// Throws libpcap's error for an invalid expression; without one, everything passes.
@@ -18,9 +18,9 @@ struct PacketFilter: ~Copyable {
     }
 
     deinit {
-        for entry in programs {
-            pcap_freecode(entry.program)
-            entry.program.deallocate()
+        for entry in executables {
+            pcap_freecode(entry.executable)
+            entry.executable.deallocate()
         }
     }
 
@@ -36,13 +36,13 @@ struct PacketFilter: ~Copyable {
     }
 
     private mutating func matches(_ packet: Packet) -> Bool {
-        let known = programs.first { $0.link == packet.link }?.program
+        let known = executables.first { $0.link == packet.link }?.executable
         // An expression that makes no sense for this link type lets nothing through.
-        guard let program = known ?? (try? compile(packet.link)) else { return false }
+        guard let executable = known ?? (try? compile(packet.link)) else { return false }
         var header = pcap_pkthdr()
         header.caplen = UInt32(packet.captured)
         header.len = UInt32(packet.length)
-        return pcap_offline_filter(program, &header, packet.bytes.assumingMemoryBound(to: UInt8.self)) != 0
+        return pcap_offline_filter(executable, &header, packet.bytes.assumingMemoryBound(to: UInt8.self)) != 0
     }
 
     private mutating func compile(_ link: UInt32) throws(CaptureError) -> UnsafeMutablePointer<bpf_program> {
@@ -51,17 +51,17 @@ struct PacketFilter: ~Copyable {
             throw CaptureError(.filter, description: "out of memory while compiling the filter")
         }
         defer { pcap_close(handle) }
-        let program = UnsafeMutablePointer<bpf_program>.allocate(capacity: 1)
-        program.initialize(to: bpf_program())
-        guard pcap_compile(handle, program, expression, 1, UInt32.max) == 0 else {
+        let executable = UnsafeMutablePointer<bpf_program>.allocate(capacity: 1)
+        executable.initialize(to: bpf_program())
+        guard pcap_compile(handle, executable, expression, 1, UInt32.max) == 0 else {
             let message = String(cString: pcap_geterr(handle))
-            program.deallocate()
+            executable.deallocate()
             throw CaptureError(
                 .filter,
                 description: "the filter '\(expression)' is invalid: \(message). Use tcpdump syntax: 'tcp port 7000'."
             )
         }
-        programs.append((link, program))
-        return program
+        executables.append((link, executable))
+        return executable
     }
 }

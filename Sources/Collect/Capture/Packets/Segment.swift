@@ -15,7 +15,7 @@ struct Segment {
     /// The sender's clock in the TCP timestamp option; 0 without one.
     var timestamp: UInt32 = 0
     /// Differs between the places at which one packet can be captured: files, interfaces, sides of a router or tunnel.
-    var vantage: UInt32 = 0
+    var capturePoint: UInt32 = 0
     /// The VNI or GRE key of its tunnels; 0 for none.
     var network: UInt32 = 0
     /// The kinds of tunnels in all segments so far, as bits.
@@ -64,8 +64,9 @@ struct Segment {
         inner = nil
         let offset = LinkLayer.ipOffset(packet.link, bytes: packet.bytes, count: packet.captured)
         guard offset >= 0 else { return offset == -2 ? .unknownLink : .notIP }
-        vantage =
-            packet.link == 1 ? packet.vantage : packet.vantage ^ LinkLayer.device(packet.link, bytes: packet.bytes)
+        capturePoint =
+            packet.link == 1
+            ? packet.capturePoint : packet.capturePoint ^ LinkLayer.device(packet.link, bytes: packet.bytes)
         network = 0
         let outcome = readIP(
             packet.bytes + offset,
@@ -90,7 +91,7 @@ struct Segment {
                 inner = packet
                 tunnels |= tunnel.kind.rawValue
                 if tunnel.network != 0 { network = network &* 0x0100_0193 ^ tunnel.network }
-                vantage &+= 0x9E37_79B9
+                capturePoint &+= 0x9E37_79B9
                 let outcome = readIP(packet.start, captured: packet.captured, length: packet.length)
                 guard outcome == .notTCP else { return outcome }
             }
@@ -174,7 +175,7 @@ struct Segment {
         } else {
             timestamp = options > 20 ? Self.timestamp(tcp, end: options) : 0
         }
-        vantage ^= UInt32(hopLimit) << 24
+        capturePoint ^= UInt32(hopLimit) << 24
         self.length = length &- header
         // Trailing padding can make the frame longer than the packet.
         self.captured = max(0, min(captured, length) &- header)

@@ -32,10 +32,10 @@ struct BusClusters {
 
     /// Merges two clusters; returns whether they were separate.
     @discardableResult mutating func join(_ first: NodeID, with second: NodeID) -> Bool {
-        let (kept, gone) = (compressPath(first), compressPath(second))
-        guard kept != gone, parents.count < Self.limit else { return false }
-        parents[gone] = kept
-        senderCounts[kept, default: 0] += senderCounts.removeValue(forKey: gone) ?? 0
+        let (kept, lost) = (compressPath(first), compressPath(second))
+        guard kept != lost, parents.count < Self.limit else { return false }
+        parents[lost] = kept
+        senderCounts[kept, default: 0] += senderCounts.removeValue(forKey: lost) ?? 0
         return true
     }
 }

@@ -128,7 +128,7 @@ struct BusRecords {
     }
 
     /// Returns whether this node can be tracked within the limit; marks the records incomplete if not.
-    mutating func admits(_ id: NodeID) -> Bool {
+    mutating func canTrack(_ id: NodeID) -> Bool {
         if nodes[id] != nil || nodes.count < Self.limit { return true }
         isIncomplete = true
         return false
@@ -171,8 +171,10 @@ struct BusRecords {
             switch entry {
             case .hostname(let name): node.hostname = name
             case .shard(let shard): node.shard = shard
-            case .forgotten(let gone?, _):
-                if markReported(.forgotten, node: gone, number: 0) { add(place.event(.forgotten, about: gone)) }
+            case .forgotten(let forgotten?, _):
+                if markReported(.forgotten, node: forgotten, number: 0) {
+                    add(place.event(.forgotten, about: forgotten))
+                }
             default: break
             }
         }

@@ -223,12 +223,12 @@ struct ClientRecords: ~Copyable {
             let number = keys?.note(key, slot: pending.slot, isWrite: command.writes, frame: Int(pending.frame))
             pending.key = number ?? 0
         }
-        if locations.follows(pending.slot) { follow(key, pending: &pending, bytes: bytes, size: size) }
+        if locations.tracks(pending.slot) { track(key, pending: &pending, bytes: bytes, size: size) }
     }
 
     /// Marks a request, so that its reply updates the location of its key.
     @inline(never)
-    private mutating func follow(
+    private mutating func track(
         _ name: UnsafeRawBufferPointer,
         pending: inout PendingRequest,
         bytes: UnsafeRawPointer,

@@ -24,7 +24,7 @@ struct KeyLocations {
     private var skippedBits = 0
 
     @inline(__always)
-    func follows(_ slot: UInt16) -> Bool { (Int(slot) + 1) & skippedBits == 0 }
+    func tracks(_ slot: UInt16) -> Bool { (Int(slot) + 1) & skippedBits == 0 }
 
     /// Updates the key's location from a reply and returns the access pattern that it reveals, if any.
     ///

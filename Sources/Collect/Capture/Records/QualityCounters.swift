@@ -69,7 +69,7 @@ struct QualityCounters {
     }
 
     /// The capture quality, on which all other facts depend.
-    func fact(_ records: borrowing TrafficRecords, files: [CaptureFile], isWhole: Bool) -> CaptureQualityFact {
+    func fact(_ records: borrowing TrafficRecords, files: [CaptureFile], isComplete: Bool) -> CaptureQualityFact {
         let totals = records.flows.totals
         let leftOut = records.flows.leftOut + records.bus.leftOut + records.replication.leftOut
         let isFull = records.flows.isIncomplete || records.clients.isIncomplete || records.bus.isIncomplete
@@ -106,7 +106,7 @@ struct QualityCounters {
             unpaired: totals.unpaired,
             busMessages: records.bus.messageCount,
             busDamaged: records.bus.damaged,
-            isComplete: isWhole && !isFull && leftOut == 0 && files.allSatisfy { $0.failure == nil },
+            isComplete: isComplete && !isFull && leftOut == 0 && files.allSatisfy { $0.failure == nil },
             decodedFrames: decoded,
             encryptedFrames: encrypted,
             otherFrames: other + notIP + notTCP,

@@ -54,7 +54,7 @@ final class BusSession {
         messages += 1
         // A light header has no sender id; use the connection's.
         records.count(message, by: message.sender?.id ?? side.sender, from: side.address, to: other.address, at: moment)
-        guard let id = message.sender?.id, records.admits(id) else { return }
+        guard let id = message.sender?.id, records.canTrack(id) else { return }
         if message.type == .meet { hasMet = true }
         side.sender = id
         if message.type == .ping {

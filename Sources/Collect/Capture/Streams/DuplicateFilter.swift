@@ -7,7 +7,7 @@ struct DuplicateFilter {
     /// What tells one transmission from another.
     private struct Transmission {
         var time: UInt64 = 0
-        var vantage: UInt32 = 0
+        var capturePoint: UInt32 = 0
         var timestamp: UInt32 = 0
         var identification: UInt16 = 0
         var window: UInt16 = 0
@@ -18,7 +18,7 @@ struct DuplicateFilter {
         @inline(__always)
         init(_ segment: Segment, time: UInt64) {
             self.time = time
-            vantage = segment.vantage
+            capturePoint = segment.capturePoint
             timestamp = segment.timestamp
             identification = segment.identification
             window = segment.window
@@ -26,7 +26,7 @@ struct DuplicateFilter {
         }
 
         /// Whether it was sent after the other one; false for a copy of that or of an earlier one.
-        func follows(_ other: Transmission) -> Bool {
+        func isAfter(_ other: Transmission) -> Bool {
             let isNumbered = identification != 0 && other.identification != 0
             if timestamp != 0, other.timestamp != 0 {
                 guard timestamp == other.timestamp else { return Int32(bitPattern: timestamp &- other.timestamp) > 0 }
@@ -36,7 +36,7 @@ struct DuplicateFilter {
             }
             // Some systems choose the identification at random, so only those just before the other's are older.
             if isNumbered { return other.identification &- identification >= 4096 }
-            return time > other.time &+ (vantage == other.vantage ? 1_000_000 : 100_000_000)
+            return time > other.time &+ (capturePoint == other.capturePoint ? 1_000_000 : 100_000_000)
         }
     }
 
@@ -87,7 +87,7 @@ struct DuplicateFilter {
     @inline(__always)
     mutating func passes(_ segment: inout Segment, at time: UInt64) -> Bool {
         segment.isRetransmission = false
-        guard segment.vantage == current.newest.vantage, segment.sequence == current.position.end,
+        guard segment.capturePoint == current.newest.capturePoint, segment.sequence == current.position.end,
             segment.flags & Segment.rst == 0, current.position.advance(segment)
         else { return passesSlowPath(&segment, at: time) }
         current.newest = Transmission(segment, time: time)
@@ -99,24 +99,24 @@ struct DuplicateFilter {
         let packet = Transmission(segment, time: time)
         // The numbers of a reset say nothing about the stream, and may be forged.
         if segment.flags & Segment.rst != 0 {
-            if let reset, reset.sequence == segment.sequence, !packet.follows(reset.packet) { return false }
+            if let reset, reset.sequence == segment.sequence, !packet.isAfter(reset.packet) { return false }
             reset = (segment.sequence, packet)
             return true
         }
-        if segment.vantage != current.newest.vantage { switchView(to: segment.vantage) }
-        let isLater = current.position.isKnown && packet.follows(current.newest)
+        if segment.capturePoint != current.newest.capturePoint { switchView(to: segment.capturePoint) }
+        let isLater = current.position.isKnown && packet.isAfter(current.newest)
         let overlaps = Int32(bitPattern: segment.sequence &- current.position.end) < 0
         let isFurtherHere = current.position.advance(segment)
         let isFurther = position.advance(segment)
         if isLater || isFurtherHere { current.newest = packet }
-        guard isLater, overlaps || !isFurtherHere, repeated.map(packet.follows) ?? true else { return isFurther }
+        guard isLater, overlaps || !isFurtherHere, repeated.map(packet.isAfter) ?? true else { return isFurther }
         repeated = packet
         segment.isRetransmission = overlaps
         return true
     }
 
-    private mutating func switchView(to vantage: UInt32) {
-        if let index = others.firstIndex(where: { $0.newest.vantage == vantage }) {
+    private mutating func switchView(to capturePoint: UInt32) {
+        if let index = others.firstIndex(where: { $0.newest.capturePoint == capturePoint }) {
             return swap(&current, &others[index])
         }
         if current.position.isKnown {

@@ -386,31 +386,31 @@ extension UnsafeMutablePointer<Flow> {
 
     /// Treats the sender of the requests as a client and parses its earlier data, except the newest bytes.
     private func assumeClient(unread: Int, at moment: Moment, records: inout TrafficRecords) {
-        let asker = Int(pointee.requestDirection)
+        let clientSide = Int(pointee.requestDirection)
         var earlier = pointee.client.textMoment(moment)
-        earlier.end = directions[asker].next &- UInt32(truncatingIfNeeded: unread)
-        earlier.acknowledged = directions[asker].acknowledged
+        earlier.end = directions[clientSide].next &- UInt32(truncatingIfNeeded: unread)
+        earlier.acknowledged = directions[clientSide].acknowledged
         let (text, length) = pointee.client.drainText(
             with: UnsafeRawPointer(self),
             count: 0,
             reader: &records.clients.reader
         )
-        becomeClient(asker, clients: &records.clients)
+        becomeClient(clientSide, clients: &records.clients)
         // After an idle period, nothing older is in flight.
         let wasIdle = earlier.time &- records.start >= SyncState.minIdleTime
-        if wasIdle, length > 0, directions[asker ^ 1].isSeen { pointee.client.markInSync() }
-        if length > 0 { receive(asker, bytes: text, count: length, at: earlier, into: &records) }
+        if wasIdle, length > 0, directions[clientSide ^ 1].isSeen { pointee.client.markInSync() }
+        if length > 0 { receive(clientSide, bytes: text, count: length, at: earlier, into: &records) }
     }
 
     /// The connection ended with no reply: the higher port is the client.
     private func assumeClientByPort(_ records: inout TrafficRecords) {
-        let asker = Int(pointee.requestDirection)
-        guard pointee.kind == .unknown, asker < 2, isHigherPort(asker) else { return }
+        let clientSide = Int(pointee.requestDirection)
+        guard pointee.kind == .unknown, clientSide < 2, isHigherPort(clientSide) else { return }
         // If the server was captured but sent no data, all requests are unanswered.
-        if directions[asker ^ 1].isSeen, directions[asker ^ 1].bytes == 0 { pointee.client.markInSync() }
+        if directions[clientSide ^ 1].isSeen, directions[clientSide ^ 1].bytes == 0 { pointee.client.markInSync() }
         assumeClient(
             unread: 0,
-            at: moment(pointee.lastTime, frame: pointee.lastFrame, direction: asker, acknowledged: 0),
+            at: moment(pointee.lastTime, frame: pointee.lastFrame, direction: clientSide, acknowledged: 0),
             records: &records
         )
     }

@@ -14,7 +14,7 @@ package struct Inputs: Sendable {
     package private(set) var captures: [String] = []
     /// Config files and the like, and folders to search for them; absolute paths.
     package private(set) var files: [String] = []
-    package private(set) var folders: [String] = []
+    package private(set) var directories: [String] = []
     /// The inputs as they are shown: absolute paths, or `-`.
     package private(set) var targets: [String] = []
     /// The names of the inputs of which temporary copies were made, by the path of the copy.
@@ -23,7 +23,7 @@ package struct Inputs: Sendable {
     package private(set) var unrecognizedText: Secret?
     private var pastes: [(name: String, paste: Paste)] = []
     private var facts: [InputFact] = []
-    private var scratch: [ScratchFolder] = []
+    private var scratch: [ScratchDirectory] = []
 
     static let standardInput = "standard input"
     static let message = "the pasted message"
@@ -42,8 +42,8 @@ package struct Inputs: Sendable {
             let path = target == "-" ? target : URL(fileURLWithPath: target).standardizedFileURL.path
             guard !self.targets.contains(path) else { continue }
             self.targets.append(path)
-            if FileTree().isFolder(path) {
-                folders.append(path)
+            if FileTree().isDirectory(path) {
+                directories.append(path)
             } else if path.hasSuffix(".rcd") {
                 // The snapshot reader gives the best error for a damaged file.
                 snapshots.append(target)
@@ -69,7 +69,7 @@ package struct Inputs: Sendable {
         if try addText(text, name: Self.message), !targets.contains("-") { targets.append("-") }
     }
 
-    /// Records why `files` and `folders` gave no server.
+    /// Records why `files` and `directories` gave no server.
     ///
     /// - Parameters:
     ///   - found: what was made of the files that looked relevant.
@@ -81,7 +81,7 @@ package struct Inputs: Sendable {
             refuse(named(input.path), reason: named(input.detail ?? "unrecognized format"))
         }
         guard refused.isEmpty, !hasPastes, captures.isEmpty else { return }
-        refuse(named((files + folders).joined(separator: " ")), reason: named(reason))
+        refuse(named((files + directories).joined(separator: " ")), reason: named(reason))
     }
 
     private mutating func refuse(_ name: String, reason: String) { note(name, kind: "unknown", detail: reason) }
@@ -89,25 +89,27 @@ package struct Inputs: Sendable {
     /// Looks at the logs, texts and captures that lie in the folders.
     ///
     /// Next to a deployment they are often old, or examples; there they are read only if they came in an archive.
-    package mutating func searchFolders(hasServers: Bool) {
-        for folder in folders where !hasServers || copies[folder] != nil {
+    package mutating func searchDirectories(hasServers: Bool) {
+        for directory in directories where !hasServers || copies[directory] != nil {
             // Documentation and programs quote examples.
             let skipped = [".md", ".rst", ".html", ".java", ".go", ".py", ".js", ".ts", ".c", ".rs", ".rb", ".tcl"]
-            let found = ConfigFinder.paths(below: folder, maxDepth: 4, in: FileTree()).paths.filter(FileTree().isFile)
-                .filter { path in
-                    !skipped.contains(where: path.hasSuffix)
-                        && !FilePath.name(of: path).lowercased().hasPrefix("readme")
-                }
+            let found = ConfigFinder.paths(below: directory, maxDepth: 4, in: FileTree()).paths.filter(
+                FileTree().isFile
+            )
+            .filter { path in
+                !skipped.contains(where: path.hasSuffix)
+                    && !FilePath.name(of: path).lowercased().hasPrefix("readme")
+            }
             if found.count > Self.maxLooseFiles, !hasServers {
                 refuse(
-                    copies[folder] ?? folder,
+                    copies[directory] ?? directory,
                     reason: "only the first \(Self.maxLooseFiles) of its files were searched for logs and replies"
                 )
             }
             for path in found.prefix(Self.maxLooseFiles) {
                 var single = Inputs([])
-                single.add(path, as: copies[folder].map { $0 + path.dropFirst(folder.count) } ?? path, depth: 1)
-                guard single.files.isEmpty, single.folders.isEmpty, single.unknown.isEmpty else { continue }
+                single.add(path, as: copies[directory].map { $0 + path.dropFirst(directory.count) } ?? path, depth: 1)
+                guard single.files.isEmpty, single.directories.isEmpty, single.unknown.isEmpty else { continue }
                 pastes += single.pastes
                 captures += single.captures
                 facts += single.facts
@@ -161,7 +163,7 @@ package struct Inputs: Sendable {
         let isNamed =
             path != nil && depth == 0
             && [".conf", ".rdb", ".aof", ".acl", ".yml", ".yaml", ".sh"].contains(where: name.hasSuffix)
-        let pipe = path == nil && format != .text && format != .binary ? try folder(inMemory: true) : nil
+        let pipe = path == nil && format != .text && format != .binary ? try directory(inMemory: true) : nil
         let file = { (usual: String) in try path ?? pipe?.write(head, then: handle, as: usual) ?? name }
         switch format {
         case .snapshot: snapshots.append(try file("snapshot.rcd"))
@@ -171,15 +173,21 @@ package struct Inputs: Sendable {
             guard depth < 2 else {
                 throw UnreadableInputError("nested archives are not supported. Extract the inner archive first")
             }
-            let unpacked = try folder(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
-            folders.append(unpacked)
+            let unpacked = try directory(inMemory: path == nil).extract(try file("archive"), isZip: format == .zip)
+            directories.append(unpacked)
             copies[unpacked] = name
             note(name, kind: "archive")
-        case .compressed(let program):
+        case .compressed(let executable):
             guard depth < 2 else {
                 throw UnreadableInputError("the file is compressed more than once. Decompress it first")
             }
-            try addCompressed(try file("compressed"), program: program, name: name, inMemory: path == nil, depth: depth)
+            try addCompressed(
+                try file("compressed"),
+                executable: executable,
+                name: name,
+                inMemory: path == nil,
+                depth: depth
+            )
         case .text, .binary:
             let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""
             if try addText(text, name: name) { return }
@@ -192,17 +200,19 @@ package struct Inputs: Sendable {
 
     private mutating func addCompressed(
         _ file: String,
-        program: String,
+        executable: String,
         name: String,
         inMemory: Bool,
         depth: Int
     ) throws {
-        let folder = try folder(inMemory: inMemory)
+        let directory = try directory(inMemory: inMemory)
         // Captures are decompressed while they are read, as they may have any size.
-        if InputFormat(head: try folder.head(of: file, with: program)) == .capture, ["gzip", "zstd"].contains(program) {
+        if InputFormat(head: try directory.head(of: file, with: executable)) == .capture,
+            ["gzip", "zstd"].contains(executable)
+        {
             return addCapture(file, name: name)
         }
-        add(try folder.decompress(file, with: program), as: name, depth: depth + 1)
+        add(try directory.decompress(file, with: executable), as: name, depth: depth + 1)
     }
 
     private mutating func addCapture(_ path: String, name: String) {
@@ -218,12 +228,12 @@ package struct Inputs: Sendable {
     /// False if nothing in it was recognized.
     private mutating func addText(_ text: String, name: String) throws -> Bool {
         let blocks = InputFormat.fencedFiles(in: text).filter { $0.name != "nodes.conf" }
-        let folder = blocks.isEmpty ? nil : try self.folder(inMemory: true)
+        let directory = blocks.isEmpty ? nil : try self.directory(inMemory: true)
         for (place, block) in blocks.enumerated() {
-            guard let folder else { break }
+            guard let directory else { break }
             // Servers that have nothing else to tell them apart are named after their folders.
-            mkdir("\(folder.path)/block-\(place + 1)", 0o700)
-            let file = try folder.write(Array(block.text.utf8), as: "block-\(place + 1)/\(block.name)")
+            mkdir("\(directory.path)/block-\(place + 1)", 0o700)
+            let file = try directory.write(Array(block.text.utf8), as: "block-\(place + 1)/\(block.name)")
             addFile(file, name: blocks.count == 1 ? name : "\(name) (block \(place + 1))", isCopy: true)
         }
         let paste = Paste(text)
@@ -254,9 +264,9 @@ package struct Inputs: Sendable {
         return Array(bytes.suffix(maxTextBytes).drop { $0 != 0x0A })
     }
 
-    private mutating func folder(inMemory: Bool) throws -> ScratchFolder {
-        let folder = try ScratchFolder(inMemory: inMemory)
-        scratch.append(folder)
-        return folder
+    private mutating func directory(inMemory: Bool) throws -> ScratchDirectory {
+        let directory = try ScratchDirectory(inMemory: inMemory)
+        scratch.append(directory)
+        return directory
     }
 }

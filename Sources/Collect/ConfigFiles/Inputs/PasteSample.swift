@@ -1,6 +1,6 @@
 import ClusterModel
 import Facts
-import MachineAccess
+import HostAccess
 import Nodes
 import PastedText
 import Platform
@@ -108,7 +108,7 @@ struct PasteSample: Sendable {
 
     /// Returns the name of its server.
     private mutating func addLog(_ log: LoggedServers.Log, of logged: LoggedServers) -> String {
-        func sample(of node: String, clock: MachineClock?) -> LogSample {
+        func sample(of node: String, clock: HostClock?) -> LogSample {
             LogSample(node: node, source: log.source, summary: log.summary, bytes: log.text.utf8.count, clock: clock)
         }
         let running = live.nodes.filter { node in

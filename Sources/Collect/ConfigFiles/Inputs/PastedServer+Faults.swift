@@ -32,8 +32,8 @@ extension PastedServer {
                 return StatedFault(.ownerWithoutAddress, peer: "node \(node.id.short)", slots: node.slots, text: text)
             }
             // In a whole view, ids without an address have rules of their own.
-            let isGone = list.isComplete && !node.flags.isDisjoint(with: [.noaddr, .handshake])
-            guard isSuspected(node), !isGone, !heard.contains(node.name) else { return nil }
+            let isRemoved = list.isComplete && !node.flags.isDisjoint(with: [.noaddr, .handshake])
+            guard isSuspected(node), !isRemoved, !heard.contains(node.name) else { return nil }
             let kind: StatedFault.Kind =
                 !node.flags.contains(.fail) ? .nodeSuspected : node.isReplica ? .replicaFailed : .masterFailed
             return StatedFault(kind, node: node.name, peer: name.description, slots: node.slots, text: text)

@@ -205,10 +205,10 @@ struct PastedServer: Sendable {
                         lines.filter { $0.hasFlag("slave") }, lines.filter { $0.hasFlag("sentinel") }
                     )
                 }
-                let isWhole =
+                let isComplete =
                     line.integer("num-slaves") == master.replicas.count
                     && line.integer("num-other-sentinels") == master.sentinels.count
-                return isWhole ? master : nil
+                return isComplete ? master : nil
             }
         )
     }

@@ -30,7 +30,7 @@ extension ShellSimulation {
             return call(body, arguments: [state.arguments[0]] + rest.map(\.text))
         }
         if Self.servers.contains(name) {
-            if let start = ServerStart(commandLine, folder: state.folder, files: state.files) { record(start) }
+            if let start = ServerStart(commandLine, directory: state.directory, files: state.files) { record(start) }
             return true
         }
         if Self.wrappers[name] != nil { return unwrap(commandLine) }
@@ -45,7 +45,7 @@ extension ShellSimulation {
         case "break": state.flow = .broken
         case "continue": state.flow = .continued
         case "[", "[[", "test": return test(rest.map(\.text).dropLast(name == "[" ? 1 : 0), matches: name == "[[")
-        case "cd", "pushd": state.folder = path(rest.last?.text ?? .unknown)
+        case "cd", "pushd": state.directory = path(rest.last?.text ?? .unknown)
         case "shift": if state.arguments.count > 1 { state.arguments.remove(at: 1) }
         case "set": if rest.first?.text == "--" { state.arguments[1...] = rest.dropFirst().map(\.text)[...] }
         case "unset": for word in rest { state.variables.values[word.text] = nil }
@@ -63,7 +63,7 @@ extension ShellSimulation {
             return call(script, arguments: state.arguments)
         case "supervisord": supervise(rest)
         case "docker", "podman": DockerCommand(rest).run(in: &self)
-        default: return utility(name, program: first, arguments: rest)
+        default: return utility(name, executable: first, arguments: rest)
         }
         return true
     }
@@ -125,8 +125,8 @@ extension ShellSimulation {
 
     /// Parses a script file; nil if it is unavailable or not a shell script.
     private func script(_ name: SourceText) -> ScriptNode? {
-        let folders = name.text.contains("/") ? [] : ["/usr/local/bin", "/usr/bin", "/bin"]
-        for place in [path(name.text)] + (container == nil ? [] : folders.map { "\($0)/\(name.text)" }) {
+        let directories = name.text.contains("/") ? [] : ["/usr/local/bin", "/usr/bin", "/bin"]
+        for place in [path(name.text)] + (container == nil ? [] : directories.map { "\($0)/\(name.text)" }) {
             guard let lines = state.files.lines(place), project.spend(lines.count / 2) else { continue }
             if let first = lines.first?.text, first.hasPrefix("#!"), !Self.isShebang(first) { return nil }
             if let real = state.files.onDisk(place) { project.note(read: real) }
@@ -139,14 +139,14 @@ extension ShellSimulation {
         line.hasPrefix("#!") && line.split { " /".contains($0) }.contains { shells.contains(String($0)) }
     }
 
-    private mutating func utility(_ name: String, program: SourceText, arguments: [SourceText]) -> Status {
+    private mutating func utility(_ name: String, executable: SourceText, arguments: [SourceText]) -> Status {
         let operands = arguments.filter { !$0.text.hasPrefix("-") }
         let first = operands.first?.text ?? ""
         var printed: String?
         switch name {
         case "echo": printed = arguments.map(\.text).drop(while: ["-e", "-n"].contains).joined(separator: " ")
-        case "pwd": printed = state.folder
-        case "dirname": printed = first.known.map(FilePath.folder) ?? .unknown
+        case "pwd": printed = state.directory
+        case "dirname": printed = first.known.map(FilePath.directory) ?? .unknown
         case "basename" where operands.count == 1: printed = FilePath.name(of: first)
         case "realpath", "readlink": printed = first.known.map(path) ?? .unknown
         case "hostname" where arguments.isEmpty: printed = state.variables["HOSTNAME"] ?? .unknown
@@ -156,25 +156,25 @@ extension ShellSimulation {
         case "seq": printed = Self.sequence(operands.map(\.text))
         case "which": printed = Self.servers.contains(first) ? first : .unknown
         case "cat":
-            output += operands.isEmpty ? [SourceText(.unknown, at: program.place)] : operands.flatMap(read)
+            output += operands.isEmpty ? [SourceText(.unknown, at: executable.place)] : operands.flatMap(read)
         case "cp", "mv": copy(operands)
         default:
-            guard program.text.contains("/") || container != nil, let body = script(program) else {
-                return unknownProgram(program, arguments: arguments)
+            guard executable.text.contains("/") || container != nil, let body = script(executable) else {
+                return unknownProgram(executable, arguments: arguments)
             }
-            let argv = [path(program.text)] + arguments.map(\.text)
+            let argv = [path(executable.text)] + arguments.map(\.text)
             return isolated { $0.call(body, arguments: argv) }
         }
-        if let printed { output.append(SourceText(printed, at: program.place)) }
+        if let printed { output.append(SourceText(printed, at: executable.place)) }
         return true
     }
 
-    private mutating func unknownProgram(_ program: SourceText, arguments: [SourceText]) -> Status {
-        let name = FilePath.name(of: program.text)
-        if let container, let start = container.image.start(by: [program] + arguments, in: state) {
+    private mutating func unknownProgram(_ executable: SourceText, arguments: [SourceText]) -> Status {
+        let name = FilePath.name(of: executable.text)
+        if let container, let start = container.image.start(by: [executable] + arguments, in: state) {
             record(start)
         } else if name == "docker-entrypoint.sh" {
-            return execute(ContainerImage.officialCommand(arguments, at: program.place))
+            return execute(ContainerImage.officialCommand(arguments, at: executable.place))
         } else if ["sed", "gsed", "perl", "awk", "tee"].contains(name) {
             let edits = arguments.contains { $0.text.starts(with: #/-[a-zE]*[ia]|--in-place|--append/#) }
             for word in arguments {
@@ -183,7 +183,7 @@ extension ShellSimulation {
         } else if !name.hasSuffix("-cli"), !["grep", "head", "tail", "wc", "diff", "printf"].contains(name) {
             for word in arguments where word.text.hasSuffix(".conf") { recordChange(of: word, isEdit: false) }
         }
-        output.append(SourceText(.unknown, at: program.place))
+        output.append(SourceText(.unknown, at: executable.place))
         return nil
     }
 
@@ -192,11 +192,11 @@ extension ShellSimulation {
         let tree = FileTree(state.files)
         for source in operands.dropLast().prefix(50) {
             let name = FilePath.name(of: source.text)
-            let isFolder =
-                operands.count > 2 || target.hasSuffix("/") || tree.isFolder(path(target))
+            let isDirectory =
+                operands.count > 2 || target.hasSuffix("/") || tree.isDirectory(path(target))
                 || name.contains(".") && !FilePath.name(of: target).dropFirst().contains(".")
             let content = read(source)
-            state.files.written[state.files.location(path(isFolder ? "\(target)/\(name)" : target))] = content
+            state.files.written[state.files.location(path(isDirectory ? "\(target)/\(name)" : target))] = content
         }
     }
 

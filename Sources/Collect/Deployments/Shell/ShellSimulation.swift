@@ -20,7 +20,7 @@ struct ShellSimulation {
         var shadowed: [String: SourceText?] = [:]
         /// `$0`, `$1` and so on.
         var arguments: [String] = [""]
-        var folder: String
+        var directory: String
         var files: DeployedFiles
         var flow = Flow.running
     }
@@ -40,9 +40,9 @@ struct ShellSimulation {
     /// The states of branches that exited their loop or function early.
     private var leftEarly: [State] = []
 
-    init(_ project: Project, files: DeployedFiles, folder: String, variables: Variables) {
+    init(_ project: Project, files: DeployedFiles, directory: String, variables: Variables) {
         self.project = project
-        state = State(variables: variables, folder: folder, files: files)
+        state = State(variables: variables, directory: directory, files: files)
     }
 
     mutating func record(_ start: ServerStart) {
@@ -264,12 +264,12 @@ struct ShellSimulation {
         state.files.written.merge(other.files.written) { own, theirs in
             own == theirs ? own : (own + theirs).prefix(1).map { SourceText(.unknown, at: $0.place) }
         }
-        if state.folder != other.folder { state.folder = path(.unknown) }
+        if state.directory != other.directory { state.directory = path(.unknown) }
     }
 
     // MARK: Files
 
-    func path(_ name: String) -> String { FilePath.normalized(FilePath.absolute(name, in: state.folder)) }
+    func path(_ name: String) -> String { FilePath.normalized(FilePath.absolute(name, in: state.directory)) }
 
     /// A file that can't be seen is one unknown line.
     func read(_ name: SourceText) -> [SourceText] {
@@ -345,7 +345,7 @@ struct ShellSimulation {
 
     private func matches(_ pattern: String) -> [String] {
         guard FilePath.parts(pattern).count(where: FileTree.isPattern) < 3, project.spend(20) else { return [pattern] }
-        let prefix = pattern.hasPrefix("/") ? "" : state.folder + "/"
+        let prefix = pattern.hasPrefix("/") ? "" : state.directory + "/"
         let found = FileTree(state.files).paths(matching: path(pattern)).prefix(Self.maxIterations)
         return found.isEmpty ? [pattern] : found.map { String($0.trimmingPrefix(prefix)) }
     }
@@ -400,7 +400,7 @@ struct ShellSimulation {
             if argument == "@" || argument == "*" { return list }
             return [calculate(argument, at: place).flatMap { list.indices.contains($0) ? list[$0] : nil } ?? .unknown]
         }
-        var set = name == "PWD" ? state.folder : state.variables[name]
+        var set = name == "PWD" ? state.directory : state.variables[name]
         var isOpen = state.variables.isOpen || ["?", "$", "!", "RANDOM", "HOME"].contains(name)
         if let index = Int(name) {
             set = index < state.arguments.count ? state.arguments[index] : nil

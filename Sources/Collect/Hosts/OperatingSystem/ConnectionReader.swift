@@ -54,20 +54,20 @@ struct ConnectionReader {
         return ConnectionHolderFact(
             node: node.name,
             clientHost: most.key,
-            program: owner?.program,
+            executable: owner?.executable,
             connections: owner?.count ?? most.value.count,
             total: clients.count
         )
     }
 
     /// The process that has most of these sockets.
-    private func owner(of inodes: Set<Int>) -> (program: String, count: Int)? {
-        var best: (program: String, count: Int)?
+    private func owner(of inodes: Set<Int>) -> (executable: String, count: Int)? {
+        var best: (executable: String, count: Int)?
         for pid in files.names(in: "/proc").compactMap({ Int($0) }) {
-            let folder = "/proc/\(pid)/fd"
+            let directory = "/proc/\(pid)/fd"
             var count = 0
-            files.withLinks(in: folder) { link in
-                for name in files.names(in: folder) {
+            files.withLinks(in: directory) { link in
+                for name in files.names(in: directory) {
                     guard let text = link(name), text.hasPrefix("socket:["),
                         let inode = Int(text.dropFirst(8).dropLast())
                     else {

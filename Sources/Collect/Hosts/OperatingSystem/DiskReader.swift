@@ -40,25 +40,25 @@ struct DiskReader {
     /// - Parameters:
     ///   - files: the file system as the server sees it, which differs in a container.
     ///   - permissions: the server's permissions, if known.
-    func fact(_ node: String, folder: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
-        guard let space = files.space(folder) else { return nil }
+    func fact(_ node: String, directory: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
+        guard let space = files.space(directory) else { return nil }
         // Of two mounts on one path, the later hides the earlier.
-        let mount = mounts.reversed().filter { Self.isAncestor($0.path, of: folder) }.max {
+        let mount = mounts.reversed().filter { Self.isAncestor($0.path, of: directory) }.max {
             $0.path.count < $1.path.count
         }
         let isFull = space.free < space.total / Self.lowSpaceDivisor
         let hog = isFull ? mount.flatMap { LargestFile(below: $0.path, of: space.total, files: self.files) } : nil
         return DiskFact(
             node: node,
-            path: folder,
+            path: directory,
             totalBytes: space.total,
             freeBytes: space.free,
             freeInodes: space.freeInodes,
             kind: mount?.kind,
             device: mount?.device,
             readOnly: mount?.isReadOnly,
-            unmounted: expectedMountPoints.first { Self.isAncestor($0, of: folder) && !hasDisk($0) },
-            writable: permissions.flatMap { permissions in (try? files.status(folder)).map(permissions.mayWrite) },
+            unmounted: expectedMountPoints.first { Self.isAncestor($0, of: directory) && !hasDisk($0) },
+            writable: permissions.flatMap { permissions in (try? files.status(directory)).map(permissions.mayWrite) },
             largestFile: hog?.path,
             largestBytes: hog?.bytes,
             largestHolder: hog?.holder
@@ -71,7 +71,7 @@ struct DiskReader {
         return mounts.last { $0.path == path }.map { $0.device != root || !$0.device.hasPrefix("/dev/") } ?? false
     }
 
-    private static func isAncestor(_ mount: String, of folder: String) -> Bool {
-        mount == "/" || folder == mount || folder.hasPrefix(mount + "/")
+    private static func isAncestor(_ mount: String, of directory: String) -> Bool {
+        mount == "/" || directory == mount || directory.hasPrefix(mount + "/")
     }
 }

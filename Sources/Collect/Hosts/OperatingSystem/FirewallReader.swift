@@ -1,18 +1,18 @@
 import Facts
-import MachineAccess
+import HostAccess
 import Platform
 
 /// Reads blocking firewall rules with nft or iptables; requires root.
 struct FirewallReader {
     let files: FileTree
 
-    func facts(_ machine: String) -> [FirewallRuleFact] {
-        Self.facts(machine, text: files.output(of: ShellQuery.firewall) ?? "")
+    func facts(_ host: String) -> [FirewallRuleFact] {
+        Self.facts(host, text: files.output(of: ShellQuery.firewall) ?? "")
     }
 
-    static func facts(_ machine: String, text: String) -> [FirewallRuleFact] {
-        var nftables = Table(machine: machine)
-        var iptables = Table(machine: machine)
+    static func facts(_ host: String, text: String) -> [FirewallRuleFact] {
+        var nftables = Table(host: host)
+        var iptables = Table(host: host)
         for line in text.split(separator: "\n") {
             let tokens = line.split { $0.isWhitespace || $0 == ";" || $0 == "," }.map(String.init)
             guard let first = tokens.first else { continue }
@@ -30,7 +30,7 @@ struct FirewallReader {
 
 /// The chains of one firewall, read from top to bottom.
 private struct Table {
-    let machine: String
+    let host: String
     var facts: [FirewallRuleFact] = []
     private var name: String?
     private var chain = ""
@@ -43,7 +43,7 @@ private struct Table {
     private static let maxFacts = 10_000
     private static let maxTextLength = 400
 
-    init(machine: String) { self.machine = machine }
+    init(host: String) { self.host = host }
 
     /// Parses a line of nft output.
     ///
@@ -134,7 +134,7 @@ private struct Table {
         for range in ranges where facts.count < Self.maxFacts {
             facts.append(
                 FirewallRuleFact(
-                    machine: machine,
+                    host: host,
                     chain: chain,
                     direction: direction,
                     text: text,
@@ -151,7 +151,7 @@ private struct Table {
     private mutating func addPolicy(_ text: String, packets: Int? = nil) {
         facts.append(
             FirewallRuleFact(
-                machine: machine,
+                host: host,
                 chain: chain,
                 direction: direction,
                 text: text,

@@ -10,11 +10,11 @@ struct HostSettingReader {
     let files: FileTree
 
     func facts(of nodes: [NodeSample], processes: [HostProcessFact]) -> [HostSettingFact] {
-        let ofMachine = files.output(of: "f_host_settings") ?? ""
+        let ofHost = files.output(of: "f_host_settings") ?? ""
         return nodes.flatMap { node in
             let process = processes.first { $0.node == node.name }
             let ofProcess = process.flatMap { files.output(of: "f_process_settings", arguments: ["\($0.pid)"]) } ?? ""
-            return (ofMachine + "\n" + ofProcess).split(separator: "\n").prefix(500).compactMap {
+            return (ofHost + "\n" + ofProcess).split(separator: "\n").prefix(500).compactMap {
                 line -> HostSettingFact? in
                 let fields = line.split { $0.isWhitespace || $0 == "\\" }
                 guard fields.count > 1 else { return nil }

@@ -1,6 +1,6 @@
 import ClusterModel
 import Facts
-import MachineAccess
+import HostAccess
 import Platform
 
 /// Problems reported in a machine's kernel log.
@@ -8,10 +8,10 @@ struct KernelLog {
     let files: FileTree
 
     /// OOM kills from the kernel's log since boot, or else from syslog.
-    func kills(_ machine: String, servers: [StoppedServerFact]) -> [KernelKillFact] {
+    func kills(_ host: String, servers: [StoppedServerFact]) -> [KernelKillFact] {
         for source in Self.sources {
             let kills = lines(of: source).compactMap { line -> KernelKillFact? in
-                guard var kill = Self.kill(line, machine: machine, source: source) else { return nil }
+                guard var kill = Self.kill(line, host: host, source: source) else { return nil }
                 kill.ageSeconds = age(line)
                 kill.node = Self.victim(kill, servers: servers)?.node
                 return kill
@@ -21,7 +21,7 @@ struct KernelLog {
         return []
     }
 
-    func errors(on machine: String) -> [KernelTroubleFact] {
+    func errors(on host: String) -> [KernelTroubleFact] {
         for source in Self.sources {
             var latest: [String: KernelTroubleFact] = [:]
             for line in lines(of: source) {
@@ -29,7 +29,7 @@ struct KernelLog {
                 let device = kind == "disk" ? Self.device(line) : nil
                 let key = kind + (device ?? "")
                 latest[key] = KernelTroubleFact(
-                    machine: machine,
+                    host: host,
                     kind: kind,
                     device: device,
                     count: (latest[key]?.count ?? 0) + 1,
@@ -61,21 +61,21 @@ struct KernelLog {
     private static func victim(_ kill: KernelKillFact, servers: [StoppedServerFact]) -> StoppedServerFact? {
         if let server = servers.first(where: { $0.pid == kill.pid }) { return server }
         guard servers.count == 1, let silent = servers[0].silentSeconds, let age = kill.ageSeconds,
-            ["redis", "valkey"].contains(where: kill.program.hasPrefix)
+            ["redis", "valkey"].contains(where: kill.executable.hasPrefix)
         else { return nil }
         return (0...silent + 1).contains(age) ? servers[0] : nil
     }
 
     /// `Out of memory: Killed process 4711 (redis-server) total-vm:…`, `Memory cgroup out of memory: Killed process …`.
-    private static func kill(_ line: Substring, machine: String, source: String) -> KernelKillFact? {
+    private static func kill(_ line: Substring, host: String, source: String) -> KernelKillFact? {
         guard let sign = line.firstRange(of: KernelMessages.oomKillMarker) else { return nil }
         let fields = line[sign.upperBound...].split(separator: " ", maxSplits: 2)
         guard fields.count > 1, let pid = Int(fields[0].filter(\.isNumber)) else { return nil }
-        let program = String(fields[1].filter { !"(),".contains($0) })
+        let executable = String(fields[1].filter { !"(),".contains($0) })
         return KernelKillFact(
-            machine: machine,
+            host: host,
             pid: pid,
-            program: program,
+            executable: executable,
             source: source,
             text: String(line.prefix(200))
         )

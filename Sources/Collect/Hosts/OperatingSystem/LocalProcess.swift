@@ -11,10 +11,10 @@ import Platform
 struct LocalProcess: Sendable {
     let node: String
     let pid: Int
-    let program: String
+    let executable: String
     /// Inodes of the sockets on which it listens.
     let sockets: [Int]
-    let dataFolder: String?
+    let dataDirectory: String?
 
     /// A server opens its listeners first, consecutively; after this many descriptors without one, the rest are clients
     /// and files.
@@ -29,16 +29,16 @@ struct LocalProcess: Sendable {
         guard let pid = node.info?.integer("process_id") ?? formerPID else { return nil }
         let wanted = Set([node.endpoint.port, node.busEndpoint?.port].compactMap { $0 })
         let own = Self.sockets(of: pid, files: files, among: listeners, wanted: wanted)
-        let program = files.link("/proc/\(pid)/exe").map(FilePath.name)
+        let executable = files.link("/proc/\(pid)/exe").map(FilePath.name)
         guard
             own.contains(where: { $0.port == node.endpoint.port })
                 || own.isEmpty && Self.titleMatches(pid: pid, files: files, port: node.endpoint.port)
         else { return nil }
         self.node = node.name
         self.pid = pid
-        self.program = program ?? files.line("/proc/\(pid)/comm") ?? "redis-server"
+        self.executable = executable ?? files.line("/proc/\(pid)/comm") ?? "redis-server"
         sockets = own.map(\.inode)
-        dataFolder = node.config?["dir"]?.text
+        dataDirectory = node.config?["dir"]?.text
     }
 
     /// Whether the process title names the port, as in `redis-server *:7000 [cluster]`.
@@ -71,9 +71,9 @@ struct LocalProcess: Sendable {
         among listeners: [Int: ListeningSocket],
         wanted: Set<Int>
     ) -> [ListeningSocket] {
-        let folder = "/proc/\(pid)/fd"
+        let directory = "/proc/\(pid)/fd"
         var own: [ListeningSocket] = []
-        files.withLinks(in: folder) { link in
+        files.withLinks(in: directory) { link in
             func listener(_ descriptor: Int) -> ListeningSocket? {
                 guard let text = link("\(descriptor)"), text.hasPrefix("socket:[") else { return nil }
                 return Int(text.dropFirst(8).dropLast()).flatMap { listeners[$0] }
@@ -87,7 +87,7 @@ struct LocalProcess: Sendable {
                     return
                 }
             }
-            own = files.names(in: folder).compactMap { Int($0) }.sorted().compactMap(listener)
+            own = files.names(in: directory).compactMap { Int($0) }.sorted().compactMap(listener)
         }
         return own
     }

@@ -1,6 +1,6 @@
 import ClusterModel
 import Facts
-import MachineAccess
+import HostAccess
 import Nodes
 import Platform
 
@@ -123,8 +123,8 @@ struct NetworkReader {
         return cards
     }
 
-    private func lines(_ program: String, _ arguments: String...) -> [[Substring]] {
-        (files.output(of: program, arguments: arguments) ?? "").split(separator: "\n").map { line in
+    private func lines(_ executable: String, _ arguments: String...) -> [[Substring]] {
+        (files.output(of: executable, arguments: arguments) ?? "").split(separator: "\n").map { line in
             line.split { $0.isWhitespace || $0 == "\\" }
         }
     }

@@ -6,29 +6,29 @@ struct PackageReader {
     let files: FileTree
 
     func fixes(of processes: [HostProcessFact]) -> [PackageFixFact] {
-        let byProgram = Dictionary(grouping: processes.filter(runsInstalledProgram)) { $0.executable ?? "" }
-        return byProgram.sorted { $0.key < $1.key }.flatMap { program, processes in
-            Self.vulnerabilities(in: changelog(of: program) ?? "").flatMap { cve in
+        let byProgram = Dictionary(grouping: processes.filter(runsInstalledExecutable)) { $0.executable ?? "" }
+        return byProgram.sorted { $0.key < $1.key }.flatMap { executable, processes in
+            Self.vulnerabilities(in: changelog(of: executable) ?? "").flatMap { cve in
                 processes.map { PackageFixFact(node: $0.node, cve: cve) }
             }
         }
     }
 
     /// The package says nothing about a server in a container, or about one that was not restarted after an update.
-    private func runsInstalledProgram(_ process: HostProcessFact) -> Bool {
-        guard let program = process.executable, program.hasPrefix("/usr/bin/") else { return false }
-        let (running, installed) = (try? files.status("/proc/\(process.pid)/exe"), try? files.status(program))
+    private func runsInstalledExecutable(_ process: HostProcessFact) -> Bool {
+        guard let executable = process.executable, executable.hasPrefix("/usr/bin/") else { return false }
+        let (running, installed) = (try? files.status("/proc/\(process.pid)/exe"), try? files.status(executable))
         return running != nil && running?.size == installed?.size
             && running?.modificationTime == installed?.modificationTime
     }
 
-    private func changelog(of program: String) -> String? {
+    private func changelog(of executable: String) -> String? {
         // `dpkg --search` reads the lists of all packages, which takes longer than a scan.
         let package = ["redis-tools", "redis-server", "valkey-tools", "valkey-server"].first { name in
-            files.text("/var/lib/dpkg/info/\(name).list")?.split(separator: "\n").contains(program[...]) == true
+            files.text("/var/lib/dpkg/info/\(name).list")?.split(separator: "\n").contains(executable[...]) == true
         }
         guard let package else {
-            return files.output(of: "rpm", arguments: ["--query", "--changelog", "--file", program])
+            return files.output(of: "rpm", arguments: ["--query", "--changelog", "--file", executable])
         }
         return files.output(of: "gzip", arguments: ["-dc", "/usr/share/doc/\(package)/changelog.Debian.gz"])
     }

@@ -4,7 +4,7 @@ import Platform
 /// The process that occupies a port needed by a stopped server.
 struct PortHolder {
     let port: Int
-    let program: String
+    let executable: String
     let pid: Int
     /// The remote address if the port belongs to a connection, which can get any free port; nil for a listener.
     let peer: String?
@@ -22,7 +22,7 @@ struct PortHolder {
                 continue
             }
             self.port = port
-            program = String(owner[1])
+            executable = String(owner[1])
             self.pid = pid
             peer = fields[0] == "LISTEN" ? nil : String(fields[4])
             return

@@ -20,31 +20,31 @@ struct ProcessReader {
     }
 
     /// - Parameter status: fields of the process's `status`.
-    func fact(_ node: String, pid: Int, machine: String, status: [String: Int]) -> HostProcessFact {
-        let folder = "/proc/\(pid)"
-        let limits = (files.text(folder + "/limits") ?? "").utf8.split(separator: UInt8(ascii: "\n"))
+    func fact(_ node: String, pid: Int, host: String, status: [String: Int]) -> HostProcessFact {
+        let directory = "/proc/\(pid)"
+        let limits = (files.text(directory + "/limits") ?? "").utf8.split(separator: UInt8(ascii: "\n"))
         let open = limit("Max open files", in: limits)
         let group = ControlGroup(files: files, pid: pid)
-        let stat = stat(folder)
+        let stat = stat(directory)
         return HostProcessFact(
             node: node,
-            machine: machine,
+            host: host,
             pid: pid,
-            executable: files.link(folder + "/exe"),
+            executable: files.link(directory + "/exe"),
             user: status["Uid"].map { users.name(of: $0) ?? "\($0)" },
             rssBytes: status["VmRSS"],
             swapBytes: status["VmSwap"],
-            hugeBytes: hugeBytes(folder),
+            hugeBytes: hugeBytes(directory),
             hugePagesOff: status["THP_enabled"].map { $0 == 0 },
             fileLimit: open?.soft,
             fileLimitHard: open?.hard,
             openFiles: files.descriptorCount(of: pid),
-            oomScoreAdjust: files.integer(folder + "/oom_score_adj"),
+            oomScoreAdjust: files.integer(directory + "/oom_score_adj"),
             cgroupLimitBytes: group.memoryLimit,
             cgroupUsedBytes: group.memory,
             cgroupOomKills: group.kills,
             startedSeconds: stat.started.flatMap(seconds),
-            workingFolder: files.link(folder + "/cwd"),
+            workingDirectory: files.link(directory + "/cwd"),
             stopped: stat.state.map { $0 == "T" || $0 == "t" },
             frozen: group.isFrozen,
             processLimit: limit("Max processes", in: limits)?.soft,
@@ -52,10 +52,10 @@ struct ProcessReader {
             addressLimit: limit("Max address space", in: limits)?.soft,
             taskLimit: group.taskLimit,
             tasks: group.tasks,
-            processorLimit: group.quota?.percent,
+            cpuLimit: group.quota?.percent,
             throttledPercent: throttledPercent(of: group, server: pid),
-            waitsIn: files.line(folder + "/wchan"),
-            processors: processors(folder)
+            waitsIn: files.line(directory + "/wchan"),
+            cpus: cpus(directory)
         )
     }
 
@@ -66,11 +66,13 @@ struct ProcessReader {
     private func throttledPercent(of group: ControlGroup, server: Int) -> Int? {
         guard let quota = group.quota, quota.periods > 0 else { return nil }
         var throttled = Double(quota.throttledPeriods)
-        if throttled > 0, let total = group.processorSeconds, let own = stat("/proc/\(server)").processorSeconds {
-            let pids = (files.text(quota.folder + "/cgroup.procs") ?? "").split(separator: "\n").compactMap { Int($0) }
+        if throttled > 0, let total = group.cpuSeconds, let own = stat("/proc/\(server)").cpuSeconds {
+            let pids = (files.text(quota.directory + "/cgroup.procs") ?? "").split(separator: "\n").compactMap {
+                Int($0)
+            }
             let others = pids.filter { $0 != server }.prefix(16).map { stat("/proc/\($0)") }
                 .filter { $0.started.flatMap(seconds) ?? 0 >= 60 }
-            let lasting = others.compactMap(\.processorSeconds).reduce(own, +)
+            let lasting = others.compactMap(\.cpuSeconds).reduce(own, +)
             // Under steady load they need to fill only the rest of a period, between bursts all of it: take the mean.
             let spare = max(quota.seconds - lasting / Double(quota.periods) / 2, quota.seconds / 2)
             throttled -= max(0, total - lasting) / spare
@@ -79,15 +81,15 @@ struct ProcessReader {
     }
 
     /// Counts the processors in the affinity mask, such as `Cpus_allowed:\tff,ffffffff`.
-    private func processors(_ folder: String) -> Int? {
-        let lines = files.text(folder + "/status")?.utf8.split(separator: UInt8(ascii: "\n"))
+    private func cpus(_ directory: String) -> Int? {
+        let lines = files.text(directory + "/status")?.utf8.split(separator: UInt8(ascii: "\n"))
         guard let line = lines?.last(where: { $0.starts(with: "Cpus_allowed:".utf8) }) else { return nil }
         return Substring(line).drop { $0 != ":" }.reduce(0) { $0 + ($1.hexDigitValue?.nonzeroBitCount ?? 0) }
     }
 
     /// Read only if huge pages are in use: the kernel walks all pages, which blocks allocations by a large server.
-    private func hugeBytes(_ folder: String) -> Int? {
-        hasHugePages ? files.fields(folder + "/smaps_rollup")["AnonHugePages"] : 0
+    private func hugeBytes(_ directory: String) -> Int? {
+        hasHugePages ? files.fields(directory + "/smaps_rollup")["AnonHugePages"] : 0
     }
 
     /// `Max open files   1024   524288   files`; unlimited is nil.
@@ -100,8 +102,8 @@ struct ProcessReader {
     /// Fields of `stat`, counted after the program's name, which is in parentheses and may hold anything.
     ///
     /// - Returns: fields 3 and 22 of proc_pid_stat(5), and the CPU time with that of ended children (14 to 17).
-    private func stat(_ folder: String) -> (state: String?, started: Double?, processorSeconds: Double?) {
-        guard let text = files.line(folder + "/stat"), let end = text.utf8.lastIndex(of: UInt8(ascii: ")")) else {
+    private func stat(_ directory: String) -> (state: String?, started: Double?, cpuSeconds: Double?) {
+        guard let text = files.line(directory + "/stat"), let end = text.utf8.lastIndex(of: UInt8(ascii: ")")) else {
             return (nil, nil, nil)
         }
         let fields = text[end...].utf8.dropFirst().split(separator: UInt8(ascii: " "), maxSplits: 20)
@@ -116,8 +118,8 @@ struct ProcessReader {
 
 /// The cgroup limits of a process, version 2 or 1.
 private struct ControlGroup {
-    struct ProcessorQuota {
-        let folder: String
+    struct CPUQuota {
+        let directory: String
         /// Percent of one processor.
         let percent: Int
         /// CPU time in each period.
@@ -132,9 +134,9 @@ private struct ControlGroup {
     var kills: Int?
     var tasks: Int?
     var taskLimit: Int?
-    var quota: ProcessorQuota?
+    var quota: CPUQuota?
     /// CPU time of all processes that have ever run in the group.
-    var processorSeconds: Double?
+    var cpuSeconds: Double?
     var isFrozen: Bool?
 
     init(files: FileTree, pid: Int) {
@@ -142,66 +144,68 @@ private struct ControlGroup {
             let parts = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
             guard parts.count == 3 else { continue }
             if parts[1].isEmpty {
-                readVersion2(files, folder: "/sys/fs/cgroup" + parts[2])
+                readVersion2(files, directory: "/sys/fs/cgroup" + parts[2])
             } else {
                 for name in parts[1].split(separator: ",") {
                     // A container without a cgroup namespace has its own group mounted at the top.
                     let (top, own) = ("/sys/fs/cgroup/\(name)", "/sys/fs/cgroup/\(name)\(parts[2])")
-                    readVersion1(files, name: name, folder: files.isRemote && !files.isFolder(own) ? top : own)
+                    readVersion1(files, name: name, directory: files.isRemote && !files.isDirectory(own) ? top : own)
                 }
             }
         }
     }
 
-    private mutating func readVersion2(_ files: FileTree, folder: String) {
+    private mutating func readVersion2(_ files: FileTree, directory: String) {
         // If both versions are mounted, this one has no controllers.
-        if let used = files.integer(folder + "/memory.current") {
+        if let used = files.integer(directory + "/memory.current") {
             memory = used
-            memoryLimit = files.integer(folder + "/memory.max")
-            kills = Self.field("oom_kill", path: folder + "/memory.events", files: files)
+            memoryLimit = files.integer(directory + "/memory.max")
+            kills = Self.field("oom_kill", path: directory + "/memory.events", files: files)
         }
-        if let count = files.integer(folder + "/pids.current") {
+        if let count = files.integer(directory + "/pids.current") {
             tasks = count
-            taskLimit = files.integer(folder + "/pids.max")
+            taskLimit = files.integer(directory + "/pids.max")
         }
-        let processor = files.line(folder + "/cpu.max")?.split(separator: " ").compactMap { Int($0) } ?? []
-        if processor.count == 2 {
-            limitProcessor(processor[0], period: processor[1], files: files, folder: folder)
-            processorSeconds = Self.field("usage_usec", path: folder + "/cpu.stat", files: files).map {
+        let cpu = files.line(directory + "/cpu.max")?.split(separator: " ").compactMap { Int($0) } ?? []
+        if cpu.count == 2 {
+            limitCPU(cpu[0], period: cpu[1], files: files, directory: directory)
+            cpuSeconds = Self.field("usage_usec", path: directory + "/cpu.stat", files: files).map {
                 Double($0) / 1e6
             }
         }
-        if let frozen = Self.field("frozen", path: folder + "/cgroup.events", files: files) { isFrozen = frozen == 1 }
+        if let frozen = Self.field("frozen", path: directory + "/cgroup.events", files: files) {
+            isFrozen = frozen == 1
+        }
     }
 
-    private mutating func readVersion1(_ files: FileTree, name: Substring, folder: String) {
+    private mutating func readVersion1(_ files: FileTree, name: Substring, directory: String) {
         switch name {
         case "memory":
             // Without a limit the kernel gives the largest number of whole pages.
-            memoryLimit = files.integer(folder + "/memory.limit_in_bytes").flatMap { $0 < 1 << 60 ? $0 : nil }
-            memory = files.integer(folder + "/memory.usage_in_bytes")
+            memoryLimit = files.integer(directory + "/memory.limit_in_bytes").flatMap { $0 < 1 << 60 ? $0 : nil }
+            memory = files.integer(directory + "/memory.usage_in_bytes")
         case "pids":
-            tasks = files.integer(folder + "/pids.current")
-            taskLimit = files.integer(folder + "/pids.max")
+            tasks = files.integer(directory + "/pids.current")
+            taskLimit = files.integer(directory + "/pids.max")
         case "cpu":
             // On a remote machine, this fetches the counters in the same round as cpuacct.usage.
-            _ = files.text(folder + "/cpu.stat")
-            let period = files.integer(folder + "/cpu.cfs_period_us")
-            guard let quota = files.integer(folder + "/cpu.cfs_quota_us"), quota > 0, let period else { return }
-            limitProcessor(quota, period: period, files: files, folder: folder)
-        case "cpuacct": processorSeconds = files.integer(folder + "/cpuacct.usage").map { Double($0) / 1e9 }
-        case "freezer": isFrozen = files.line(folder + "/freezer.state").map { $0 != "THAWED" }
+            _ = files.text(directory + "/cpu.stat")
+            let period = files.integer(directory + "/cpu.cfs_period_us")
+            guard let quota = files.integer(directory + "/cpu.cfs_quota_us"), quota > 0, let period else { return }
+            limitCPU(quota, period: period, files: files, directory: directory)
+        case "cpuacct": cpuSeconds = files.integer(directory + "/cpuacct.usage").map { Double($0) / 1e9 }
+        case "freezer": isFrozen = files.line(directory + "/freezer.state").map { $0 != "THAWED" }
         default: break
         }
     }
 
-    private mutating func limitProcessor(_ quota: Int, period: Int, files: FileTree, folder: String) {
-        self.quota = ProcessorQuota(
-            folder: folder,
+    private mutating func limitCPU(_ quota: Int, period: Int, files: FileTree, directory: String) {
+        self.quota = CPUQuota(
+            directory: directory,
             percent: quota.times(100) / max(1, period),
             seconds: Double(max(1, quota)) / 1e6,
-            periods: Self.field("nr_periods", path: folder + "/cpu.stat", files: files) ?? 0,
-            throttledPeriods: Self.field("nr_throttled", path: folder + "/cpu.stat", files: files) ?? 0
+            periods: Self.field("nr_periods", path: directory + "/cpu.stat", files: files) ?? 0,
+            throttledPeriods: Self.field("nr_throttled", path: directory + "/cpu.stat", files: files) ?? 0
         )
     }
 

@@ -69,9 +69,9 @@ struct ServerFileSearch {
             let directory = peer.config?["dir"]?.text
             let log = peer.config?["logfile"]?.text.flatMap { $0.isEmpty ? nil : $0 }
             var locations = NodeLocations()
-            locations.folder = ownPath(like: directory, of: peer)
+            locations.directory = ownPath(like: directory, of: peer)
             locations.log = ownPath(like: log.map { FilePath.absolute($0, in: directory ?? "") }, of: peer)
-            return locations.folder ?? locations.log == nil ? nil : locations
+            return locations.directory ?? locations.log == nil ? nil : locations
         }.first
     }
 
@@ -91,7 +91,7 @@ struct ServerFileSearch {
     ///
     /// Whoever can edit a config file controls the server, so another user's file is never started as root.
     func user(of config: ConfigSample) -> Int? {
-        let owners = [config.file, NodesConfSample(config)?.fact.file, config.dataFolder].compactMap { path in
+        let owners = [config.file, NodesConfSample(config)?.fact.file, config.dataDirectory].compactMap { path in
             path.flatMap { try? files.status($0).user }
         }
         return owners.prefix(2).first { $0 != 0 } ?? owners.first
@@ -108,7 +108,7 @@ struct ServerFileSearch {
 
     private var searchedFiles: [String] {
         let parents = peers.compactMap { $0.info?["config_file"] }.filter { $0.hasPrefix("/") }
-            .map { FilePath.folder(of: FilePath.folder(of: $0)) }
+            .map { FilePath.directory(of: FilePath.directory(of: $0)) }
         // Not all of /etc or /home; on another host, each directory costs a command.
         let nearby = files.isRemote ? [] : Set(parents.filter { $0.split(separator: "/").count > 1 }).sorted()
         return (nearby + Self.directories).flatMap { ConfigFinder.files(below: $0, in: files) }

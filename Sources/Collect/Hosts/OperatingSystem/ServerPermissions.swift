@@ -29,8 +29,8 @@ struct ServerPermissions {
         for path in pathsToWrite(config) {
             if let status = try? files.status(path) {
                 if !permissions.mayWrite(status) { facts.append(fact(path, permission: "write", status: status)) }
-            } else if let status = try? files.status(FilePath.folder(of: path)), !permissions.mayWrite(status) {
-                facts.append(fact(FilePath.folder(of: path), permission: "write", status: status))
+            } else if let status = try? files.status(FilePath.directory(of: path)), !permissions.mayWrite(status) {
+                facts.append(fact(FilePath.directory(of: path), permission: "write", status: status))
             }
         }
         return facts
@@ -38,28 +38,28 @@ struct ServerPermissions {
 
     private func pathsToRead(_ config: ConfigSample) -> [String] {
         guard config.isReadable else { return [config.file] }
-        let data = DataFolder(config)
+        let data = DataDirectory(config)
         var paths = [config.file]
-        if let users = config.text("aclfile") { paths.append(FilePath.absolute(users, in: data.folder)) }
+        if let users = config.text("aclfile") { paths.append(FilePath.absolute(users, in: data.directory)) }
         guard data.writesAOF == true else { return paths + [data.rdb] }
-        for name in files.names(in: data.aofFolder).sorted() where name.hasSuffix(".rdb") || name.hasSuffix(".manifest")
-        {
-            paths.append(FilePath.absolute(name, in: data.aofFolder))
+        for name in files.names(in: data.aofDirectory).sorted()
+        where name.hasSuffix(".rdb") || name.hasSuffix(".manifest") {
+            paths.append(FilePath.absolute(name, in: data.aofDirectory))
         }
         return paths
     }
 
     private func pathsToWrite(_ config: ConfigSample) -> [String] {
         guard config.isReadable else { return [] }
-        let data = DataFolder(config)
+        let data = DataDirectory(config)
         var paths = [config.text("logfile")].compactMap { $0 }.filter { !$0.isEmpty }
         if config.clusterEnabled == true { paths.append(config.nodesFile) }
         if data.writesAOF == true {
             // The server appends only to the last incremental file.
-            let parts = files.names(in: data.aofFolder).sorted().filter { $0.hasSuffix(".incr.aof") }
-            if let last = parts.last { paths.append(FilePath.absolute(last, in: data.aofFolder)) }
-            if files.isFolder(data.aofFolder) { paths.append(data.aofFolder) }
+            let parts = files.names(in: data.aofDirectory).sorted().filter { $0.hasSuffix(".incr.aof") }
+            if let last = parts.last { paths.append(FilePath.absolute(last, in: data.aofDirectory)) }
+            if files.isDirectory(data.aofDirectory) { paths.append(data.aofDirectory) }
         }
-        return paths.map { FilePath.absolute($0, in: data.folder) }
+        return paths.map { FilePath.absolute($0, in: data.directory) }
     }
 }

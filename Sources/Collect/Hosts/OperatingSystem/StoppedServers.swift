@@ -1,7 +1,7 @@
 import ClusterModel
 import ConfigFiles
 import Facts
-import MachineAccess
+import HostAccess
 import Nodes
 import Platform
 
@@ -14,11 +14,11 @@ struct StoppedServers {
     /// Whether the machine has a single node.
     var hasSingleNode = false
 
-    func scan(for nodes: [NodeSample], on machine: String) -> (host: HostSample, files: FileSample) {
-        var host = HostSample()
+    func scan(for nodes: [NodeSample], on host: String) -> (system: SystemSample, files: FileSample) {
+        var system = SystemSample()
         var found = FileSample()
-        guard !nodes.isEmpty else { return (host, found) }
-        let units = SupervisorReader(files: files).facts(machine)
+        guard !nodes.isEmpty else { return (system, found) }
+        let units = SupervisorReader(files: files).facts(host)
         let users = UserTable(files)
         let disks = DiskReader(files: files)
         for node in nodes {
@@ -37,29 +37,29 @@ struct StoppedServers {
             }
             if let unit { sample.logs += [journal(node.name, unit: unit)].compactMap { $0 } }
             sample.collections = sample.collections.map(\.ignoringFailure)
-            let folder = before?.folder ?? config.flatMap { $0.isReadable ? $0.dataFolder : nil }
+            let directory = before?.directory ?? config.flatMap { $0.isReadable ? $0.dataDirectory : nil }
             // The unit's user matters for the next start, regardless of who ran the server last.
             let owner = config.flatMap(search.user)
             let user = unit.map { $0.user ?? "root" } ?? before?.user ?? owner.map { users.name(of: $0) ?? "\($0)" }
             let filesMissing =
                 config.map { isMissing($0.file) || hasAbsoluteDir && search.lacksIdentity($0) }
-                ?? folder.map {
+                ?? directory.map {
                     !search.entries.isEmpty && isMissing("\($0)/nodes.conf") && files.names(in: $0).isEmpty
                 }
             let mayStart = match?.isGuess == false && filesMissing == false
             if let user, let permissions = users.permissions(of: user), let config {
-                host.missingPermissions += ServerPermissions(files: files, users: users).missing(
+                system.missingPermissions += ServerPermissions(files: files, users: users).missing(
                     node.name,
                     user: user,
                     permissions: permissions,
                     config: config
                 )
             }
-            if let folder {
-                host.disks += [
+            if let directory {
+                system.disks += [
                     disks.fact(
                         node.name,
-                        folder: folder,
+                        directory: directory,
                         files: files,
                         permissions: user.flatMap { users.permissions(of: $0) }
                     )
@@ -73,19 +73,19 @@ struct StoppedServers {
                 of: [node.endpoint.port, config?.busPort ?? search.entries.first?.busPort].compactMap(\.self),
                 files: files
             )
-            host.stopped.append(
+            system.stopped.append(
                 StoppedServerFact(
                     node: node.name,
-                    machine: machine,
+                    host: host,
                     configFile: config?.file,
                     logFile: sample.logs.first?.file,
-                    folder: folder,
-                    startFolder: mayStart ? startFolder(folder, config: config) : nil,
+                    directory: directory,
+                    startDirectory: mayStart ? startDirectory(directory, config: config) : nil,
                     user: user,
-                    program: unit?.program ?? before?.program.map(Self.server) ?? search.binary(for: owner),
+                    executable: unit?.executable ?? before?.executable.map(Self.server) ?? search.binary(for: owner),
                     version: sample.logs.compactMap(\.version).first,
                     daemonize: config.map { $0.text("daemonize")?.lowercased() == "yes" },
-                    appendonly: config.map { hasAOF($0, in: folder) },
+                    appendonly: config.map { hasAOF($0, in: directory) },
                     pid: sample.logs.compactMap(\.processID).first ?? before?.pid,
                     silentSeconds: sample.logs.first.flatMap { files.modificationTime(of: $0.file) }.map(
                         files.clock.age
@@ -100,7 +100,7 @@ struct StoppedServers {
                     },
                     dropIn: unit?.dropIn,
                     takenPort: holder?.port,
-                    takenBy: holder?.program,
+                    takenBy: holder?.executable,
                     takenPID: holder?.pid,
                     takenFor: holder?.peer,
                     unsavedSettings: before?.unsavedSettings,
@@ -110,8 +110,8 @@ struct StoppedServers {
             )
             found.add(sample)
         }
-        host.kills = KernelLog(files: files).kills(machine, servers: host.stopped)
-        return (host, found)
+        system.kills = KernelLog(files: files).kills(host, servers: system.stopped)
+        return (system, found)
     }
 
     /// The known file, else the result of the search, else the file of the only unit on a host without other nodes.
@@ -138,7 +138,7 @@ struct StoppedServers {
     }
 
     /// Where the server was started: a relative `dir` is resolved from there.
-    private func startFolder(_ data: String?, config: ConfigSample?) -> String? {
+    private func startDirectory(_ data: String?, config: ConfigSample?) -> String? {
         let dir = config?.text("dir") ?? "."
         guard let data = data ?? (dir.hasPrefix("/") ? dir : nil) else { return nil }
         // Without its nodes.conf, as on a disk that is not mounted, a node of a cluster would come back as a new node.
@@ -151,17 +151,17 @@ struct StoppedServers {
     }
 
     /// Whether it has an AOF: the setting alone restores nothing from an empty folder.
-    private func hasAOF(_ config: ConfigSample, in folder: String?) -> Bool {
-        guard config.text("appendonly")?.lowercased() == "yes", let folder else { return false }
+    private func hasAOF(_ config: ConfigSample, in directory: String?) -> Bool {
+        guard config.text("appendonly")?.lowercased() == "yes", let directory else { return false }
         let names = [
             config.text("appenddirname") ?? "appendonlydir", config.text("appendfilename") ?? "appendonly.aof",
         ]
-        return names.contains { files.modificationTime(of: FilePath.absolute($0, in: folder)) != nil }
+        return names.contains { files.modificationTime(of: FilePath.absolute($0, in: directory)) != nil }
     }
 
     /// Packages symlink the server to the RDB checker, which behaves according to the name it is invoked by.
-    private static func server(_ program: String) -> String {
-        program.replacing("-check-rdb", with: "-server")
+    private static func server(_ executable: String) -> String {
+        executable.replacing("-check-rdb", with: "-server")
     }
 
     /// Output of the unit's last start, including errors from before the log was opened.

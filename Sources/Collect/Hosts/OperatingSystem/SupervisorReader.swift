@@ -7,22 +7,23 @@ import Platform
 struct SupervisorReader {
     let files: FileTree
 
-    private static let folders = ["/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system"]
+    private static let directories = ["/etc/systemd/system", "/usr/lib/systemd/system", "/lib/systemd/system"]
 
-    func facts(_ machine: String) -> [SupervisorFact] {
-        let found = Self.folders.map { (folder: $0, names: names(in: $0)) }
-        let dropIns = found.flatMap { folder, names in names.filter { $0.contains("/") }.map { "\(folder)/\($0)" } }
+    func facts(_ host: String) -> [SupervisorFact] {
+        let found = Self.directories.map { (directory: $0, names: names(in: $0)) }
+        let dropIns = found.flatMap { directory, names in names.filter { $0.contains("/") }.map { "\(directory)/\($0)" }
+        }
         var seen: Set<String> = []
-        return found.flatMap { folder, names in
+        return found.flatMap { directory, names in
             names.compactMap { name -> SupervisorFact? in
                 // A unit in /etc overrides the packaged one.
                 guard name.hasSuffix(".service"), !name.contains("/"), seen.insert(name).inserted,
-                    let text = files.text("\(folder)/\(name)"),
-                    var fact = Self.fact(machine, source: "\(folder)/\(name)", text: text)
+                    let text = files.text("\(directory)/\(name)"),
+                    var fact = Self.fact(host, source: "\(directory)/\(name)", text: text)
                 else { return nil }
                 for path in dropIns where path.contains("/\(name).d/") {
                     guard let change = files.text(path),
-                        let changed = Self.fact(machine, source: fact.source, text: text + "\n" + change),
+                        let changed = Self.fact(host, source: fact.source, text: text + "\n" + change),
                         changed.config != fact.config
                     else { continue }
                     let own = fact.config
@@ -37,20 +38,20 @@ struct SupervisorReader {
 
     /// A machine has hundreds of units; only those that mention a server matter, and only they are fetched from a
     /// remote machine.
-    private func names(in folder: String) -> [String] {
+    private func names(in directory: String) -> [String] {
         guard files.isRemote else {
-            return files.names(in: folder).sorted().flatMap { name in
+            return files.names(in: directory).sorted().flatMap { name in
                 name.hasSuffix(".service.d")
-                    ? files.names(in: "\(folder)/\(name)").sorted().map { "\(name)/\($0)" } : [name]
+                    ? files.names(in: "\(directory)/\(name)").sorted().map { "\(name)/\($0)" } : [name]
             }
         }
-        let found = files.output(of: "grep", arguments: ["-rlsE", "(redis|valkey)-server", folder]) ?? ""
-        return found.split(separator: "\n").filter { $0.hasPrefix(folder + "/") }
-            .map { String($0.dropFirst(folder.count + 1)) }.sorted()
+        let found = files.output(of: "grep", arguments: ["-rlsE", "(redis|valkey)-server", directory]) ?? ""
+        return found.split(separator: "\n").filter { $0.hasPrefix(directory + "/") }
+            .map { String($0.dropFirst(directory.count + 1)) }.sorted()
     }
 
     /// Nil for a unit that starts no server.
-    static func fact(_ machine: String, source: String, text: String) -> SupervisorFact? {
+    static func fact(_ host: String, source: String, text: String) -> SupervisorFact? {
         // A machine has hundreds of units.
         guard text.withCString({ strstr($0, "-server") != nil }) else { return nil }
         var type: String?
@@ -65,18 +66,18 @@ struct SupervisorReader {
                 command = parts[1].split(separator: " ").map { String($0.drop { "-+!@:".contains($0) && $0 != "-" }) }
             }
         }
-        guard let command, let program = command.first.map(FilePath.name),
-            program.hasPrefix("redis-server") || program.hasPrefix("valkey-server"),
+        guard let command, let executable = command.first.map(FilePath.name),
+            executable.hasPrefix("redis-server") || executable.hasPrefix("valkey-server"),
             let config = command.dropFirst().first, config.hasPrefix("/")
         else { return nil }
         func option(_ name: String) -> String? {
             command.lastIndex(of: name).flatMap { $0 + 1 < command.count ? command[$0 + 1] : nil }
         }
         return SupervisorFact(
-            machine: machine,
+            host: host,
             source: source,
             config: config,
-            program: command.first,
+            executable: command.first,
             type: type ?? "simple",
             daemonize: option("--daemonize"),
             supervised: option("--supervised"),

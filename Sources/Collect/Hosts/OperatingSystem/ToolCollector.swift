@@ -8,19 +8,19 @@ package import Platform
 /// Only programs on the search path are run; those in an examined folder are listed, never executed.
 package struct ToolCollector: Sendable {
     private let searchPath: [String]
-    private let folders: [String]
+    private let directories: [String]
     private let files: FileTree
 
     /// - Parameters:
     ///   - searchPath: folders of programs; those with a relative path are left out.
-    ///   - folders: the examined folders, which may hold copies of the programs.
+    ///   - directories: the examined folders, which may hold copies of the programs.
     package init(
         searchPath: [String] = ToolCollector.defaultSearchPath,
-        folders: [String] = [],
+        directories: [String] = [],
         files: FileTree = FileTree()
     ) {
         self.searchPath = searchPath.filter { $0.hasPrefix("/") }
-        self.folders = folders
+        self.directories = directories
         self.files = files
     }
 
@@ -39,17 +39,17 @@ package struct ToolCollector: Sendable {
     private static let managers = ["apt-get", "dnf", "yum", "apk", "pacman", "zypper"]
 
     package func collect() -> ToolSample {
-        let machine = files.line("/proc/sys/kernel/hostname") ?? "this host"
-        let asked = (Self.servers + Self.clients).map { name in program(name, machine: machine) }
+        let host = files.line("/proc/sys/kernel/hostname") ?? "this host"
+        let asked = (Self.servers + Self.clients).map { name in executable(name, host: host) }
         let trib = findExecutable(named: "redis-trib.rb") ?? findCopy(named: "redis-trib.rb")
-        let script = ToolFact(machine: machine, name: "redis-trib.rb", path: trib)
+        let script = ToolFact(host: host, name: "redis-trib.rb", path: trib)
         let managers = Self.managers.compactMap { name in
-            findExecutable(named: name).map { ToolFact(machine: machine, name: name, path: $0) }
+            findExecutable(named: name).map { ToolFact(host: host, name: name, path: $0) }
         }
         return ToolSample(
-            machine: machine,
-            tools: asked + [script] + ruby(machine) + managers,
-            supervisors: SupervisorReader(files: files).facts(machine)
+            host: host,
+            tools: asked + [script] + ruby(host) + managers,
+            supervisors: SupervisorReader(files: files).facts(host)
         )
     }
 
@@ -58,20 +58,20 @@ package struct ToolCollector: Sendable {
     }
 
     private func findCopy(named name: String) -> String? {
-        folders.flatMap { ["\($0)/\(name)", "\($0)/src/\(name)"] }.first(where: FileTree().isFile)
+        directories.flatMap { ["\($0)/\(name)", "\($0)/src/\(name)"] }.first(where: FileTree().isFile)
     }
 
-    private func program(_ name: String, machine: String) -> ToolFact {
+    private func executable(_ name: String, host: String) -> ToolFact {
         guard let path = findExecutable(named: name) else {
             let copy = findCopy(named: name)
             let detail = copy == nil ? nil : "found in the examined directory and not executed"
-            return ToolFact(machine: machine, name: name, path: copy, detail: detail)
+            return ToolFact(host: host, name: name, path: copy, detail: detail)
         }
         let output = try? ExternalProgram.utility([path, "--version"]).runBlocking()
         let version = output.flatMap { Self.version(in: $0.text) }
         let works = output?.status == 0 && version != nil
         return ToolFact(
-            machine: machine,
+            host: host,
             name: name,
             path: path,
             version: version,
@@ -98,9 +98,9 @@ package struct ToolCollector: Sendable {
     }
 
     /// Checks Ruby and the dependencies of redis-trib.rb in one process.
-    private func ruby(_ machine: String) -> [ToolFact] {
+    private func ruby(_ host: String) -> [ToolFact] {
         let names = [("openssl", "ruby openssl"), ("zlib", "ruby zlib"), ("redis", "gem redis")]
-        guard let path = findExecutable(named: "ruby") else { return [ToolFact(machine: machine, name: "ruby")] }
+        guard let path = findExecutable(named: "ruby") else { return [ToolFact(host: host, name: "ruby")] }
         let query = """
             puts "ruby #{RUBY_VERSION}"
             {"openssl" => "OpenSSL::VERSION", "zlib" => "Zlib::VERSION", "redis" => "Redis::VERSION"}.each do |name, word|
@@ -121,7 +121,7 @@ package struct ToolCollector: Sendable {
             let answer = answer(word)
             let works = answer.map { !$0.hasPrefix("-") } ?? false
             return ToolFact(
-                machine: machine,
+                host: host,
                 name: name,
                 path: path,
                 version: works ? answer.map(String.init) : nil,
@@ -137,13 +137,13 @@ package struct ToolCollector: Sendable {
 
 /// Programs and services of a machine.
 package struct ToolSample: Sendable {
-    let machine: String
+    let host: String
     let tools: [ToolFact]
     let supervisors: [SupervisorFact]
 
     package func write(to writer: borrowing FactWriter) throws {
         try writer.add(tools)
         try writer.add(supervisors)
-        try writer.add([CollectionFact(node: machine, collector: .tools, status: .ok)])
+        try writer.add([CollectionFact(node: host, collector: .tools, status: .ok)])
     }
 }

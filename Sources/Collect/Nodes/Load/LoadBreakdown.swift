@@ -38,7 +38,7 @@ struct LoadBreakdown {
         func seconds(_ field: String) -> Double {
             window.increase(in: field + "_main_thread") ?? window.increase(in: field) ?? 0
         }
-        let (system, processor) = (
+        let (system, cpu) = (
             seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own
         )
         let forks = window.increase(in: "total_forks") ?? 0
@@ -54,10 +54,10 @@ struct LoadBreakdown {
         ]
         // A command is also charged the time in which the server had no CPU.
         let quick = times.commands.filter(Self.isQuick).reduce(0) { $0 + $1.exclusiveMilliseconds }
-        let scale = processor > 0 && quick > processor ? processor / quick : 1
+        let scale = cpu > 0 && quick > cpu ? cpu / quick : 1
         var counted = parts.reduce(times.totalMilliseconds - quick * (1 - scale)) { $0 + $1.milliseconds }
         func add(_ part: String, atMost milliseconds: Double, count: Double? = nil) {
-            let share = max(0, min(milliseconds, processor - counted))
+            let share = max(0, min(milliseconds, cpu - counted))
             parts.append((part, share, count))
             counted += share
         }
@@ -90,7 +90,7 @@ struct LoadBreakdown {
             let isReplicated = command.writes && window.last["slave_read_only"] == "1"
             var fact = share("time", part: isReplicated ? "replicated" : "command", amount: amount, of: total)
             (fact.command, fact.count) = (command.title, command.calls)
-            if !isReplicated { attribute(command, withoutCPU: max(loop, quick) - processor, in: &fact) }
+            if !isReplicated { attribute(command, withoutCPU: max(loop, quick) - cpu, in: &fact) }
             shares.append(fact)
         }
         return (shares, Int(min(counted, 1e18)))

@@ -96,8 +96,8 @@ package struct LoadDetector: Sendable {
         let seconds = (time - earlier.time) / .seconds(1)
         // Before 6.2, only the whole process is counted. The event loop (7.2+) also counts time spent waiting.
         let thread = info["used_cpu_sys_main_thread"] == nil ? "" : "_main_thread"
-        let processor = rise("used_cpu_sys" + thread) + rise("used_cpu_user" + thread)
-        reading.busyShare = min(1, max(processor, rise("eventloop_duration_sum") / 1e6) / seconds)
+        let cpu = rise("used_cpu_sys" + thread) + rise("used_cpu_user" + thread)
+        reading.busyShare = min(1, max(cpu, rise("eventloop_duration_sum") / 1e6) / seconds)
         reading.commandsPerSecond = rise("total_commands_processed") / seconds
         let extraCommands = max(0, reading.commandsPerSecond - earlier.commandsPerSecond)
         let expected = earlier.busyShare * 1.25 + extraCommands * Self.secondsPerCommand

@@ -1,6 +1,6 @@
 import ClusterModel
 import Facts
-import MachineAccess
+import HostAccess
 import Platform
 import RESP
 import ServerConnection

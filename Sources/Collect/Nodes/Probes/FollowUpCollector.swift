@@ -14,7 +14,7 @@ struct FollowUpCollector {
     let rateWindow: Duration
 
     func complete(_ sample: inout LiveSample, keys: KeySample?) async {
-        let logins = LoginProbe.needed(in: sample)
+        let logins = AuthenticationProbe.needed(in: sample)
         let addresses = AddressProbe.needed(in: sample)
         let balancers = BalancerProbe.needed(in: sample)
         async let probes = withTaskGroup(of: ProbeFact.self) { group in

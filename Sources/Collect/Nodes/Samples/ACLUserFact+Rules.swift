@@ -4,13 +4,13 @@ import Facts
 extension ACLUserFact {
     /// Creates the fact of an ACL user, replacing secrets with ordinals.
     ///
-    /// `numbers` assigns the ordinal of the user's passwords, and `wholes` that of its complete rule set.
+    /// `numbers` assigns the ordinal of the user's passwords, and `ruleOrdinals` that of its complete rule set.
     package init(
         _ rules: ACLRules,
         node: String,
         origin: String,
         numbers: inout SecretOrdinals,
-        wholes: inout SecretOrdinals
+        ruleOrdinals: inout SecretOrdinals
     ) {
         let missing = rules.missingForSentinels
         self.init(
@@ -25,7 +25,7 @@ extension ACLUserFact {
             keys: rules.keys.joined(separator: " "),
             channels: rules.channels.joined(separator: " "),
             selectors: rules.selectors.count,
-            rulesNo: wholes.ordinal(of: rules.canonicalForm) ?? 0,
+            rulesNo: ruleOrdinals.ordinal(of: rules.canonicalForm) ?? 0,
             canReplicate: rules.canReplicate,
             canSync: rules.allows("sync"),
             missingForSentinels: missing.isEmpty ? nil : missing.joined(separator: " "),

@@ -1,6 +1,6 @@
 import ClusterModel
 import Foundation
-import MachineAccess
+import HostAccess
 
 /// Makes the server of each container one node, under whatever address, name or Service it is known.
 ///

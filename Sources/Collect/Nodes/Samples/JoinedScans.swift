@@ -49,7 +49,7 @@ package enum JoinedScans {
             try writer.add(disagreements)
             try writer.add(viewTable.unaware)
         }
-        var machines: [String: Int] = [:]
+        var hosts: [String: Int] = [:]
         for (scan, store) in stores.enumerated() {
             let passwords =
                 scan == 0
@@ -67,14 +67,14 @@ package enum JoinedScans {
             try joined.add(from: store, replacing: replacements[scan], passwords: passwords, madeOn: name) {
                 table,
                 node,
-                machine in
+                host in
                 // Keep a single `run` row, and skip the three tables that were recomputed above.
                 if table == "run" { return scan == 0 }
                 if ["node_view", "disagreement", "unaware"].contains(table) { return false }
                 if let node, let owner = owners[node] { return owner.scan == scan }
-                guard let machine else { return true }
-                if machines[machine] == nil { machines[machine] = scan }
-                return machines[machine] == scan
+                guard let host else { return true }
+                if hosts[host] == nil { hosts[host] = scan }
+                return hosts[host] == scan
             }
         }
         return joined

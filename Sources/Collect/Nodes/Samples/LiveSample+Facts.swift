@@ -186,7 +186,7 @@ extension LiveSample {
         switch kind {
         case .busPort: .busProbe
         case .announcedAddress: .addressProbe
-        default: .loginProbe
+        default: .authenticationProbe
         }
     }
 }

@@ -309,7 +309,13 @@ extension NodeSample {
         try writer.add(details.latencyEvents)
         try writer.add(
             details.users.map {
-                ACLUserFact($0, node: name, origin: "live", numbers: &numbers.passwords, wholes: &numbers.aclRules)
+                ACLUserFact(
+                    $0,
+                    node: name,
+                    origin: "live",
+                    numbers: &numbers.passwords,
+                    ruleOrdinals: &numbers.aclRules
+                )
             }
         )
         try writer.add(details.modules)

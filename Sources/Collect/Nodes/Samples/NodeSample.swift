@@ -1,7 +1,7 @@
 package import ClusterModel
 package import Facts
 import Foundation
-import MachineAccess
+import HostAccess
 package import ServerConnection
 
 /// One node's parsed replies at one moment.
@@ -173,7 +173,7 @@ extension NodeSample {
     /// Addresses of this master's connected replicas, if they outnumber its replicas that were reached as members.
     func unlistedReplicas(_ reached: Set<NodeID>) -> [Endpoint] {
         guard nodes != nil, let id, let replicas = info.flatMap({ ReplicationInfo($0) })?.replicas, !replicas.isEmpty,
-            replicas.count > nodes?.followers(of: id).count(where: { reached.contains($0.id) }) ?? 0
+            replicas.count > nodes?.attachedReplicas(of: id).count(where: { reached.contains($0.id) }) ?? 0
         else { return [] }
         return replicas.filter { !$0.ip.isEmpty && $0.port > 0 }.map { Endpoint(host: $0.ip, port: $0.port) }
     }
@@ -203,7 +203,7 @@ extension NodeSample {
     }
 
     /// The host that it announces: reaching a node at another address doesn't put it on another machine.
-    package var machine: String {
+    package var host: String {
         guard let host = nodes?.myself?.host, !host.isEmpty else { return endpoint.host }
         return host
     }
@@ -260,7 +260,7 @@ extension NodeSample {
         guard let own = nodes?.myself else { return nil }
         let ports = ports
         let announced = ports.hasBoth && config != nil ? ports.announcedBus : own.busPort
-        return Endpoint(host: machine, port: announced ?? own.port + NodePorts.busOffset)
+        return Endpoint(host: host, port: announced ?? own.port + NodePorts.busOffset)
     }
 
     /// The port on which its cluster bus listens; nil if its settings are unknown.
@@ -303,7 +303,7 @@ extension NodeSample {
 
 extension NodeSample {
     /// Whether either node was a replica of the other before its promotion, according to `master_replid2`.
-    package func sharesHistory(with other: NodeSample) -> Bool {
+    package func sharesReplicationID(with other: NodeSample) -> Bool {
         wasReplica(of: other) || other.wasReplica(of: self)
     }
 

@@ -30,14 +30,14 @@ struct LogActivity: Sendable {
         name: "sync",
         begunBy: .connecting,
         failures: syncErrors + [.rdbCorrupt, .masterLinkLost, .fullSync],
-        endedBy: [.synced, .ready, .electionWon, .becameReplica, .toldToLead, .promotedBySentinel, .newHistory]
+        endedBy: [.synced, .ready, .electionWon, .becameReplica, .promotionRequested, .promotedBySentinel, .newHistory]
     )
 
     static let all = [
         LogActivity(
             name: "start",
             begunBy: .started,
-            failures: [.lastWord, .portTooHigh] + startErrors + loadErrors,
+            failures: [.fatalError, .portTooHigh] + startErrors + loadErrors,
             endedBy: [.ready]
         ),
         sync,

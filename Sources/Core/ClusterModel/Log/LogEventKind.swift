@@ -9,7 +9,7 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case crashSite = "crash-site"
     case crashEnd = "crash-end"
     case refusedDirective = "refused-directive"
-    case lastWord = "last-word"
+    case fatalError = "last-word"
     case version
     case listening
     case unfinishedStart = "unfinished-start"
@@ -96,8 +96,8 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case masterIsProtected = "master-is-protected"
     case rdbVersionTooNew = "rdb-version-too-new"
     case rdbVersionTooOld = "rdb-version-too-old"
-    case toldToFollow = "told-to-follow"
-    case toldToLead = "told-to-lead"
+    case replicaOfRequested = "told-to-follow"
+    case promotionRequested = "told-to-lead"
     case failoverAborted = "failover-aborted"
     case demotedBySentinel = "demoted-by-sentinel"
     case promotedBySentinel = "promoted-by-sentinel"
@@ -177,7 +177,7 @@ extension LogEventKind {
         case .crashSite: "the function in which the server crashed"
         case .crashEnd: "the end of a crash report"
         case .refusedDirective: "the config directive that was rejected"
-        case .lastWord: "a fatal startup error that no other kind covers"
+        case .fatalError: "a fatal startup error that no other kind covers"
         case .version: "the server version"
         case .listening: "the server's mode and port"
         case .unfinishedStart: "the last line of a repeatedly failing start"
@@ -259,8 +259,8 @@ extension LogEventKind {
         case .masterIsProtected: "the master replies DENIED, protected mode"
         case .rdbVersionTooNew: "the RDB comes from a newer server"
         case .rdbVersionTooOld: "some data can't be written in the RDB version of a replica"
-        case .toldToFollow: "a client other than Sentinel made the server a replica"
-        case .toldToLead: "a client other than Sentinel promoted the server"
+        case .replicaOfRequested: "a client other than Sentinel made the server a replica"
+        case .promotionRequested: "a client other than Sentinel promoted the server"
         case .failoverAborted: "FAILOVER was aborted"
         case .demotedBySentinel: "a Sentinel made the server a replica"
         case .promotedBySentinel: "a Sentinel or FAILOVER promoted the server"
@@ -327,7 +327,8 @@ extension LogEventKind {
             .electionWon,
             .voteGranted, .manualFailover, .forcedFailover, .takeover, .sentinelFailover, .sentinelFailoverStarted,
             .sentinelVote, .markedUp, .agreedDown, .agreedUp, .sentinelFound, .replicaFound, .replicaReconfigured,
-            .sentinelReset, .tiltEnded, .toldToFollow, .toldToLead, .demotedBySentinel, .promotedBySentinel, .fullSync,
+            .sentinelReset, .tiltEnded, .replicaOfRequested, .promotionRequested, .demotedBySentinel,
+            .promotedBySentinel, .fullSync,
             .fullSyncRequested, .connecting, .partialSyncTried, .keysLoaded, .synced, .syncRequested, .replicaSynced,
             .backlogCreated, .newHistory, .partialSyncRefused, .replicaLinkLost, .saveStarted, .saved,
             .aofWriteRecovered, .aofRewriteStarted, .aofRewritten, .aofCreated, .scriptKilled, .routine:

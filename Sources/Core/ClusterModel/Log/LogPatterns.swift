@@ -12,8 +12,8 @@ enum LogPatterns {
         }
         if start.containsBytes(of: " enabled (user request from") || start.hasPrefix("master mode enabled") {
             let isByClient = start.containsBytes(of: "(user request") && !start.containsBytes(of: "name=sentinel-")
-            if start.hasPrefix("master mode") { return isByClient ? .toldToLead : .promotedBySentinel }
-            return isByClient ? .toldToFollow : .demotedBySentinel
+            if start.hasPrefix("master mode") { return isByClient ? .promotionRequested : .promotedBySentinel }
+            return isByClient ? .replicaOfRequested : .demotedBySentinel
         }
         for (part, kind) in parts where start.containsBytes(of: part) { return kind }
         for (beginning, rest, kind) in beginnings[start.utf8.first ?? 0] ?? [] where start.hasPrefix(beginning) {
@@ -22,7 +22,7 @@ enum LogPatterns {
         // A server that exits by itself says so, and there are many reasons.
         let isFatal =
             start.hasPrefix("fatal") || ["aborting.", "exiting.", "exiting..."].contains(where: start.hasSuffix)
-        return isFatal ? .lastWord : start.isEmpty ? .routine : nil
+        return isFatal ? .fatalError : start.isEmpty ? .routine : nil
     }
 
     /// Like `kind(of:)`, but only for a text that begins as a server's message does, so that prose does not match.
@@ -107,7 +107,7 @@ enum LogPatterns {
         (.routine, routine),
         (.listening, ["running mode="]),
         (
-            .lastWord,
+            .fatalError,
             [
                 "failed to configure tls", "failed opening unix socket", "opening unix socket", "failed finding tls",
                 "failed to configure locale", "failed creating the event loop", "no bind address is configured",

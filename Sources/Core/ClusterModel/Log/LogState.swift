@@ -54,9 +54,9 @@ struct LogState: Sendable {
             return
         }
         // The server is still running, so the earlier message was not fatal.
-        if [.saveStarted, .connecting, .syncRequested].contains(kind) { open[.lastWord] = nil }
+        if [.saveStarted, .connecting, .syncRequested].contains(kind) { open[.fatalError] = nil }
         sentinel.add(record)
-        if kind == .toldToLead || kind == .newHistory, identity.id == nil, let fault = internetMaster {
+        if kind == .promotionRequested || kind == .newHistory, identity.id == nil, let fault = internetMaster {
             intrusions[.followsInternet] = fault
         }
         for activity in LogActivity.byEnd[kind] ?? [] { end(activity, at: record.line) }
@@ -232,7 +232,7 @@ struct LogState: Sendable {
         var kinds = isRunning ? [.nodesConfUnwritable] : LogActivity.startErrors
         if open[.syncFailed] != nil { kinds.removeAll { $0 == .rdbVersionTooNew } }
         kinds += LogActivity.loadErrors.filter { open[$0]?.message.text.containsBytes(of: "Permission denied") == true }
-        if !isOpen(LogActivity.loadErrors + [.portTooHigh, .crash]) { kinds.append(.lastWord) }
+        if !isOpen(LogActivity.loadErrors + [.portTooHigh, .crash]) { kinds.append(.fatalError) }
         return kinds.lazy.compactMap { open[$0] }.first.map { StatedFault(.exits, text: $0.message.sanitized) }
     }
 

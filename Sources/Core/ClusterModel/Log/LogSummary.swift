@@ -48,7 +48,7 @@ package struct LogSummary: Sendable {
             !kinds.values.contains(where: { $0.line > lastWarning.line }),
             kinds[.started]?.line ?? 0 > kinds[.ready]?.line ?? 0
         else { return }
-        kinds[.lastWord, default: LogEvent(.lastWord)].add(lastWarning)
+        kinds[.fatalError, default: LogEvent(.fatalError)].add(lastWarning)
     }
 
     package var identity: LogIdentity { state.identity }
@@ -73,8 +73,8 @@ package struct LogSummary: Sendable {
         (format, start, end) = (line.format, start ?? line.time, line.time)
         var message = messageCache[line.message] ?? LogMessage(line.message)
         if messageCache.count < 4096 { messageCache[line.message] = message }
-        if message.kind == .lastWord, message.refersBack, let lastWarning, lastWarning.line == number - 1 {
-            message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .lastWord)
+        if message.kind == .fatalError, message.refersBack, let lastWarning, lastWarning.line == number - 1 {
+            message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .fatalError)
         }
         // Valkey 9.1.0 logs the same line for each slot of an atomic migration, whose keys are safe on the target.
         if message.kind == .slotKeysDeleted, let export = kinds[.slotsExported], number - export.line <= 3 {

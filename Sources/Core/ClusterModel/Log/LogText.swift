@@ -23,7 +23,7 @@ enum LogText {
         // The failed assertion is server source code, and a refusal has only known words.
         if kind == .assertion && text.hasPrefix("==> ") || kind == .refusedDirective { return clean(String(text)) }
         let plain = unquoted(text.utf8.contains(UInt8(ascii: "=")) ? withoutFields(text)[...] : text)
-        return clean([.other, .routine, .lastWord].contains(kind) ? withoutCredentials(plain) : plain)
+        return clean([.other, .routine, .fatalError].contains(kind) ? withoutCredentials(plain) : plain)
     }
 
     private static let secretNames = ["pass", "pwd", "auth", "secret", "token", "credential", "bearer", "apikey"]

@@ -45,14 +45,14 @@ package struct LogTimeline: Sendable {
         case .stopped: kind = .stopped
         case .signal, .outOfMemory: kind = .crashed
         case .newIdentity, .identityReset: kind = .newID
-        case .electionWon, .takeover, .toldToLead, .promotedBySentinel: kind = .promoted
-        case .becameReplica, .toldToFollow, .demotedBySentinel: kind = .demoted
+        case .electionWon, .takeover, .promotionRequested, .promotedBySentinel: kind = .promoted
+        case .becameReplica, .replicaOfRequested, .demotedBySentinel: kind = .demoted
         case .fullSync:
             (kind, peer) = (.fullSync, master?.description)
             // Without the master's replication ID, only an outage since the last sync suggests another replication ID.
             let wasAway = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
-            let isOtherHistory = message.subject.map { $0 != partialSync?.subject } ?? wasAway
-            amount = isOtherHistory ? partialSync?.number : nil
+            let hasOtherReplicationID = message.subject.map { $0 != partialSync?.subject } ?? wasAway
+            amount = hasOtherReplicationID ? partialSync?.number : nil
             (partialSync, keysLoaded) = (nil, nil)
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:
             guard replica != nil else { return }

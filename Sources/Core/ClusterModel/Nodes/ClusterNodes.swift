@@ -42,7 +42,7 @@ package struct ClusterNodes: Sendable, Hashable {
     package var awaitingPong: [ClusterNode] { nodes.filter { $0.pingSent > 0 && !$0.isMyself } }
 
     /// The lines that name this node as their master.
-    package func followers(of master: NodeID) -> [ClusterNode] { nodes.filter { $0.masterID == master } }
+    package func attachedReplicas(of master: NodeID) -> [ClusterNode] { nodes.filter { $0.masterID == master } }
 
     /// Reads one line of a text.
     mutating func read(

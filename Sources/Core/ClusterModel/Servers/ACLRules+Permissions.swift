@@ -24,8 +24,8 @@ extension ACLRules {
 
     /// ACL SETUSER arguments that reproduce the command rules and on/off state, without passwords.
     package var permissions: [String] {
-        let startsAnew = ["+@all", "-@all"].contains(commands.first)
-        return [isOn ? "on" : "off"] + (startsAnew ? [] : ["-@all"]) + commands
+        let resetsPermissions = ["+@all", "-@all"].contains(commands.first)
+        return [isOn ? "on" : "off"] + (resetsPermissions ? [] : ["-@all"]) + commands
     }
 
     /// Whether the rules allow any of the most harmful commands in `@dangerous`.

@@ -1,11 +1,11 @@
 /// Lexical operations on paths; none of them accesses the file system.
 package enum FilePath {
-    /// Resolves a relative path against `folder`; an absolute path is returned unchanged.
-    package static func absolute(_ path: String, in folder: String) -> String {
+    /// Resolves a relative path against `directory`; an absolute path is returned unchanged.
+    package static func absolute(_ path: String, in directory: String) -> String {
         if path.hasPrefix("/") { return path }
         let path = path.hasPrefix("./") ? String(path.dropFirst(2)) : path
-        if path.isEmpty || path == "." { return folder }
-        return folder == "/" ? "/" + path : folder + "/" + path
+        if path.isEmpty || path == "." { return directory }
+        return directory == "/" ? "/" + path : directory + "/" + path
     }
 
     /// Removes the `/./` that `redis-server ./redis.conf` leaves in a path.
@@ -16,7 +16,7 @@ package enum FilePath {
     }
 
     /// The parent folder; `.` if the path has no slash.
-    package static func folder(of path: String) -> String {
+    package static func directory(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
         return slash == path.startIndex ? "/" : String(path[..<slash])
     }
@@ -36,8 +36,8 @@ package enum FilePath {
         return (path.hasPrefix("/") ? "/" : "") + kept.joined(separator: "/")
     }
 
-    /// Whether `path` is `folder` itself or lies below it.
-    package static func isWithin(_ path: String, of folder: String) -> Bool {
-        path == folder || path.hasPrefix(folder == "/" ? folder : folder + "/")
+    /// Whether `path` is `directory` itself or lies below it.
+    package static func isWithin(_ path: String, of directory: String) -> Bool {
+        path == directory || path.hasPrefix(directory == "/" ? directory : directory + "/")
     }
 }

@@ -18,7 +18,7 @@ package struct FileStatus: Sendable {
         self.modificationTime = modificationTime
     }
 
-    var isFolder: Bool { mode & S_IFMT == S_IFDIR }
+    var isDirectory: Bool { mode & S_IFMT == S_IFDIR }
     var isFile: Bool { mode & S_IFMT == S_IFREG }
 }
 

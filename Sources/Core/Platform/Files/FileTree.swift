@@ -16,7 +16,7 @@ package struct FileTree: Sendable {
     /// Local files whose ages all refer to one moment, however long it takes to read them.
     ///
     /// Ages decide which copy of the data is newer, so the time between reading two files must not affect them.
-    package init(at moment: MachineClock) { self.init(SystemFiles(moment: moment)) }
+    package init(at moment: HostClock) { self.init(SystemFiles(moment: moment)) }
 
     package init(_ source: any FileSource, root: String = "", isContainer: Bool = false) {
         self.source = source
@@ -33,12 +33,12 @@ package struct FileTree: Sendable {
     }
 
     /// Whether this is the local machine, which can also be queried by other means than files.
-    package var isLocalMachine: Bool { source is SystemFiles && root.isEmpty }
+    package var isLocalHost: Bool { source is SystemFiles && root.isEmpty }
 
     /// Whether reads go to a remote machine.
     package var isRemote: Bool { source.isRemote }
 
-    package var clock: MachineClock { source.clock }
+    package var clock: HostClock { source.clock }
 
     // MARK: Files that a server reads and writes
 
@@ -60,7 +60,7 @@ package struct FileTree: Sendable {
 
     package func status(_ path: String) throws(FileError) -> FileStatus { try source.status(root + path) }
 
-    package func isFolder(_ path: String) -> Bool { (try? status(path))?.isFolder == true }
+    package func isDirectory(_ path: String) -> Bool { (try? status(path))?.isDirectory == true }
     package func isFile(_ path: String) -> Bool { (try? status(path))?.isFile == true }
     /// When a file was last modified, as Unix time in seconds; nil if its status can't be read.
     package func modificationTime(of path: String) -> Int? { (try? status(path))?.modificationTime }
@@ -72,18 +72,18 @@ package struct FileTree: Sendable {
     package func identity(_ path: String) -> String { source.identity(root + path, resolvesLinks: !isContainer) }
 
     /// The entries of a folder without `.` and `..`, in no particular order; empty if it can't be read.
-    package func entries(in folder: String) -> [FileEntry] { source.entries(in: root + folder) }
+    package func entries(in directory: String) -> [FileEntry] { source.entries(in: root + directory) }
 
-    package func names(in folder: String) -> [String] { entries(in: folder).map(\.name) }
+    package func names(in directory: String) -> [String] { entries(in: directory).map(\.name) }
 
     /// Paths that match a pattern, in order; `*`, `?` and `[…]` stand for parts of one name.
     package func paths(matching pattern: String) -> [String] {
         var paths = [""]
         for part in pattern.split(separator: "/") {
-            paths = paths.flatMap { folder -> [String] in
-                guard Self.isPattern(part) else { return ["\(folder)/\(part)"] }
-                return names(in: folder.isEmpty ? "/" : folder).sorted()
-                    .filter { fnmatch(String(part), $0, FNM_PERIOD) == 0 }.map { "\(folder)/\($0)" }
+            paths = paths.flatMap { directory -> [String] in
+                guard Self.isPattern(part) else { return ["\(directory)/\(part)"] }
+                return names(in: directory.isEmpty ? "/" : directory).sorted()
+                    .filter { fnmatch(String(part), $0, FNM_PERIOD) == 0 }.map { "\(directory)/\($0)" }
             }
         }
         let isLastNamed = pattern.split(separator: "/").last.map { !Self.isPattern($0) } ?? true
@@ -96,13 +96,13 @@ package struct FileTree: Sendable {
     package func link(_ path: String) -> String? { source.link(root + path) }
 
     /// Reads a folder's symlinks by name; the kernel walks the path to it only once.
-    package func withLinks(in folder: String, body: ((String) -> String?) -> Void) {
-        source.withLinks(in: root + folder, body: body)
+    package func withLinks(in directory: String, body: ((String) -> String?) -> Void) {
+        source.withLinks(in: root + directory, body: body)
     }
 
     /// The output of a read-only program, nil if not installed; nothing is run for a folder that represents a machine.
-    package func output(of program: String, arguments: [String] = []) -> String? {
-        root.isEmpty ? source.output(of: program, arguments: arguments) : nil
+    package func output(of executable: String, arguments: [String] = []) -> String? {
+        root.isEmpty ? source.output(of: executable, arguments: arguments) : nil
     }
 
     // MARK: Files in /proc and /sys
@@ -157,9 +157,9 @@ package struct FileTree: Sendable {
     ///
     /// Nil if access is denied.
     package func descriptorCount(of pid: Int) -> Int? {
-        let folder = "/proc/\(pid)/fd"
-        if root.isEmpty, let size = (try? status(folder))?.size, size > 0 { return size }
-        let count = entries(in: folder).count
+        let directory = "/proc/\(pid)/fd"
+        if root.isEmpty, let size = (try? status(directory))?.size, size > 0 { return size }
+        let count = entries(in: directory).count
         return count > 0 ? count : nil
     }
 }
@@ -168,18 +168,18 @@ package struct FileTree: Sendable {
 package protocol FileSource: Sendable {
     /// Whether reads go to another machine.
     var isRemote: Bool { get }
-    var clock: MachineClock { get }
+    var clock: HostClock { get }
     /// The status of a path, following symlinks.
     func status(_ path: String) throws(FileError) -> FileStatus
     /// A part of a regular file; never waits for a pipe.
     func read(_ path: String, part: FilePart) throws(FileError) -> [UInt8]
-    func entries(in folder: String) -> [FileEntry]
+    func entries(in directory: String) -> [FileEntry]
     func link(_ path: String) -> String?
-    func withLinks(in folder: String, body: ((String) -> String?) -> Void)
+    func withLinks(in directory: String, body: ((String) -> String?) -> Void)
     func space(_ path: String) -> DiskSpace?
     /// - Parameter resolvesLinks: false below a process's root, which looks like a link to our own.
     func identity(_ path: String, resolvesLinks: Bool) -> String
-    func output(of program: String, arguments: [String]) -> String?
+    func output(of executable: String, arguments: [String]) -> String?
 }
 
 extension FileSource {
@@ -194,11 +194,11 @@ package enum FilePart: Hashable {
 package struct FileEntry: Sendable, Hashable {
     package let name: String
     /// A link to a folder does not count.
-    package let isFolder: Bool
+    package let isDirectory: Bool
 
-    package init(name: String, isFolder: Bool) {
+    package init(name: String, isDirectory: Bool) {
         self.name = name
-        self.isFolder = isFolder
+        self.isDirectory = isDirectory
     }
 }
 

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// A second process that removes a ``ScratchFolder`` if this one ends without doing so.
+/// A second process that removes a ``ScratchDirectory`` if this one ends without doing so.
 ///
 /// Unpacked files hold passwords. A signal handler would miss SIGKILL and crashes; the cleaner waits for the end of a
 /// pipe, which the kernel closes however this process ends.
@@ -15,24 +15,24 @@ package struct ScratchCleaner: Sendable {
 
     /// Does the work and exits if this process was started as a cleaner; to be called first in `main`.
     package static func runIfRequested(_ arguments: [String]) {
-        guard arguments.count == 2, arguments[0] == flag, ScratchFolder.isScratchPath(arguments[1]) else {
+        guard arguments.count == 2, arguments[0] == flag, ScratchDirectory.isScratchPath(arguments[1]) else {
             isAvailable.store(true, ordering: .relaxed)
             return
         }
         var byte: UInt8 = 0
         while read(STDIN_FILENO, &byte, 1) < 0, errno == EINTR {}
         // tar or unzip may outlive the scan, and add files until their folder is gone.
-        for _ in 1...100 where !ScratchFolder.remove(arguments[1]) { usleep(50_000) }
+        for _ in 1...100 where !ScratchDirectory.remove(arguments[1]) { usleep(50_000) }
         exit(0)
     }
 
     /// Nil if it can't be started.
-    init?(of folder: String) {
+    init?(of directory: String) {
         guard Self.isAvailable.load(ordering: .relaxed), let pipe = try? ChildProcess.pipe() else { return nil }
         defer { close(pipe.read) }
         do {
             process = try ChildProcess(
-                ["/proc/self/exe", Self.flag, folder],
+                ["/proc/self/exe", Self.flag, directory],
                 environment: Environment.variables.filter { $0.key == "LD_LIBRARY_PATH" },
                 input: pipe.read,
                 signals: .detached

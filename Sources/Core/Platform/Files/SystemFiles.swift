@@ -6,9 +6,9 @@ struct SystemFiles: FileSource {
     private static let maxEntries = 200_000
 
     /// The time that file ages are relative to; nil to use the current time for each.
-    var moment: MachineClock?
+    var moment: HostClock?
 
-    var clock: MachineClock { moment ?? .current }
+    var clock: HostClock { moment ?? .current }
 
     func status(_ path: String) throws(FileError) -> FileStatus {
         var status = stat()
@@ -47,8 +47,8 @@ struct SystemFiles: FileSource {
         return bytes
     }
 
-    func entries(in folder: String) -> [FileEntry] {
-        guard let handle = opendir(folder) else { return [] }
+    func entries(in directory: String) -> [FileEntry] {
+        guard let handle = opendir(directory) else { return [] }
         defer { closedir(handle) }
         var entries: [FileEntry] = []
         while entries.count < Self.maxEntries, let entry = readdir(handle) {
@@ -56,28 +56,28 @@ struct SystemFiles: FileSource {
                 $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
             }
             guard name != ".", name != ".." else { continue }
-            var isFolder = Int(entry.pointee.d_type) == Int(DT_DIR)
+            var isDirectory = Int(entry.pointee.d_type) == Int(DT_DIR)
             if Int(entry.pointee.d_type) == Int(DT_UNKNOWN) {
                 var status = stat()
-                isFolder = lstat("\(folder)/\(name)", &status) == 0 && FileStatus(status).isFolder
+                isDirectory = lstat("\(directory)/\(name)", &status) == 0 && FileStatus(status).isDirectory
             }
-            entries.append(FileEntry(name: name, isFolder: isFolder))
+            entries.append(FileEntry(name: name, isDirectory: isDirectory))
         }
         return entries
     }
 
     func link(_ path: String) -> String? { Self.link(path, from: AT_FDCWD) }
 
-    func withLinks(in folder: String, body: ((String) -> String?) -> Void) {
-        let handle = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+    func withLinks(in directory: String, body: ((String) -> String?) -> Void) {
+        let handle = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         defer { if handle >= 0 { close(handle) } }
         body { name in handle < 0 ? nil : Self.link(name, from: handle) }
     }
 
-    private static func link(_ path: String, from folder: Int32) -> String? {
+    private static func link(_ path: String, from directory: Int32) -> String? {
         withUnsafeTemporaryAllocation(of: CChar.self, capacity: Int(PATH_MAX)) { buffer in
             guard let start = buffer.baseAddress else { return nil }
-            let count = readlinkat(folder, path, start, buffer.count)
+            let count = readlinkat(directory, path, start, buffer.count)
             return count < 0 ? nil : String(decoding: UnsafeRawBufferPointer(buffer)[..<count], as: UTF8.self)
         }
     }
@@ -97,10 +97,10 @@ struct SystemFiles: FileSource {
     func identity(_ path: String, resolvesLinks: Bool) -> String {
         guard resolvesLinks else { return path }
         if let real = Self.resolved(path) { return real }
-        guard let slash = path.lastIndex(of: "/"), let folder = Self.resolved(String(path[..<slash]) + "/") else {
+        guard let slash = path.lastIndex(of: "/"), let directory = Self.resolved(String(path[..<slash]) + "/") else {
             return path
         }
-        return (folder == "/" ? "" : folder) + path[slash...]
+        return (directory == "/" ? "" : directory) + path[slash...]
     }
 
     private static func resolved(_ path: String) -> String? {
@@ -109,8 +109,8 @@ struct SystemFiles: FileSource {
         return String(cString: real)
     }
 
-    func output(of program: String, arguments: [String]) -> String? {
-        let paths: [String] = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"].map { "\($0)/\(program)" }
+    func output(of executable: String, arguments: [String]) -> String? {
+        let paths: [String] = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"].map { "\($0)/\(executable)" }
         guard let path = paths.first(where: { access($0, X_OK) == 0 }) else { return nil }
         return withWarningOnFailure("\(path) can't be started") {
             try ExternalProgram.utility([path] + arguments).runBlocking().text

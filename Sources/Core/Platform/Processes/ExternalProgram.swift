@@ -48,10 +48,10 @@ package struct ExternalProgram: Sendable {
     package static func utility(_ command: [String], output: OutputMode = .combined, timeout: Duration = .seconds(3))
         -> Self
     {
-        var program = Self(command, output: output, timeout: timeout)
-        program.environment = ["PATH": "/usr/bin:/bin", "LANG": "C"]
-        program.maxBytes = 64 << 10
-        return program
+        var executable = Self(command, output: output, timeout: timeout)
+        executable.environment = ["PATH": "/usr/bin:/bin", "LANG": "C"]
+        executable.maxBytes = 64 << 10
+        return executable
     }
 
     /// `sh -c SCRIPT` with the whole environment of this process and up to 1 MiB of output.
@@ -67,12 +67,12 @@ package struct ExternalProgram: Sendable {
         output: OutputMode = .separate,
         timeout: Duration? = nil
     ) -> Self {
-        var program = Self(["sh", "-c", script, "sh"] + arguments, output: output, timeout: timeout)
-        program.environment = ProcessInfo.processInfo.environment
-        program.input = input
-        program.maxBytes = 1 << 20
-        program.isScript = true
-        return program
+        var executable = Self(["sh", "-c", script, "sh"] + arguments, output: output, timeout: timeout)
+        executable.environment = ProcessInfo.processInfo.environment
+        executable.input = input
+        executable.maxBytes = 1 << 20
+        executable.isScript = true
+        return executable
     }
 
     /// Runs it, without waiting for programs that it leaves running.

@@ -11,7 +11,7 @@ package struct ListeningSocket: Sendable, Hashable {
     package let inode: Int
 
     package static func all(_ files: FileTree) -> [ListeningSocket] {
-        (files.isLocalMachine ? SocketDiagnosis.listeners() : nil) ?? listed(files)
+        (files.isLocalHost ? SocketDiagnosis.listeners() : nil) ?? listed(files)
     }
 
     static func listed(_ files: FileTree) -> [ListeningSocket] {

@@ -13,7 +13,7 @@ import GRDB
 struct ConnectionAttemptSource {
     let sql: String
 
-    static let all = [scan, busPorts, redirects] + replication + bus + clients + sentinels + traffic + [machines]
+    static let all = [scan, busPorts, redirects] + replication + bus + clients + sentinels + traffic + [hosts]
 
     func attempts(_ db: Database) throws -> [ConnectionAttemptFact] {
         try db.rows(sql).compactMap { row in
@@ -39,7 +39,7 @@ struct ConnectionAttemptSource {
     }
 
     /// Probes that ran on the nodes' own machines.
-    static let machines = ConnectionAttemptSource(
+    static let hosts = ConnectionAttemptSource(
         sql: """
             SELECT p.origin, p.node AS target,
                 CASE WHEN p.kind = 'peer-client-port' AND r.node IS NOT NULL THEN 'replication' ELSE 'bus' END AS purpose,

@@ -8,7 +8,7 @@ struct Firewalls {
         let host: String?
         let port: Int
         let busPort: Int
-        var machine: String?
+        var hostName: String?
     }
 
     fileprivate struct Rule {
@@ -26,9 +26,9 @@ struct Firewalls {
 
     init(_ db: Database) throws {
         for row in try db.rows("SELECT * FROM firewall_rule") {
-            guard let machine = row.text("machine"), let text = row.text("text") else { continue }
+            guard let hostName = row.text("machine"), let text = row.text("text") else { continue }
             let first = row.number("first_port")
-            rules[machine, default: []].append(
+            rules[hostName, default: []].append(
                 Rule(
                     direction: row.text("direction"),
                     text: text,
@@ -45,9 +45,9 @@ struct Firewalls {
             let bus = row.number("bus_port") ?? port + NodePorts.busOffset
             locations[node] = NodeLocation(host: row.text("host"), port: port, busPort: bus)
         }
-        let machines = "SELECT node, machine FROM host_process UNION SELECT node, machine FROM stopped_server"
-        for row in try db.rows(machines) {
-            if let node = row.text("node") { locations[node]?.machine = row.text("machine") }
+        let hosts = "SELECT node, machine FROM host_process UNION SELECT node, machine FROM stopped_server"
+        for row in try db.rows(hosts) {
+            if let node = row.text("node") { locations[node]?.hostName = row.text("machine") }
         }
     }
 
@@ -64,8 +64,8 @@ struct Firewalls {
         let origin = locations[attempt.origin]
         var best: (node: String, rule: Rule)?
         func evaluate(_ node: String, place: NodeLocation?, direction: String, other: String?) {
-            guard let machine = place?.machine else { return }
-            for rule in rules[machine] ?? [] where rule.drops(port, other: other, direction: direction) {
+            guard let hostName = place?.hostName else { return }
+            for rule in rules[hostName] ?? [] where rule.drops(port, other: other, direction: direction) {
                 // The most specific rule is the most likely cause.
                 if let known = best?.rule, (known.specificity, known.packets) >= (rule.specificity, rule.packets) {
                     continue

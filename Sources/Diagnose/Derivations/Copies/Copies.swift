@@ -41,7 +41,7 @@ package struct Copies: Sendable {
     package func node(at address: String) -> String { aliases[address] ?? address }
 
     /// The copies that a full sync from this master would overwrite, sorted by node address.
-    package func followers(of master: String) -> [DataCopy] {
+    package func attachedReplicas(of master: String) -> [DataCopy] {
         copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
     }
 
@@ -51,7 +51,7 @@ package struct Copies: Sendable {
         var level = [master]
         while !level.isEmpty {
             // Each node has one master, so a loop can only lead back to the start.
-            let next = level.flatMap(followers).filter { $0.node != master }
+            let next = level.flatMap(attachedReplicas).filter { $0.node != master }
             found += next
             level = next.map(\.node)
         }
@@ -110,11 +110,11 @@ package struct Copies: Sendable {
         let replicas = nodes.map { self[$0] }
         func rank(_ one: DataCopy) -> (Int, Int, Int, String) {
             let lag = areCurrent ? 0 : -(one.position?.offset ?? 0)
-            let isBarred = one.noFailoverSetting == nil ? 0 : 1
+            let isFailoverDisabled = one.noFailoverSetting == nil ? 0 : 1
             // Offsets can be compared only within one history.
             let holdsAll =
                 areCurrent || replicas.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .presumed }
-            return holdsAll ? (0, isBarred, lag, one.node) : (1, lag, isBarred, one.node)
+            return holdsAll ? (0, isFailoverDisabled, lag, one.node) : (1, lag, isFailoverDisabled, one.node)
         }
         return replicas.sorted { rank($0) < rank($1) }
     }

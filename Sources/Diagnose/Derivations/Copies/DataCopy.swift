@@ -237,7 +237,7 @@ package struct DataCopy: Sendable {
     /// Replication history decides, because deletion, expiry and eviction within one history are not data loss.
     /// Comparing the contents can only lower the result.
     package func containment(of other: DataCopy) -> Containment {
-        min(containmentByHistory(of: other), containmentByContents(of: other))
+        min(containmentByReplicationID(of: other), containmentByContents(of: other))
     }
 
     /// Whether it is a writable replica with more keys in some database than its master.
@@ -269,7 +269,7 @@ package struct DataCopy: Sendable {
         return isUncertain ? .presumed : .contained
     }
 
-    private func containmentByHistory(of other: DataCopy) -> Containment {
+    private func containmentByReplicationID(of other: DataCopy) -> Containment {
         if other.place == .unknown { return .unknown }
         if other.isEmpty {
             // If the other is empty because it deleted these keys, a sync would bring them back.
@@ -280,7 +280,7 @@ package struct DataCopy: Sendable {
         if place == .unknown { return .unknown }
         // A replica's answer may be later than its master's.
         if covers(other) || other.process?.linkIsUp == true && other.master == node { return .contained }
-        if sharesHistory(with: other) { return .lacking }
+        if sharesReplicationID(with: other) { return .lacking }
         // Nothing is presumed of a copy that has taken writes as a master since.
         let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
         return min(
@@ -301,7 +301,7 @@ package struct DataCopy: Sendable {
         return points.compactMap(\.self).contains { position?.covers($0) == true || fork?.covers($0) == true }
     }
 
-    private func sharesHistory(with other: DataCopy) -> Bool {
+    private func sharesReplicationID(with other: DataCopy) -> Bool {
         !Set([position?.id, fork?.id].compactMap(\.self)).isDisjoint(
             with: [other.position?.id, other.fork?.id].compactMap(\.self)
         )

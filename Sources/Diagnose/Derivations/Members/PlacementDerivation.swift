@@ -15,7 +15,7 @@ package enum PlacementDerivation: Derivation {
             """
         // From inside, a pod looks like a machine, but several pods share one.
         let pods = try texts("SELECT node, machine FROM pod WHERE machine IS NOT NULL", in: db)
-        let machines = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", in: db)
+        let hosts = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", in: db)
             .merging(pods) { $1 }
         // The address that most peers use for each node, provided that the same node answers there.
         let announcements = try texts(
@@ -26,7 +26,7 @@ package enum PlacementDerivation: Derivation {
             in: db
         )
         // A dead node has no process, but its machine is known if a living one has the same address.
-        let hosts = try texts(
+        let hostsByAddress = try texts(
             """
             SELECT n.host, min(p.machine) FROM node AS n JOIN host_process AS p USING (node)
             WHERE n.host IS NOT NULL GROUP BY 1 HAVING count(DISTINCT p.machine) = 1
@@ -34,7 +34,7 @@ package enum PlacementDerivation: Derivation {
             in: db
         )
         // A dead node with a loopback address ran on the examined machine.
-        let examined = machines.values.min()
+        let examined = hosts.values.min()
         return try db.rows(sql).compactMap { row -> PlacementFact? in
             let node: String = row["node"]
             guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
@@ -42,13 +42,13 @@ package enum PlacementDerivation: Derivation {
             // A host name may resolve to loopback, too.
             let advertised: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
             let announced = advertised.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
-            let host = isLoopback(reached) ? announced : reached
-            let machine = machines[node]
+            let address = isLoopback(reached) ? announced : reached
+            let host = hosts[node]
             let zone: String? = row["zone"]
             return PlacementFact(
                 node: node,
-                machine: machine ?? (isLoopback(host) ? examined ?? "loopback" : hosts[host] ?? host),
-                certain: machine != nil,
+                host: host ?? (isLoopback(address) ? examined ?? "loopback" : hostsByAddress[address] ?? address),
+                certain: host != nil,
                 zone: zone == "" ? nil : zone,
                 role: row["role"],
                 owner: row.text("role") == "master" && (row.number("slot_count") ?? 0) > 0,
@@ -62,7 +62,7 @@ package enum PlacementDerivation: Derivation {
         try db.rows(sql).reduce(into: [:]) { $0[$1[0] as String] = $1[1] as String? }
     }
 
-    private static func isLoopback(_ host: String) -> Bool {
-        host.hasPrefix("127.") || host == "::1" || host == "localhost"
+    private static func isLoopback(_ address: String) -> Bool {
+        address.hasPrefix("127.") || address == "::1" || address == "localhost"
     }
 }

@@ -45,8 +45,8 @@ struct Views {
             }
         }
         var disagreements: [String: [(observer: String, nodeView: NodeView)]] = [:]
-        let dissenting = try db.cursor("SELECT observer, subject_id, node_view FROM disagreement")
-        while let row = try dissenting.next() {
+        let disagreeing = try db.cursor("SELECT observer, subject_id, node_view FROM disagreement")
+        while let row = try disagreeing.next() {
             guard let nodeView = nodeViews[row["node_view"]] else { continue }
             disagreements[row["subject_id"], default: []].append((row["observer"], nodeView))
         }

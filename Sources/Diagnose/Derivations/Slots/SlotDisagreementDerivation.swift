@@ -16,7 +16,13 @@ package enum SlotDisagreementDerivation: Derivation {
             let consensusSlots = SlotText.set(consensus.slots)
             if let own = views.own[id], own.slots != consensus.slots {
                 let slots = consensusSlots.subtracting(SlotText.set(own.slots)).subtracting(claims.contested)
-                record(slots, seen: consensus, by: followers(consensus, views: views), claims: claims, into: &found)
+                record(
+                    slots,
+                    seen: consensus,
+                    by: attachedReplicas(consensus, views: views),
+                    claims: claims,
+                    into: &found
+                )
             }
             for (observer, nodeView) in views.disagreements[id] ?? [] where nodeView.slots != consensus.slots {
                 let slots = SlotText.set(nodeView.slots)
@@ -78,7 +84,7 @@ package enum SlotDisagreementDerivation: Derivation {
     }
 
     /// Observers that assign exactly these slots to this master, whatever else they think of it.
-    private static func followers(_ said: Views.NodeView, views: Views) -> [String] {
+    private static func attachedReplicas(_ said: Views.NodeView, views: Views) -> [String] {
         let sameSlots = (views.disagreements[said.id] ?? []).filter { $0.nodeView.slots == said.slots }.map(\.observer)
         return views.agreeingObservers(about: said.id) + sameSlots
     }

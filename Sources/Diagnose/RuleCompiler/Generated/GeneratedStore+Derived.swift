@@ -75,7 +75,7 @@ extension GeneratedStore {
     ]
 
     /// Rows of the machine tables, with four nodes per machine.
-    static let machine = [
+    static let hostTables = [
         """
         INSERT INTO host (machine, nodes, kernel, cpus, memory_bytes, memory_available_bytes, swap_bytes,
             swap_free_bytes, overcommit_memory, transparent_hugepage, somaxconn, clocksource, clocksources, oom_kills,

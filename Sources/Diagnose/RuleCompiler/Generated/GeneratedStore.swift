@@ -21,7 +21,7 @@ package enum GeneratedStore {
                     """
             )
             try fillNodes(db, nodes: nodes)
-            for statement in base + settings + traffic + derived + machine {
+            for statement in base + settings + traffic + derived + hostTables {
                 try db.execute(sql: statement)
             }
             try db.execute(sql: "DROP TABLE temp.g; DROP TABLE temp.k")

@@ -69,10 +69,10 @@ extension TableUsage: Archivable {
 
 extension RuleCommand: Archivable {
     package static var blank: Self {
-        RuleCommand(title: "", risk: .safe, node: "", run: [], undo: [], goneWithinMilliseconds: nil, loses: nil)
+        RuleCommand(title: "", risk: .safe, node: "", run: [], undo: [], resolvedWithinMilliseconds: nil, loses: nil)
     }
     package mutating func transfer(with archive: inout RuleArchive) {
-        archive.transfer(&self, fields: \.title, \.risk, \.node, \.run, \.undo, \.goneWithinMilliseconds, \.loses)
+        archive.transfer(&self, fields: \.title, \.risk, \.node, \.run, \.undo, \.resolvedWithinMilliseconds, \.loses)
     }
 }
 

@@ -38,11 +38,11 @@ package struct DifferenceReport {
         text += findings(style.localized("new"), findings: difference.newFindings)
         text += findings(style.localized("resolved"), findings: difference.resolvedFindings)
         if verbose { text += findings(style.localized("unchanged"), findings: difference.unchangedFindings) }
-        let (new, gone) = (difference.newFindings.count, difference.resolvedFindings.count)
+        let (new, lost) = (difference.newFindings.count, difference.resolvedFindings.count)
         let same = difference.unchangedFindings.count
         let counts = [
             style.localized("\(difference.changes.count, "change")"),
-            style.localized("findings: \(new) new, \(gone) resolved, \(same) unchanged"),
+            style.localized("findings: \(new) new, \(lost) resolved, \(same) unchanged"),
         ]
         return text + "  " + counts.joined(separator: "   ") + "\n"
     }

@@ -46,7 +46,7 @@ package enum JSONReport {
                 "precondition": .string(next.text), "command": .string(next.command ?? report.repairCommand),
             ]
         }
-        if !report.recentProblems.isEmpty { document["lately"] = .array(report.recentProblems.map(lately)) }
+        if !report.recentProblems.isEmpty { document["lately"] = .array(report.recentProblems.map(recentProblem)) }
         if let capture = report.capture { document["capture"] = capture.json }
         return .object(document)
     }
@@ -72,7 +72,7 @@ package enum JSONReport {
         ]
     }
 
-    private static func lately(_ failure: PastProblem) -> JSONValue {
+    private static func recentProblem(_ failure: PastProblem) -> JSONValue {
         [
             "subject": .string(failure.subject), "node": failure.node.map { .string($0) } ?? .null,
             "count": .integer(failure.count), "last": .string(failure.last), "text": .string(failure.text),
@@ -146,9 +146,9 @@ package enum JSONReport {
         var broken: [JSONValue] = []
         // Evaluated, but not for all hosts.
         let partly = outcomes.compactMap { outcome -> JSONValue? in
-            guard let machines = outcome.machines, machines.seen > 0, machines.seen < machines.all else { return nil }
+            guard let hosts = outcome.hosts, hosts.seen > 0, hosts.seen < hosts.all else { return nil }
             return [
-                "rule": .string(outcome.rule.id), "machines": .integer(machines.seen), "of": .integer(machines.all),
+                "rule": .string(outcome.rule.id), "machines": .integer(hosts.seen), "of": .integer(hosts.all),
             ]
         }
         for outcome in outcomes {

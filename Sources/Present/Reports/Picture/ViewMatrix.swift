@@ -28,16 +28,16 @@ package struct ViewMatrix: Sendable {
         guard !observers.isEmpty, members.count > 1 else { return nil }
         let consensus = try Row.fetchAll(db, sql: "SELECT * FROM node_view WHERE own = 0 ORDER BY is_consensus")
             .reduce(into: [String: Cell]()) { $0[$1["subject_id"]] = Self.cell($1) }
-        var dissenting: [Pair: Cell] = [:]
+        var disagreeing: [Pair: Cell] = [:]
         let disagreement =
             "SELECT d.observer, b.* FROM disagreement AS d JOIN node_view AS b ON b.node_view = d.node_view WHERE b.own = 0"
         for row in try Row.fetchAll(db, sql: disagreement) {
-            dissenting[Pair(observer: row["observer"], id: row["subject_id"])] = Self.cell(row)
+            disagreeing[Pair(observer: row["observer"], id: row["subject_id"])] = Self.cell(row)
         }
         for row in try Row.fetchAll(db, sql: "SELECT observer, subject_id FROM unaware") {
-            dissenting[Pair(observer: row["observer"], id: row["subject_id"])] = .unknown
+            disagreeing[Pair(observer: row["observer"], id: row["subject_id"])] = .unknown
         }
-        let disputed = Set(dissenting.filter { $0.value != .ok }.map(\.key.id))
+        let disputed = Set(disagreeing.filter { $0.value != .ok }.map(\.key.id))
         let shown = members.filter { member in
             disputed.contains(member.id ?? "") || (consensus[member.id ?? ""] ?? .ok) != .ok
         }
@@ -49,7 +49,7 @@ package struct ViewMatrix: Sendable {
                 // A node that answers considers itself healthy.
                 if member.address == observer { return .ok }
                 let id = member.id ?? ""
-                return dissenting[Pair(observer: observer, id: id)] ?? consensus[id] ?? .unknown
+                return disagreeing[Pair(observer: observer, id: id)] ?? consensus[id] ?? .unknown
             }
             grouped[cells, default: []].append(observer)
         }

@@ -40,8 +40,8 @@ package struct MetricPage: Sendable {
         if families[name] == nil { order.append(name) }
         for sample in samples {
             let labels = (common + sample.labels).map { "\($0)=\"\(Self.escaped($1))\"" }.joined(separator: ",")
-            let isWhole = sample.value == sample.value.rounded() && sample.value.magnitude < 1e15
-            family.lines += "\(name){\(labels)} \(isWhole ? "\(Int(sample.value))" : "\(sample.value)")\n"
+            let isInteger = sample.value == sample.value.rounded() && sample.value.magnitude < 1e15
+            family.lines += "\(name){\(labels)} \(isInteger ? "\(Int(sample.value))" : "\(sample.value)")\n"
         }
         families[name] = family
     }

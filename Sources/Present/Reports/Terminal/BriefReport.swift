@@ -1,4 +1,5 @@
 import Diagnosis
+import Localization
 import RuleFormat
 import Rules
 

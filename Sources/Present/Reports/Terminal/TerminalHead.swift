@@ -106,7 +106,7 @@ package struct TerminalHead {
         if let capture, report.isCapture { return capture.counts }
         if isAboutFiles || report.diagnosis.isOfPastedText { return "" }
         // Nothing shows whether it is a cluster.
-        if report.hasMachines, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
+        if report.hasHosts, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
         let state = style.language.tally(style.localized("state"), parts: [cluster.state])
         if cluster.topology == .replication {
             return (capture?.counts ?? "") + "\n" + folded("  \(servers)   \(state)")

@@ -28,7 +28,7 @@ package struct TerminalReport {
         text += logEvents + silentNodes
         text += "\n" + paragraph(TerminalTotals(report: report, style: style).rules) + mutedAndNotes + recentProblems
         if verbose { text += VerboseDetails(report: report, style: style).text } else { text += unevaluatedRules }
-        return text + permissions + unexaminedMachines + saved + leftOut + missing + verdict + why + nextStep
+        return text + permissions + unexaminedHosts + saved + leftOut + missing + verdict + why + nextStep
     }
 
     private var head: TerminalHead { TerminalHead(report: report, style: style, verbose: verbose) }
@@ -56,12 +56,12 @@ package struct TerminalReport {
     /// The latest log events of pasted text, where their order often explains the fault.
     private var logEvents: String {
         guard report.diagnosis.isOfPastedText, !verbose, let facts = report.facts,
-            let story = withWarningOnFailure(
+            let recentEvents = withWarningOnFailure(
                 "the events of the logs can't be shown",
                 do: { try RecentLogEvents(facts, limit: 6) }
-            ), story.events.count > 1
+            ), recentEvents.events.count > 1
         else { return "" }
-        return "\n" + story.text(style, labels: report.labels)
+        return "\n" + recentEvents.text(style, labels: report.labels)
     }
 
     private var notExamined: String { style.localized("not examined") }
@@ -72,8 +72,8 @@ package struct TerminalReport {
         let silent = report.diagnosis.collection.filter { fact in
             let isFile = CollectorName.files.contains(fact.collector) && fact.status == .unreachable
             let isUncounted = fact.collector == .slotKeys && [.timedOut, .unreachable].contains(fact.status)
-            let isMachine = fact.collector == .host && fact.status == .unreachable
-            return isFile || isUncounted || isMachine
+            let isHost = fact.collector == .host && fact.status == .unreachable
+            return isFile || isUncounted || isHost
                 || (fact.collector == .connect && ![.ok, .notAsked].contains(fact.status))
         }
         let unreported = silent.filter { $0.collector != .connect || !reported.contains($0.node) }
@@ -153,15 +153,15 @@ package struct TerminalReport {
     }
 
     /// Machine rules with partial coverage, if more machines could be examined.
-    private var unexaminedMachines: String {
+    private var unexaminedHosts: String {
         // The machines of a cloud service are inaccessible.
         guard report.diagnosis.cluster.service == nil else { return "" }
-        let unexamined = report.diagnosis.outcomes.compactMap(\.machines).filter { $0.seen < $0.all }
+        let unexamined = report.diagnosis.outcomes.compactMap(\.hosts).filter { $0.seen < $0.all }
         guard let least = unexamined.min(by: { $0.seen < $1.seen }), !report.isCapture else { return "" }
         let collection = report.diagnosis.collection
         let hosts = collection.filter { $0.collector == .host }
         let areAllSeen = !hosts.isEmpty && hosts.allSatisfy { $0.status == .ok }
-        if report.hasMachines || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
+        if report.hasHosts || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
             // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
             return entries(
@@ -196,7 +196,9 @@ package struct TerminalReport {
         report.snapshot.map { "  \(style.localized("saved")) \(TerminalText.clean($0))\n" } ?? ""
     }
 
-    private var nextStep: String { (report.nextStep ?? report.dryRunStep(style) ?? adviceStep)?.text(style, labels: report.labels) ?? "" }
+    private var nextStep: String {
+        (report.nextStep ?? report.dryRunStep(style) ?? adviceStep)?.text(style, labels: report.labels) ?? ""
+    }
 
     /// The next step if no problem has an automatic repair.
     private var adviceStep: NextStep? {

@@ -58,5 +58,4 @@ struct TerminalTotals {
         return style.painted(text, as: severity)
     }
 
-    
 }

@@ -38,8 +38,8 @@ struct VerboseDetails {
     private var clean: String {
         let ids = report.diagnosis.outcomes.compactMap { outcome -> String? in
             guard case .clean = outcome.status else { return nil }
-            guard let machines = outcome.machines, machines.seen < machines.all else { return outcome.rule.id }
-            return "\(outcome.rule.id) (\(machines.seen)/\(machines.all))"
+            guard let hosts = outcome.hosts, hosts.seen < hosts.all else { return outcome.rule.id }
+            return "\(outcome.rule.id) (\(hosts.seen)/\(hosts.all))"
         }
         let areas = Dictionary(grouping: ids) { String($0.prefix { $0 != "/" }) }
         return areas.sorted { $0.key < $1.key }.map { area, ids in

@@ -79,7 +79,7 @@ package struct RDBHeader: Sendable, Hashable {
     }
 
     /// Whether the end of a file is that of a whole RDB: the opcode FF and eight bytes of checksum (version 5 on).
-    package static func isWhole(end: some BidirectionalCollection<UInt8>) -> Bool {
+    package static func isComplete(end: some BidirectionalCollection<UInt8>) -> Bool {
         // The file of a diskless sync may keep the 40 hex digits that ended the transfer.
         let hasMark = end.count >= 49 && end.suffix(40).allSatisfy { "0123456789abcdef".utf8.contains($0) }
         return end.count >= 9 && end.suffix(hasMark ? 49 : 9).first == 0xFF

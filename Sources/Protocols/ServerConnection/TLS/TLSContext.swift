@@ -42,7 +42,7 @@ package struct TLSContext: Sendable {
             options.skipsVerification ? .none : checksHost ? .fullVerification : .noHostnameVerification
         if let path = options.authorityFile {
             let authorities = try Self.load("--cacert", path: path) { try NIOSSLCertificate.fromPEMFile(path) }
-            if !options.skipsVerification, options.authorityFolder == nil,
+            if !options.skipsVerification, options.authorityDirectory == nil,
                 let end = authorities.map(\.notValidAfter).max(), end < time(nil)
             {
                 let why =
@@ -51,7 +51,7 @@ package struct TLSContext: Sendable {
             }
             configuration.trustRoots = .certificates(authorities)
         }
-        if let path = options.authorityFolder {
+        if let path = options.authorityDirectory {
             if options.authorityFile == nil {
                 configuration.trustRoots = .file(path)
             } else {
@@ -70,7 +70,7 @@ package struct TLSContext: Sendable {
         do {
             context = try NIOSSLContext(configuration: configuration)
         } catch {
-            let path = options.keyFile ?? options.authorityFolder ?? options.authorityFile ?? ""
+            let path = options.keyFile ?? options.authorityDirectory ?? options.authorityFile ?? ""
             let option = options.keyFile != nil ? "--key" : "--cacertdir"
             throw .unusableFile(
                 option: option,

@@ -14,7 +14,7 @@ package struct TLSOptions: Hashable, Sendable {
     /// `--cacert`, as redis-cli names it.
     package var authorityFile: String?
     /// `--cacertdir`, as redis-cli names it.
-    package var authorityFolder: String?
+    package var authorityDirectory: String?
     /// `--cert`, as redis-cli names it.
     package var certificateFile: String?
     /// `--key`, as redis-cli names it.
@@ -27,7 +27,7 @@ package struct TLSOptions: Hashable, Sendable {
 
     package init(
         authorityFile: String? = nil,
-        authorityFolder: String? = nil,
+        authorityDirectory: String? = nil,
         certificateFile: String? = nil,
         keyFile: String? = nil,
         serverName: String? = nil,
@@ -35,7 +35,7 @@ package struct TLSOptions: Hashable, Sendable {
         hostCheck: HostCheck = .automatic
     ) {
         self.authorityFile = authorityFile
-        self.authorityFolder = authorityFolder
+        self.authorityDirectory = authorityDirectory
         self.certificateFile = certificateFile
         self.keyFile = keyFile
         self.serverName = serverName
@@ -44,7 +44,7 @@ package struct TLSOptions: Hashable, Sendable {
     }
 
     /// Whether the operator has said whom to trust.
-    package var namesAuthority: Bool { authorityFile != nil || authorityFolder != nil || skipsVerification }
+    package var namesAuthority: Bool { authorityFile != nil || authorityDirectory != nil || skipsVerification }
 
     func checksHost(hasPrivateAuthority: Bool) -> Bool {
         switch hostCheck {

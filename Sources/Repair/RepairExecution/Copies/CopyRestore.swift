@@ -13,7 +13,7 @@ package struct CopyRestore: Sendable {
         case keep
         case replace
         /// Restores the saved value under the key's name with this prefix.
-        case beside(prefix: String)
+        case prefixed(prefix: String)
     }
 
     /// The result of a comparison, as counts of keys; a function library counts once per master.
@@ -23,7 +23,7 @@ package struct CopyRestore: Sendable {
         /// Keys that exist with a different value, under their prefixed name too if a prefix was given.
         package var different = 0
         /// Keys that exist with a different value and can be restored under their prefixed name.
-        package var beside = 0
+        package var prefixed = 0
         package var expired = 0
         /// The masters that hold the keys counted in `different`.
         package var differingNodes: Set<String> = []
@@ -87,7 +87,7 @@ package struct CopyRestore: Sendable {
         var tally = Tally()
         tally.expired = try await forEachBatch { batch in
             var states = try await states(of: batch)
-            if case .beside = conflict {
+            if case .prefixed = conflict {
                 for (number, var state) in try await self.states(
                     of: batch.filter { states[$0.key]?.relation == .different }.mapValues(prefixed)
                 ) {
@@ -98,7 +98,7 @@ package struct CopyRestore: Sendable {
             for (number, key) in batch {
                 guard let state = states[number] else { continue }
                 switch state.relation {
-                case .missing where state.isPrefixed: tally.beside += 1
+                case .missing where state.isPrefixed: tally.prefixed += 1
                 case .missing: tally.missing += 1
                 case .equal: tally.equal += 1
                 case .expiringSooner: tally.expiringSooner += 1
@@ -188,7 +188,7 @@ package struct CopyRestore: Sendable {
 
     private func prefixed(_ key: CopyFile.Key) -> CopyFile.Key {
         var key = key
-        if case .beside(let prefix) = conflict { key.name.insert(contentsOf: prefix.utf8, at: 0) }
+        if case .prefixed(let prefix) = conflict { key.name.insert(contentsOf: prefix.utf8, at: 0) }
         return key
     }
 
@@ -317,26 +317,26 @@ extension CopyFile {
     ///
     /// - Parameters:
     ///   - path: a file of keys, or a directory with the data files of a stopped node.
-    ///   - program: the server that loads such a directory, on a Unix socket, so that its keys can be read.
-    package static func with(path: String, program: String, body: (CopyFile) async throws -> Void) async throws {
+    ///   - executable: the server that loads such a directory, on a Unix socket, so that its keys can be read.
+    package static func with(path: String, executable: String, body: (CopyFile) async throws -> Void) async throws {
         guard FileManager.default.fileExists(atPath: path + "/redis.conf") else {
             return try await body(CopyFile(path: path))
         }
-        let folder: String
+        let directory: String
         do {
-            folder = try await RepairShell().run(.load(path, with: program), within: .seconds(600))
+            directory = try await RepairShell().run(.load(path, with: executable), within: .seconds(600))
         } catch {
-            throw JournalError("\(program) failed to load \(path): \(error)")
+            throw JournalError("\(executable) failed to load \(path): \(error)")
         }
-        defer { try? FileManager.default.removeItem(atPath: folder) }
-        let socket = folder + "/socket"
+        defer { try? FileManager.default.removeItem(atPath: directory) }
+        let socket = directory + "/socket"
         let server = RepairConnections(socket: socket)
         let saving = Task {
             while (try? await server.send(RESPCommand("PING"), to: socket))?.error?.code == "LOADING" {
                 try await Task.sleep(for: .milliseconds(100))
             }
             let origin = Origin(node: socket, cluster: ClusterIdentity(targets: [], members: []))
-            return try await CopySaver(connections: server, origin: origin).save(to: folder + "/keys", estimate: 0)
+            return try await CopySaver(connections: server, origin: origin).save(to: directory + "/keys", estimate: 0)
         }
         let saved = await saving.result
         _ = try? await server.send(RESPCommand("SHUTDOWN", "NOSAVE"), to: socket)

@@ -14,7 +14,7 @@ package struct SavedCopy: Sendable {
     /// The number of keys; nil for the data files of a stopped node.
     package let keys: Int?
     /// The server binary that can load the data files; nil for the copy of a running node.
-    package let program: String?
+    package let executable: String?
 }
 
 /// Saves the keys and functions of a running node as a ``CopyFile``.
@@ -35,14 +35,14 @@ struct CopySaver {
 
     /// - Parameter estimate: the size of the data in memory, in bytes, which serves as an upper bound for the file.
     func save(to path: String, estimate: Int) async throws(RepairError) -> SavedCopy {
-        let folder = URL(fileURLWithPath: path).deletingLastPathComponent()
-        do { try StateFolder.create(folder) } catch { throw RepairError("\(error)") }
+        let directory = URL(fileURLWithPath: path).deletingLastPathComponent()
+        do { try StateDirectory.create(directory) } catch { throw RepairError("\(error)") }
         var disk = statvfs()
-        if statvfs(folder.path, &disk) == 0, case let free = Int(disk.f_bavail).times(Int(disk.f_frsize)),
+        if statvfs(directory.path, &disk) == 0, case let free = Int(disk.f_bavail).times(Int(disk.f_frsize)),
             free < estimate.plus(Self.reservedBytes)
         {
             throw RepairError(
-                "the backup needs about \(Formatter.bytes(Int64(estimate))), but \(folder.path) has only "
+                "the backup needs about \(Formatter.bytes(Int64(estimate))), but \(directory.path) has only "
                     + "\(Formatter.bytes(Int64(free))) free. Set XDG_STATE_HOME to a directory with more space"
             )
         }
@@ -55,7 +55,7 @@ struct CopySaver {
         do {
             let keys = try await write(to: file)
             try file.synchronize()
-            return SavedCopy(node: node, path: path, bytes: Int(try file.offset()), keys: keys, program: nil)
+            return SavedCopy(node: node, path: path, bytes: Int(try file.offset()), keys: keys, executable: nil)
         } catch {
             unlink(path)
             throw error as? RepairError ?? RepairError("\(path): \(SystemReason.of(error))")

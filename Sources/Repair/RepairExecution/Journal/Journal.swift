@@ -13,11 +13,11 @@ package struct Journal: Sendable {
     package let path: String
 
     /// Starts a new journal, readable by its owner alone.
-    package init(in folder: URL, targets: [String], members: [String]? = nil, tool: String) throws {
+    package init(in directory: URL, targets: [String], members: [String]? = nil, tool: String) throws {
         let stamp = Date.now.formatted(.iso8601.dateSeparator(.omitted).timeSeparator(.omitted))
-        try StateFolder.create(folder)
-        let name = StateFolder.stem(stamp, after: StateFolder.stems(in: folder, suffix: ".journal"))
-        path = folder.appending(path: "\(name).journal").path
+        try StateDirectory.create(directory)
+        let name = StateDirectory.stem(stamp, after: StateDirectory.stems(in: directory, suffix: ".journal"))
+        path = directory.appending(path: "\(name).journal").path
         do {
             close(try SafeFile.create(path))
         } catch {

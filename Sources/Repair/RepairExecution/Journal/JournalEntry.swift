@@ -40,7 +40,7 @@ package struct JournalEntry: Codable, Sendable {
     package var undo: [CommandWord]?
     package var undoMove: SlotMove?
     /// The undo action on the host of `node`.
-    package var undoMachine: MachineWork?
+    package var undoMachine: HostOperation?
     /// The nodes that receive the undo command, if not `node`.
     package var undoNodes: [String]?
     /// The predecessor of `undoNodes`, in journals up to version 0.1.

@@ -13,13 +13,13 @@ import RuleFormat
 actor LiveGate {
     private let connections: RepairConnections
     private var gate: Gate
-    private let machines: MachineSample
+    private let hosts: HostSample
     /// When the nodes answered the scan; the times in `DataCopy` are relative to this instant.
     private var scanTime: ContinuousClock.Instant
 
     init(connections: RepairConnections, examination: Examination) {
         self.connections = connections
-        machines = examination.machines
+        hosts = examination.hosts
         gate = Gate(examination)
         scanTime = examination.answeredAt
     }
@@ -35,7 +35,7 @@ actor LiveGate {
         // Nodes answer at different moments, so one that has just changed its role is asked again.
         for attempt in 0..<2 {
             if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
-            await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.gone ?? [] : []))
+            await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.lost ?? [] : []))
             await countKeys(for: action, on: node)
             verdict = gate.evaluate(action, on: node)
             do {
@@ -88,7 +88,7 @@ actor LiveGate {
     }
 
     private func configEdits(of node: String) async throws(RepairError) -> ConfigEdits? {
-        guard machines.canAccessMachine(of: node), let sources = await connections.sources(for: node) else {
+        guard hosts.canAccessHost(of: node), let sources = await connections.sources(for: node) else {
             return nil
         }
         do {
@@ -107,8 +107,10 @@ actor LiveGate {
         switch action {
         case .rewriteConfig, .saveUsers, .forget: return []
         case .move(let move):
-            return Set([move.source.node, move.target.node] + gate.copies.followers(of: move.source.node).map(\.node))
-        case .follow(let other), .switchOver(let other), .meet(let other, _):
+            return Set(
+                [move.source.node, move.target.node] + gate.copies.attachedReplicas(of: move.source.node).map(\.node)
+            )
+        case .replicaOf(let other), .switchOver(let other), .meet(let other, _):
             nodes.insert(gate.copies.node(at: other.description))
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
         case .addSlots, .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)

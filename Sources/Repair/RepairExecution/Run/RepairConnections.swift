@@ -1,7 +1,7 @@
 import ClusterModel
 import Examination
+import HostAccess
 import Hosts
-import MachineAccess
 import Nodes
 import Platform
 import RESP
@@ -63,7 +63,7 @@ actor RepairConnections {
         self.access = access
         endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
         localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
-        nodesHere = examination.machines.localNodes
+        nodesHere = examination.hosts.localNodes
         vault = examination.vault
     }
 
@@ -273,7 +273,7 @@ actor RepairConnections {
             return false
         }
         let reply: RESPValue
-        if case .admits(let user, let password) = condition.kind {
+        if case .acceptsLogin(let user, let password) = condition.kind {
             guard let password = password.argument(vault) else { return false }
             // Use a separate connection: AUTH changes its user.
             let login = RESPCommand("AUTH", arguments: [.text(user), password])

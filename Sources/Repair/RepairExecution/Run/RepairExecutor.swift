@@ -58,7 +58,7 @@ package struct RepairExecutor: Sendable {
     private let vitalSigns: VitalSignsMonitor
     private let gate: LiveGate
     private let journal: Journal
-    private let machines: MachineSample
+    private let hosts: HostSample
     private let cluster: ClusterIdentity
     private let saved = SavedCopies()
     private let options: RepairOptions
@@ -69,7 +69,7 @@ package struct RepairExecutor: Sendable {
         vitalSigns = VitalSignsMonitor(connections: connections, examination: examination)
         gate = LiveGate(connections: connections, examination: examination)
         self.journal = journal
-        machines = examination.machines
+        hosts = examination.hosts
         cluster = ClusterIdentity(examination)
     }
 
@@ -255,7 +255,7 @@ package struct RepairExecutor: Sendable {
                 result = try await connections.save(
                     copy,
                     as: name,
-                    program: machines.stoppedServer(named: copy.node)?.program
+                    executable: hosts.stoppedServer(named: copy.node)?.executable
                 )
             }
             // If the failure lasts, the next line of the journal ends the repair.
@@ -310,8 +310,8 @@ package struct RepairExecutor: Sendable {
     ///
     /// The command's timeout covers only the wait for the offset; a failed handshake leaves the group without a master.
     private func abortStalledFailover(_ step: RepairStep) async -> Bool {
-        guard case .switchOver = step.action, let leads = step.checks.first(where: { $0.kind == .leads }),
-            (try? await connections.holds(leads)) == false
+        guard case .switchOver = step.action, let isMaster = step.checks.first(where: { $0.kind == .isMaster }),
+            (try? await connections.holds(isMaster)) == false
         else { return false }
         return (try? await connections.send(RESPCommand("FAILOVER", "ABORT"), to: step.node))?.isOK == true
     }
@@ -351,7 +351,7 @@ package struct RepairExecutor: Sendable {
             try journal.append(entry(.done, step: step, number: number))
             return .success(merged)
         }
-        if let work = step.machine?.withBackup(suffix: backupSuffix(forStep: number)) {
+        if let work = step.hostOperation?.withBackup(suffix: backupSuffix(forStep: number)) {
             try journal.append(entry(.begin, step: step, number: number))
             do throws(RepairError) {
                 try await connections.execute(work, at: step.node)
@@ -470,7 +470,7 @@ package struct RepairExecutor: Sendable {
         guard event == .begin, let undo = step.undo else { return entry }
         entry.undo = undo.argv
         if case .move(let move) = undo { entry.undoMove = move }
-        entry.undoMachine = step.machine?.withBackup(suffix: backupSuffix(forStep: number)).reversed
+        entry.undoMachine = step.hostOperation?.withBackup(suffix: backupSuffix(forStep: number)).reversed
         entry.undoNodes = step.undoNodes
         entry.undoLast = step.undoLast
         entry.undoNeedsEmpty = step.undoGuards.isEmpty ? nil : step.undoGuards.map(\.node)

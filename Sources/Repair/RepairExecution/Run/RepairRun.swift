@@ -94,7 +94,7 @@ package struct RepairRun: Sendable {
                 if let wanted {
                     // A finding isn't resolved just because its node can't be seen.
                     let state = view.sample.nodes.first { $0.name == planned.node }?.state
-                    let isStarted = group.contains { $0.step.node == planned.node && $0.step.machine != nil }
+                    let isStarted = group.contains { $0.step.node == planned.node && $0.step.hostOperation != nil }
                     guard state == .answered || state == .busy || isStarted else {
                         let reason = "\(planned.node) can no longer be queried"
                         report(.failed(number: number, planned, reason: reason, wasRun: false))
@@ -152,10 +152,10 @@ package struct RepairRun: Sendable {
     /// Rescans until these findings are resolved or their time is up.
     ///
     /// - Returns: the last scan; nil if interrupted.
-    private func scan(until gone: [String: Int], within limit: Duration) async throws -> Examination? {
+    private func scan(until lost: [String: Int], within limit: Duration) async throws -> Examination? {
         let deadline = WaitClock.now + limit
         while let view = try await scan() {
-            let isDone = !view.diagnosis.findings.contains { gone[$0.id] != nil }
+            let isDone = !view.diagnosis.findings.contains { lost[$0.id] != nil }
             if isDone || WaitClock.now > deadline { return view }
             await WaitClock.wait(for: .milliseconds(300))
         }
@@ -196,7 +196,7 @@ private struct PendingFindings {
 
     /// Records the step's first finding; the other findings that it serves are not required to clear.
     mutating func record(_ step: RepairStep) {
-        guard let limit = step.goneWithin, let finding = step.findings.first else { return }
+        guard let limit = step.resolvedWithin, let finding = step.findings.first else { return }
         limits[finding] = max(limits[finding] ?? 0, limit)
     }
 

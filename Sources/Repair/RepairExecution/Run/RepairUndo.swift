@@ -134,7 +134,7 @@ package struct UndoStep: Sendable {
         self.number = number
         nodes = entry.undoNodes ?? [entry.undoNode ?? node]
         self.argv = argv
-        action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.machine) ?? Action(argv)
+        action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.onHost) ?? Action(argv)
         nodesRequiredEmpty = entry.undoNeedsEmpty ?? []
         self.isKnownToHaveRun = isCertain
         self.original = original?.action
@@ -150,7 +150,7 @@ package struct UndoStep: Sendable {
         case .set, .setUser, .deleteUser, .deleteSlots, .openSlots: [.links, .slots]
         case .forget, .reset: [.links, .slots, .members]
         case .replicate: [.links]
-        case .machine(.stop): [.nodes, .links]
+        case .onHost(.stop): [.nodes, .links]
         default: []
         }
     }
@@ -195,8 +195,8 @@ package struct UndoStep: Sendable {
                 try await SlotMover(connections: connections, move: move, report: progress).run()
                 return nil
             }
-            if case .machine(let machine) = action {
-                for node in nodes { try await connections.execute(machine, at: node) }
+            if case .onHost(let operation) = action {
+                for node in nodes { try await connections.execute(operation, at: node) }
                 return nil
             }
             var commands: [RESPCommand] = []

@@ -63,7 +63,7 @@ struct SentinelHandover {
     }
 
     private func pauseUntilCaughtUp() async throws(RepairError) {
-        guard try await connections.holds(Condition(plan.master, kind: .leads)) else {
+        guard try await connections.holds(Condition(plan.master, kind: .isMaster)) else {
             throw RepairError("\(plan.master) is no longer a master")
         }
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
@@ -80,7 +80,7 @@ struct SentinelHandover {
     private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> Endpoint {
         while WaitClock.now < deadline {
             for (replica, address) in plan.successors
-            where (try? await connections.holds(Condition(replica, kind: .leads))) == true {
+            where (try? await connections.holds(Condition(replica, kind: .isMaster))) == true {
                 if let endpoint = Endpoint(address) { return endpoint }
             }
             await WaitClock.wait(for: .milliseconds(10))

@@ -96,10 +96,10 @@ struct VitalSigns: Sendable {
 
     private func lostMembers(since before: VitalSigns) -> String? {
         let living = Set(nodes.values.compactMap(\.id))
-        let forgetful = before.known.filter { node, ids in
+        let missingPeers = before.known.filter { node, ids in
             known[node].map { !ids.intersection(living).subtracting($0).isEmpty } ?? false
         }
-        return Self.list(Set(forgetful.keys)).map { "\($0) no longer lists all cluster members" }
+        return Self.list(Set(missingPeers.keys)).map { "\($0) no longer lists all cluster members" }
     }
 
     /// Keys of the masters; in a cluster, clients can't reach keys on a node that no other node knows.
@@ -129,7 +129,7 @@ extension RepairStep {
         // Forgetting an id that owns slots leaves them without an owner.
         case .forget: risk > .safe || successor != nil ? [.members, .slots] : [.members]
         // Another copy becomes the master's; the gate has compared the two.
-        case .failover(.force), .failover(.takeover), .follow, .promote, .sentinelFailover, .switchOver:
+        case .failover(.force), .failover(.takeover), .replicaOf, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]
         case .erase: [.keys]
         case .reset: [.slots]

@@ -66,7 +66,7 @@ actor WritePause {
     func awaitDemotion() async -> RepairError? {
         // A server abandons a manual failover after five seconds (CLUSTER_MF_TIMEOUT).
         let deadline = WaitClock.now + .seconds(5)
-        while (try? await connections.holds(Condition(node, kind: .leads))) == true {
+        while (try? await connections.holds(Condition(node, kind: .isMaster))) == true {
             guard WaitClock.now < deadline else {
                 Warnings.report("\(node) is still a master, and accepts writes again. A failover would lose them.")
                 break

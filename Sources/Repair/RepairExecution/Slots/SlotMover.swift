@@ -242,7 +242,7 @@ struct SlotMover {
         state: String,
         id: NodeID?,
         lane: RepairConnections.Lane = .main,
-        ignoringError forgiving: String? = nil
+        ignoringError ignoringError: String? = nil
     ) async throws(RepairError) {
         if slots.isEmpty { return }
         let arguments: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
@@ -250,7 +250,7 @@ struct SlotMover {
         let replies = try await connections.sendAll(commands, to: node, lane: lane, within: .seconds(20))
         for (slot, reply) in zip(slots, replies) {
             guard let error = reply.error else { continue }
-            if let forgiving, error.description.contains(forgiving) { continue }
+            if let ignoringError, error.description.contains(ignoringError) { continue }
             throw RepairError("\(node) rejected CLUSTER SETSLOT \(slot) \(state): \(error)")
         }
     }

@@ -4,9 +4,9 @@ import Diagnosis
 import Examination
 import Facts
 import GRDB
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Platform
 import RuleFormat
 
@@ -47,11 +47,11 @@ struct AdviceFacts {
 
     /// A container that stands for the platform, if possible a running one; nil unless a platform was asked.
     var anyContainer: ServerContainer? {
-        let all = examination.machines.allContainers
+        let all = examination.hosts.allContainers
         return all.first { $0.state == .running } ?? all.first
     }
 
-    func container(of node: String?) -> ServerContainer? { node.flatMap { examination.machines.containers[$0] } }
+    func container(of node: String?) -> ServerContainer? { node.flatMap { examination.hosts.containers[$0] } }
 
     func origin(of node: String?) -> SettingOrigin? {
         (container(of: node) ?? anyContainer).map {

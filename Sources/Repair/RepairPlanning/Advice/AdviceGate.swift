@@ -2,9 +2,9 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Nodes
 import RESP
 import RuleFormat
@@ -94,7 +94,7 @@ struct AdviceGate {
     }
 
     private mutating func objection(to rewrite: Action, on node: String, changing entries: [String]) -> String? {
-        if let origin = facts.origin(of: node), origin.isFutile(rewrite) { return origin.reminder(for: rewrite) }
+        if let origin = facts.origin(of: node), origin.isEphemeral(rewrite) { return origin.reminder(for: rewrite) }
         if rewrite == .rewriteConfig, facts[node, "config_file"] == "" {
             return facts.language.localized("The server has no config file, so a restart undoes this change.")
         }
@@ -145,7 +145,7 @@ struct AdviceGate {
         case (.server, .start):
             return named.map { node in
                 Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
-                    .map { gate.evaluate(.machine(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
+                    .map { gate.evaluate(.onHost(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
             }
         case (.server, .stop), (.server, .restart): return nodes.map(evaluateRestart)
         case (.kubectl, _):

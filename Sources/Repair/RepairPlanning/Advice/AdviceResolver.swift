@@ -3,7 +3,7 @@ import Diagnosis
 import Examination
 import Facts
 import Foundation
-import MachineAccess
+import HostAccess
 import RuleFormat
 import Rules
 

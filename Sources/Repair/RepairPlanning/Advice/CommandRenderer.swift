@@ -1,9 +1,9 @@
 import ClusterModel
 import Diagnosis
 import Examination
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Nodes
 import RuleFormat
 import ServerConnection
@@ -204,7 +204,11 @@ struct CommandRenderer {
             if !hasUnit, let file = facts.value(.configFile, of: node ?? ""),
                 let directory = facts[node, "start_folder"]
             {
-                let start = ServerStart(program: "\(facts.flavour(of: node))-server", config: file, folder: directory)
+                let start = ServerStart(
+                    executable: "\(facts.flavour(of: node))-server",
+                    config: file,
+                    directory: directory
+                )
                 return writeShell(start.shellCommand, on: node, in: .server)
             }
         case .stop, .status, .restart: break
@@ -327,7 +331,7 @@ struct CommandRenderer {
         in place: AdviceStep.Place,
         isReadOnly: Bool = false
     ) {
-        let (machines, container) = (facts.examination.machines, facts.container(of: node))
+        let (hosts, container) = (facts.examination.hosts, facts.container(of: node))
         switch (place, facts.anyContainer) {
         case (.local, _): commands.append(line)
         case (_, nil):
@@ -335,7 +339,7 @@ struct CommandRenderer {
                 facts.endpoint(of: node) ?? node.flatMap { $0.contains(":") ? nil : Endpoint(host: $0, port: 0) }
             let isHere =
                 facts.examination.kind == .files
-                || machines.localNodes.contains(node ?? "") && !connection.machineOptions.contains("--via")
+                || hosts.localNodes.contains(node ?? "") && !connection.hostOptions.contains("--via")
                 || endpoint?.isOnlyLocal == true && !connection.hasRemoteShell
             let remote = endpoint.flatMap {
                 connection.shell.commandLine(line, on: $0, routes: connection.routes, joining: ShellLine.joining)
@@ -344,14 +348,14 @@ struct CommandRenderer {
             commands.append(isHere ? line : remote ?? line)
         case (.host, let any?) where any.platform == .kubernetes:
             let debug = [
-                "debug", "node/\(container?.machine ?? "NODE")", "-it", "--profile=sysadmin", "--image=busybox",
+                "debug", "node/\(container?.host ?? "NODE")", "-it", "--profile=sysadmin", "--image=busybox",
             ]
             append(any.tool + debug + ["--", "chroot", "/host", "sh", "-c", line])
         case (.host, _):
             notes.append(language.localized("Run this on the Docker host."))
             commands.append(line)
         case (.server, _):
-            if let container, container.state == .running, machines.canAccessMachine(of: node ?? "") {
+            if let container, container.state == .running, hosts.canAccessHost(of: node ?? "") {
                 return append(container.execCommand() + ["sh", "-c", line])
             }
             if isReadOnly { return }

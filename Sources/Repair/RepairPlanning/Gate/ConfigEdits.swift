@@ -201,8 +201,8 @@ extension Action {
         case .set(let name, _): [ConfigName.canonical(name)]
         case .setUser(let user, let rules): ["user \(user)"] + rules.flatMap(Self.aspects).map { "user \(user) \($0)" }
         case .deleteUser(let user): ["user \(user)"]
-        case .follow, .promote, .switchOver: ["replicaof"]
-        case .machine(.start(let server)) where server.appendonly != nil: ["appendonly"]
+        case .replicaOf, .promote, .switchOver: ["replicaof"]
+        case .onHost(.start(let server)) where server.appendonly != nil: ["appendonly"]
         default: []
         }
     }

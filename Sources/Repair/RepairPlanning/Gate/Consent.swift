@@ -66,8 +66,8 @@ package struct Consent {
                 ?? RepairPlanner.plan(
                     now,
                     only: plan.selection,
-                    gone: plan.gone?.names,
-                    promoting: plan.gone?.promoted
+                    lost: plan.lost?.names,
+                    promoting: plan.lost?.promoted
                 )
         } catch {
             return "\(error)"

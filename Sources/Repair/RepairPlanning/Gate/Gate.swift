@@ -84,9 +84,9 @@ package struct Gate: Sendable {
     package var copies: Copies
     package var nodes: [String: NodeLimits] = [:]
     var language = Language.english
-    /// See `Examination.gone`.
-    package private(set) var gone: Set<String>?
-    private var isRecovery: Bool { gone != nil }
+    /// See `Examination.lost`.
+    package private(set) var lost: Set<String>?
+    private var isRecovery: Bool { lost != nil }
     /// The replication credentials at the time of the scan; nil in a cluster.
     private var logins: ReplicationLogins?
     /// Nodes whose credentials the actions so far have changed: those that they send, and those that they accept.
@@ -101,7 +101,7 @@ package struct Gate: Sendable {
     package init(_ examination: Examination) {
         copies = examination.copies
         language = examination.language
-        gone = examination.gone
+        lost = examination.lost
         if examination.namesWithClusterView.isEmpty { logins = examination.logins }
         let nodes = examination.sample.nodes
         // Where all servers are on one host, a tunnel may have the port of the server behind it.
@@ -126,14 +126,14 @@ package struct Gate: Sendable {
             )
             return verdict
         }
-        if action.replacesMaster, let back = gone?.sorted().first(where: { copies[$0].process != nil }) {
+        if action.replacesMaster, let back = lost?.sorted().first(where: { copies[$0].process != nil }) {
             verdict.refusal = language.localized("\(back) was declared lost with --gone, but is responding again.")
             return verdict
         }
         switch action {
         case .saveCopy: verdict.endangered = [copies[node]]
         case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .flushSlots, .openSlots,
-            .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .machine(.restore):
+            .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .onHost(.restore):
             break
         case .reset:
             if copies[node].process?.isMaster == false { evaluateStop(of: node, isErased: true, into: &verdict) }
@@ -160,7 +160,7 @@ package struct Gate: Sendable {
             verdict.reasons.append(
                 language.localized("rcdoctor does not know what \(name) does.")
             )
-        case .setUser, .sentinelSet, .sentinelReset, .machine(.edit):
+        case .setUser, .sentinelSet, .sentinelReset, .onHost(.edit):
             evaluateReconnect(node, asMaster: true, into: &verdict)
         case .sentinelRemove, .sentinelMonitor:
             verdict.risk = .disruptive
@@ -191,15 +191,17 @@ package struct Gate: Sendable {
         case .promote:
             verdict.risk = .disruptive
             verdict.refusal = nodes[node]?.evictionAsMaster(node)
-            for follower in copies.followers(of: node) { evaluateSync(follower, from: copies[node], into: &verdict) }
+            for follower in copies.attachedReplicas(of: node) {
+                evaluateSync(follower, from: copies[node], into: &verdict)
+            }
         case .switchOver(let address):
             verdict.risk = .disruptive
             let successor = copies.node(at: address.description)
             verdict.refusal = nodes[successor]?.evictionAsMaster(successor) ?? refusedLogin(of: node, at: successor)
-        case .follow(let address): evaluateFollow(node, master: copies.node(at: address.description), into: &verdict)
+        case .replicaOf(let address): evaluateFollow(node, master: copies.node(at: address.description), into: &verdict)
         case .replicate(let id): evaluateFollow(node, master: name(of: id) ?? id.short, into: &verdict)
-        case .machine(.start(let server)): evaluateStart(of: node, server: server, into: &verdict)
-        case .machine(.stop):
+        case .onHost(.start(let server)): evaluateStart(of: node, server: server, into: &verdict)
+        case .onHost(.stop):
             evaluateStop(of: node, into: &verdict)
             if copies[node].process?.isMaster == true, nodes[node]?.id == nil || nodes[node]?.slots.isEmpty == false {
                 verdict.refusal = language.localized("\(node) is a master, so stopping it would cause an outage.")
@@ -253,7 +255,7 @@ package struct Gate: Sendable {
     /// Evaluates advice to start a server whose files can't be read: its running replicas copy whatever it loads.
     func evaluateStart(of node: String) -> Verdict {
         var verdict = Verdict()
-        for follower in copies.followers(of: node) where follower.place == .memory && !follower.isEmpty {
+        for follower in copies.attachedReplicas(of: node) where follower.place == .memory && !follower.isEmpty {
             evaluateSync(follower, from: copies[node], into: &verdict)
         }
         evaluateSyncAfterFlush(copies[node], into: &verdict)
@@ -332,7 +334,7 @@ package struct Gate: Sendable {
         case .failover: changeRoles(to: node)
         case .switchOver(let address):
             changeRoles(to: copies.node(at: address.description))
-            for follower in copies.followers(of: copies.node(at: address.description)) {
+            for follower in copies.attachedReplicas(of: copies.node(at: address.description)) {
                 copies[follower.node].process?.linkIsUp = true
             }
         case .sentinelFailover(let name):
@@ -340,7 +342,7 @@ package struct Gate: Sendable {
                 changeRoles(to: candidate)
             }
         case .promote: copies[node].master = nil
-        case .follow(let address):
+        case .replicaOf(let address):
             copies[node].master = copies.node(at: address.description)
             // A recovery continues only once the link is up.
             if isRecovery { copies[node].process?.linkIsUp = true }
@@ -361,7 +363,7 @@ package struct Gate: Sendable {
         // A master that hands over to a linked replica is linked to it in turn.
         let isLinked = copies[winner].process?.linkIsUp == true
         copies[old].process?.linkIsUp = isLinked
-        for node in [old] + copies.followers(of: old).map(\.node) { copies[node].master = winner }
+        for node in [old] + copies.attachedReplicas(of: old).map(\.node) { copies[node].master = winner }
         copies[winner].master = nil
     }
 
@@ -373,7 +375,8 @@ package struct Gate: Sendable {
     ///
     /// - Parameter node: the node at which a change may reconnect them; a Sentinel may reconnect any of them.
     func disconnectedCopies(near node: String, asMaster: Bool = true) -> [DataCopy] {
-        let near = copies.contains(node) ? [copies[node]] + (asMaster ? copies.followers(of: node) : []) : copies.all
+        let near =
+            copies.contains(node) ? [copies[node]] + (asMaster ? copies.attachedReplicas(of: node) : []) : copies.all
         return near.filter { $0.master != nil && $0.process?.linkIsUp != true && $0.process?.isSyncing != true }
     }
 
@@ -426,7 +429,7 @@ package struct Gate: Sendable {
             evaluateSync(copies[master], from: copies[node], into: &verdict)
             if copies[master].place == .memory { verdict.pause = pause(of: master) }
         }
-        for other in copies.followers(of: master) where other.node != node {
+        for other in copies.attachedReplicas(of: master) where other.node != node {
             // A replica that is down would get the same data from the old master.
             if isCoordinated, other.process?.linkIsUp != false { continue }
             evaluateSync(other, from: copies[node], into: &verdict)
@@ -469,9 +472,9 @@ package struct Gate: Sendable {
             let isStopped = [.rdb, .aof, .none].contains(master.place)
             if !isStopped || loaded.place != stored.place { evaluateSync(stored, from: master, into: &verdict) }
         }
-        for follower in copies.followers(of: node) { evaluateSync(follower, from: loaded, into: &verdict) }
+        for follower in copies.attachedReplicas(of: node) { evaluateSync(follower, from: loaded, into: &verdict) }
         // A flush is part of the history like any write, and files don't show how many keys they hold.
-        var behind = copies.followers(of: node).filter { $0.place == .memory && $0.position != stored.position }
+        var behind = copies.attachedReplicas(of: node).filter { $0.place == .memory && $0.position != stored.position }
         if stored.master != nil, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
         evaluateSyncAfterFlush(stored, into: &verdict)
         verdict.unverified = behind.filter { copy in

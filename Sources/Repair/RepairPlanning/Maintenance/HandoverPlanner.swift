@@ -2,9 +2,9 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Nodes
 import RuleFormat
 
@@ -85,7 +85,9 @@ struct HandoverPlanner {
 
     // MARK: - Which replica can be promoted
 
-    private func replicas(of master: NodeSample) -> [String] { state.copies.followers(of: master.name).map(\.node) }
+    private func replicas(of master: NodeSample) -> [String] {
+        state.copies.attachedReplicas(of: master.name).map(\.node)
+    }
 
     /// What a replica still has to wait for after a restart: its sync, and being noticed by the nodes that would elect it.
     func delay(of replica: String) -> String? {
@@ -188,11 +190,11 @@ struct HandoverPlanner {
             notes: caveats(of: replica.name)
         )
         step.guards = [
-            Condition(replica.name, kind: .follows(replica: id, master: old.id)),
+            Condition(replica.name, kind: .listsAsReplica(replica: id, master: old.id)),
             Condition(replica.name, kind: .caughtUp(with: master.name)),
         ]
         step.checks =
-            [Condition(replica.name, kind: .leads)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
+            [Condition(replica.name, kind: .isMaster)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
             + [Condition(master.name, kind: .linkUp)]
         (step.undo, step.undoNodes) = (.failover(.coordinated), [master.name])
         // Redis 6.2.6 keeps the writers of the old master waiting for ten seconds; CLIENT UNPAUSE came with 6.2.
@@ -212,14 +214,14 @@ struct HandoverPlanner {
             notes: [warning] + caveats(of: successor.name)
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
-        handover.checks = [Condition(successor.name, kind: .leads), Condition(master.name, kind: .linkUp)]
+        handover.checks = [Condition(successor.name, kind: .isMaster), Condition(master.name, kind: .linkUp)]
         let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
         let following = others.compactMap(examination.member).flatMap { replica in
             let address = successor.replicationEndpoint(from: replica)
             var step = step(
                 on: replica.name,
                 title: language.localized("replicate from the new master"),
-                action: .follow(address)
+                action: .replicaOf(address)
             )
             step.checks = [Condition(replica.name, kind: .linkUp)]
             return [step, persistRole(of: replica.name)]
@@ -269,7 +271,7 @@ struct HandoverPlanner {
             successors: successors.mapValues(\.description),
             catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5)
         )
-        step.guards = [Condition(master.name, kind: .leads)]
+        step.guards = [Condition(master.name, kind: .isMaster)]
         let switches = state.copies.sentinels.filter { $0.master == master.name }.map {
             let address = examination.entry(of: $0)?.endpoint?.description ?? master.name
             return Condition($0.node, kind: .failoverEnded(group: $0.group, master: address))
@@ -281,5 +283,5 @@ struct HandoverPlanner {
 
 extension Examination {
     /// The Kubernetes node of a pod, or else the host in the node's address.
-    func host(of node: NodeSample) -> String { machines.containers[node.name]?.machine ?? node.machine }
+    func host(of node: NodeSample) -> String { hosts.containers[node.name]?.host ?? node.host }
 }

@@ -14,7 +14,8 @@ struct MasterPlacement {
         while true {
             let byHost = Dictionary(grouping: shards.indices) { shards[$0].host }
             let hosts = byHost.sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(\.key)
-            guard let moves = hosts.lazy.compactMap({ [self] in relief(for: $0, shardsByHost: byHost) }).first else {
+            guard let moves = hosts.lazy.compactMap({ [self] in movesToUnload(for: $0, shardsByHost: byHost) }).first
+            else {
                 return
             }
             for (shard, host) in moves { shards[shard].host = host }
@@ -24,7 +25,7 @@ struct MasterPlacement {
     /// The shortest chain of moves that ends on a host with at least two masters less; new hosts by shard index.
     ///
     /// A single move may not be enough: if each host has the replicas of its neighbour, all roles must move on by one.
-    private func relief(for start: String, shardsByHost: [String: [Int]]) -> [Int: String]? {
+    private func movesToUnload(for start: String, shardsByHost: [String: [Int]]) -> [Int: String]? {
         let limit = shardsByHost[start, default: []].count - 2
         var queue: ArraySlice<(host: String, moves: [Int: String])> = [(start, [:])]
         var visited: Set = [start]

@@ -3,9 +3,9 @@ import Diagnosis
 package import Examination
 import Facts
 import GRDB
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Nodes
 import Platform
 import Rules
@@ -23,12 +23,12 @@ package struct NodeSelection: Sendable, Hashable, Codable {
     /// - Throws: `PlanningError` if a name matches no node, and a database error if the facts can't be read.
     package init(_ names: [String], in examination: Examination) async throws {
         let known = try await Self.identities(in: examination)
-        let local = examination.machines.localNodes.isEmpty ? [] : Set(FileTree().ownAddresses.map(String.init))
+        let local = examination.hosts.localNodes.isEmpty ? [] : Set(FileTree().ownAddresses.map(String.init))
         var selected: Set<String> = []
         for name in names {
             let address = Endpoint(name) ?? Endpoint("127.0.0.1:\(name.trimmingPrefix(":"))")
             var hosts: Set = [(address?.host ?? name).lowercased()]
-            if examination.machines.containers.isEmpty {
+            if examination.hosts.containers.isEmpty {
                 hosts.formUnion(await HostAddresses.lookUp(address?.host ?? name))
             }
             // On the local host, some nodes may be known by a loopback address and others by a public one.
@@ -76,7 +76,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         for node in examination.sample.nodes {
             known[node.name]?.id = node.id?.text ?? ""
             let host = node.endpoint.host
-            if addresses[host] == nil, examination.machines.containers.isEmpty {
+            if addresses[host] == nil, examination.hosts.containers.isEmpty {
                 addresses[host] = await HostAddresses.lookUp(host)
             }
             for name in node.ownHosts + addresses[host, default: []] { known[node.name]?.add(name) }

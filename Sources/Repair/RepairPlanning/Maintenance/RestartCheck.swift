@@ -4,9 +4,9 @@ import Diagnosis
 import Examination
 import Facts
 import GRDB
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Nodes
 import RuleFormat
 
@@ -59,7 +59,7 @@ struct RestartCheck {
 
     /// False in a container, whose arguments or start script may override the file.
     private func startsFromFile(_ node: String) -> Bool {
-        examination.machines.containers[node] == nil && examination.member(node)?.info?["config_file"]?.isEmpty == false
+        examination.hosts.containers[node] == nil && examination.member(node)?.info?["config_file"]?.isEmpty == false
     }
 
     private mutating func checkUnsavedRole(of server: NodeSample) {
@@ -85,7 +85,7 @@ struct RestartCheck {
     private mutating func checkUnreadFile(of server: NodeSample, hasUnsavedChanges: Bool) {
         let node = server.name
         // A start script may pass any setting.
-        let getsPassword = examination.machines.containers[node].map {
+        let getsPassword = examination.hosts.containers[node].map {
             $0.start.settingNames?.contains("masterauth") ?? true
         }
         if startsFromFile(node), examination.sample.commandLine.hasRemoteShell {

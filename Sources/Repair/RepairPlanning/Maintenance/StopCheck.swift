@@ -90,7 +90,7 @@ package struct StopCheck {
     }
 
     private mutating func checkReplicas(of master: NodeSample) {
-        let replicas = state.copies.followers(of: master.name).map(\.node)
+        let replicas = state.copies.attachedReplicas(of: master.name).map(\.node)
         let remaining = replicas.filter { !selection.nodes.contains($0) }
         // A drain turns one of the replicas into the master.
         let isSelected = selection.nodes.contains(master.name)

@@ -26,8 +26,8 @@ struct OperatorRequests {
         self.recovery = recovery
         examination = recovery.examination
         language = examination.language
-        let started = Set(steps.filter { $0.machine != nil }.map(\.node))
-        let promoted = Set(steps.filter { $0.action.replacesMaster || $0.machine != nil }.map(\.node))
+        let started = Set(steps.filter { $0.hostOperation != nil }.map(\.node))
+        let promoted = Set(steps.filter { $0.action.replacesMaster || $0.hostOperation != nil }.map(\.node))
         let forgotten = Set(steps.compactMap { if case .forget(let id) = $0.action { id } else { nil } })
         let down = recovery.outages.map(\.master).filter { master in
             !started.contains(master.name) && promoted.isDisjoint(with: recovery.replicas(of: master).map(\.name))
@@ -147,7 +147,9 @@ struct OperatorRequests {
     private func remove(_ obstacle: Finding, from member: Member) -> NextStep {
         var step = examination.manualStep(for: obstacle)
         if let warning = wipeWarning(for: member) { step.text = warning + "\n" + step.text }
-        guard var plan = forcedPlan(for: member), plan.steps.contains(where: { $0.machine != nil }) else { return step }
+        guard var plan = forcedPlan(for: member), plan.steps.contains(where: { $0.hostOperation != nil }) else {
+            return step
+        }
         if obstacle.rule.breaks.contains("startup") {
             // Such a finding ends with its cause, unlike one that comes from the log.
             plan = RepairPlan()
@@ -189,7 +191,7 @@ struct OperatorRequests {
         var sentences: [String] = []
         let unreachable = members.filter { $0.absence == .hostUnreachable }
         let hosts =
-            examination.machines.allContainers.isEmpty ? Set(unreachable.map(\.host)).sorted() : unreachable.map(\.name)
+            examination.hosts.allContainers.isEmpty ? Set(unreachable.map(\.host)).sorted() : unreachable.map(\.name)
         if !hosts.isEmpty { sentences.append(language.localized("Bring \(language.names(hosts)) back online.")) }
         for member in members {
             switch member.absence {

@@ -20,15 +20,15 @@ extension Action {
     package var effects: Effects {
         switch self {
         case .set(let name, _): Self.effects(ofSetting: name)
-        case .rewriteConfig, .saveUsers, .saveNodesConf, .machine(.restore): .files
+        case .rewriteConfig, .saveUsers, .saveNodesConf, .onHost(.restore): .files
         case .setUser: [.access, .data]
         case .deleteUser: .access
-        case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary, .machine(.stop): .data
-        case .failover, .replicate, .promote, .follow, .switchOver, .sentinelFailover, .meet, .reset, .addSlots,
+        case .sentinelSet, .sentinelReset, .unpause, .erase, .shutDown, .deleteLibrary, .onHost(.stop): .data
+        case .failover, .replicate, .promote, .replicaOf, .switchOver, .sentinelFailover, .meet, .reset, .addSlots,
             .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch, .move, .sentinelMonitor:
             [.data, .roles]
         case .forget, .flushSlots, .openSlots, .setEpoch, .sentinelRemove: .roles
-        case .machine(.edit), .machine(.start): [.data, .files]
+        case .onHost(.edit), .onHost(.start): [.data, .files]
         case .killScript, .flushScripts, .loadLibrary, .saveCopy: []
         case .unknown: [.data, .access, .roles, .files]
         }

@@ -31,7 +31,7 @@ package enum Action: Sendable, Hashable {
     /// REPLICAOF NO ONE.
     case promote
     /// REPLICAOF.
-    case follow(Endpoint)
+    case replicaOf(Endpoint)
     /// FAILOVER TO, on a master outside of a cluster: it changes roles with a replica that has caught up.
     case switchOver(Endpoint)
     /// SENTINEL FAILOVER of the group with this name.
@@ -70,7 +70,7 @@ package enum Action: Sendable, Hashable {
     /// SHUTDOWN with its arguments.
     case shutDown([CommandWord])
     case move(SlotMove)
-    case machine(MachineWork)
+    case onHost(HostOperation)
     /// Saves the node's copy of the data, and changes nothing.
     case saveCopy
     /// Any other command: it may do anything.
@@ -93,7 +93,7 @@ package enum Action: Sendable, Hashable {
         case .failover(let kind): .plain("CLUSTER", "FAILOVER", kind.rawValue)
         case .replicate(let id): .plain("CLUSTER", "REPLICATE", id.text)
         case .promote: .plain("REPLICAOF", "NO", "ONE")
-        case .follow(let master): .plain("REPLICAOF", master.host, String(master.port))
+        case .replicaOf(let master): .plain("REPLICAOF", master.host, String(master.port))
         case .switchOver(let to): .plain("FAILOVER", "TO", to.host, String(to.port), "TIMEOUT", "10000")
         case .sentinelFailover(let name): .plain("SENTINEL", "FAILOVER", name)
         case .meet(let node, let bus):
@@ -118,7 +118,7 @@ package enum Action: Sendable, Hashable {
         case .loadLibrary(let code): .plain("FUNCTION", "LOAD") + [code]
         case .deleteLibrary(let name): .plain("FUNCTION", "DELETE", name)
         case .move(let move): move.argv
-        case .machine(let work): work.argv
+        case .onHost(let work): work.argv
         case .saveCopy: .plain("SAVE-COPY")
         case .erase(let argv), .shutDown(let argv), .unknown(let argv): argv
         }
@@ -137,7 +137,8 @@ package enum Action: Sendable, Hashable {
     /// The address to which it makes its node connect.
     var address: Endpoint? {
         switch self {
-        case .follow(let address), .switchOver(let address), .meet(let address, _), .sentinelMonitor(_, let address, _):
+        case .replicaOf(let address), .switchOver(let address), .meet(let address, _),
+            .sentinelMonitor(_, let address, _):
             address
         case .move(let move): Endpoint(host: move.target.host, port: move.target.port)
         default: nil
@@ -172,7 +173,7 @@ package enum Action: Sendable, Hashable {
             case "SENTINEL FAILOVER": .sentinelFailover(text(2))
             case "CLUSTER FAILOVER": Failover(rawValue: text(2).uppercased()).map(Action.failover)
             case "CLUSTER REPLICATE": NodeID(text(2)).map(Action.replicate)
-            case "REPLICAOF", "SLAVEOF": text(1).uppercased() == "NO" ? .promote : address(1).map(Action.follow)
+            case "REPLICAOF", "SLAVEOF": text(1).uppercased() == "NO" ? .promote : address(1).map(Action.replicaOf)
             case "FAILOVER": address(2).map(Action.switchOver)
             case "CLUSTER MEET": address(2).map { .meet($0, busPort: Int(text(4))) }
             case "CLUSTER FORGET": NodeID(text(2)).map(Action.forget)
@@ -224,7 +225,7 @@ package enum Action: Sendable, Hashable {
 extension Action: Codable {
     private struct Work: Codable {
         var move: SlotMove?
-        var machine: MachineWork?
+        var machine: HostOperation?
     }
 
     package init(from decoder: any Decoder) throws {
@@ -233,13 +234,13 @@ extension Action: Codable {
             return
         }
         let work = try Work(from: decoder)
-        self = work.move.map(Action.move) ?? work.machine.map(Action.machine) ?? .unknown([])
+        self = work.move.map(Action.move) ?? work.machine.map(Action.onHost) ?? .unknown([])
     }
 
     package func encode(to encoder: any Encoder) throws {
         switch self {
         case .move(let move): try Work(move: move).encode(to: encoder)
-        case .machine(let work): try Work(machine: work).encode(to: encoder)
+        case .onHost(let work): try Work(machine: work).encode(to: encoder)
         default: try argv.encode(to: encoder)
         }
     }

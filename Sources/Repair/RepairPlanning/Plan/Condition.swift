@@ -16,7 +16,7 @@ package struct Condition: Sendable, Hashable, Codable {
         /// The master lists no replica at this port as syncing; it may still do so when the replica has its link up.
         case syncEnded(port: Int)
         /// The node says role:master.
-        case leads
+        case isMaster
         /// The Sentinel has the master of this group at this port.
         case watches(group: String, port: Int)
         /// The Sentinel has replaced the master of this group that was at this address.
@@ -36,19 +36,29 @@ package struct Condition: Sendable, Hashable, Codable {
         /// The node knows all these ids and is connected to them.
         case knows([NodeID])
         /// In this node's view `replica` follows `master`.
-        case follows(replica: NodeID, master: NodeID)
+        case listsAsReplica(replica: NodeID, master: NodeID)
         /// The node's own config epoch.
         case ownEpoch(Int)
         /// The node does not list this id.
         case forgotten(NodeID)
         /// In this node's view that node is a master.
-        case isMaster(NodeID)
+        case listsAsMaster(NodeID)
         /// The node answers PING.
         case answers
         /// The node accepts this user with this password.
-        case admits(user: String, password: CommandWord)
+        case acceptsLogin(user: String, password: CommandWord)
         /// The node says cluster_state:ok and has all slots assigned.
         case stateOK
+
+        /// Saved plans and journals keep the names of version 1.1.
+        private enum CodingKeys: String, CodingKey {
+            case config, linkUp, caughtUp, syncEnded, watches, replaced, failoverEnded, keysInSlot, noKeys, slotClosed
+            case slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
+            case isMaster = "leads"
+            case listsAsReplica = "follows"
+            case listsAsMaster = "isMaster"
+            case acceptsLogin = "admits"
+        }
     }
 
     package var node: String
@@ -68,7 +78,7 @@ extension Condition: CustomStringConvertible {
         case .linkUp: "the replication link of \(node) is up"
         case .caughtUp(let master): "\(node) has caught up with \(master)"
         case .syncEnded(let port): "\(node) has finished syncing its replica on port \(port)"
-        case .leads: "\(node) is a master"
+        case .isMaster: "\(node) is a master"
         case .watches(let group, let port): "Sentinel \(node) reports the master of \(group) on port \(port)"
         case .replaced(let group, let master): "Sentinel \(node) reports a new master for \(group) instead of \(master)"
         case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of \(group)"
@@ -80,13 +90,13 @@ extension Condition: CustomStringConvertible {
         case .slotsBelong(let slots, let id?): "\(node) lists node \(id.short) as the owner of \(slots.named)"
         case .knows(let ids) where ids.count == 1: "\(node) is connected to node \(ids[0].short)"
         case .knows(let ids): "\(node) is connected to all \(ids.count) nodes"
-        case .follows(let replica, let master):
+        case .listsAsReplica(let replica, let master):
             "\(node) lists node \(replica.short) as a replica of node \(master.short)"
         case .ownEpoch(let epoch): "\(node) has config epoch \(epoch)"
         case .forgotten(let id): "\(node) no longer lists node \(id.short)"
-        case .isMaster(let id): "\(node) lists node \(id.short) as a master"
+        case .listsAsMaster(let id): "\(node) lists node \(id.short) as a master"
         case .answers: "\(node) responds to PING"
-        case .admits(let user, let password): "\(node) accepts \(password.shown) for the user \(user)"
+        case .acceptsLogin(let user, let password): "\(node) accepts \(password.shown) for the user \(user)"
         case .stateOK: "\(node) reports cluster_state:ok"
         }
     }
@@ -97,15 +107,15 @@ extension Condition {
     package var query: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
-        case .linkUp, .caughtUp, .syncEnded, .leads: RESPCommand("INFO", "replication")
+        case .linkUp, .caughtUp, .syncEnded, .isMaster: RESPCommand("INFO", "replication")
         case .watches(let group, _), .replaced(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         case .failoverEnded(let group, _): RESPCommand("SENTINEL", "MASTER", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
         case .noKeys: RESPCommand("INFO", "keyspace")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
-        case .answers, .admits: RESPCommand("PING")
-        case .slotClosed, .slotOpen, .slotsBelong, .knows, .follows, .ownEpoch, .forgotten, .isMaster:
+        case .answers, .acceptsLogin: RESPCommand("PING")
+        case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster:
             RESPCommand("CLUSTER", "NODES")
         }
     }
@@ -122,7 +132,7 @@ extension Condition {
         case .syncEnded(let port):
             let replicas = reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.replicas
             return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
-        case .leads: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
+        case .isMaster: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
         case .watches(_, let port): return reply.array?.last?.string == String(port)
         case .replaced(_, let master):
             let address = reply.array?.compactMap(\.string) ?? []
@@ -139,8 +149,8 @@ extension Condition {
         case .stateOK:
             let info = reply.string.map { ClusterInfo.parse($0) }
             return info?.state == "ok" && info?.slotsAssigned == HashSlot.count
-        case .answers, .admits: return reply.error == nil
-        case .slotClosed, .slotOpen, .slotsBelong, .knows, .follows, .ownEpoch, .forgotten, .isMaster:
+        case .answers, .acceptsLogin: return reply.error == nil
+        case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster:
             return reply.string.map { holds(in: ClusterNodes.parse($0)) } ?? false
         }
     }
@@ -158,10 +168,10 @@ extension Condition {
                 } && (id.map { view[$0] != nil } ?? true)
         case .knows(let ids):
             ids.allSatisfy { view[$0]?.isResponsive == true }
-        case .follows(let replica, let master): view[replica]?.masterID == master
+        case .listsAsReplica(let replica, let master): view[replica]?.masterID == master
         case .ownEpoch(let epoch): view.myself?.configEpoch == Int64(epoch)
         case .forgotten(let id): view.myself != nil && view[id] == nil
-        case .isMaster(let id): view[id]?.isMaster == true
+        case .listsAsMaster(let id): view[id]?.isMaster == true
         default: false
         }
     }

@@ -30,7 +30,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     /// The nodes that the operator declared permanently lost with `--gone`.
-    package struct Gone: Sendable, Hashable, Codable {
+    package struct DeclaredLoss: Sendable, Hashable, Codable {
         package let names: [String]
         /// Those of their addresses at which nothing answers.
         package let addresses: [String]
@@ -38,7 +38,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         package var promoted: [String]?
     }
 
-    package var gone: Gone?
+    package var lost: DeclaredLoss?
     /// Set for `--drain` and `--spread`; such a plan repairs nothing else.
     package var maintenance: Maintenance?
     /// The one thing to do next; nil if nothing needs to be done, and with `--only` or `--gone`.
@@ -47,6 +47,11 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package var selection: Selection?
     package var steps: [RepairStep] = []
     package var advice: [Advice] = []
+
+    private enum CodingKeys: String, CodingKey {
+        case lost = "gone"
+        case maintenance, next, selection, steps, advice
+    }
 
     package var isEmpty: Bool { steps.isEmpty && advice.isEmpty && next == nil }
     /// Whether it holds nothing but choices.
@@ -60,8 +65,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         var arguments = ["rcdoctor", "fix"] + targets
         arguments += selection.map { ["--only", $0.description] } ?? []
         arguments += maintenance?.arguments ?? []
-        arguments += gone.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
-        arguments += gone?.promoted.map { ["--promote", $0.joined(separator: ",")] } ?? []
+        arguments += lost.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
+        arguments += lost?.promoted.map { ["--promote", $0.joined(separator: ",")] } ?? []
         return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
     }
 
@@ -172,9 +177,9 @@ extension RepairPlan {
     ///
     /// A replica swap is all or nothing: half of it would leave a master without a replica.
     package func obsoleteSteps(in group: [(number: Int, step: RepairStep)]) -> Set<Int> {
-        let gone = group.filter { step(like: $0.step) == nil }
+        let lost = group.filter { step(like: $0.step) == nil }
         let moving = group.filter(\.step.isReplicate)
-        let isBroken = moving.contains { one in gone.contains { $0.number == one.number } }
-        return Set((gone + (isBroken ? moving : [])).map(\.number))
+        let isBroken = moving.contains { one in lost.contains { $0.number == one.number } }
+        return Set((lost + (isBroken ? moving : [])).map(\.number))
     }
 }

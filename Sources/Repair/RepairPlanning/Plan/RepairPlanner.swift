@@ -98,7 +98,7 @@ package struct RepairPlanner: Sendable {
         resolveReplicaConflicts(&plan, in: examination)
         replaceManagedStepsWithAdvice(&plan, in: examination)
         plan.steps = merged(plan.steps)
-        plan.steps.removeAll { examination.gone?.contains($0.node) == true }
+        plan.steps.removeAll { examination.lost?.contains($0.node) == true }
         dropRewrites(&plan, in: examination)
         plan = gated(plan, in: examination)
         guard examination.kind == .live, selection == nil else { return plan }
@@ -116,19 +116,19 @@ package struct RepairPlanner: Sendable {
         return plan
     }
 
-    /// Plans the recovery from the loss of the nodes in `gone`, or the usual repairs if `gone` is nil.
+    /// Plans the recovery from the loss of the nodes in `lost`, or the usual repairs if `lost` is nil.
     ///
     /// - Throws: if a named node is unknown or still alive, or the recovery needs more input from the operator.
     package static func plan(
         _ examination: Examination,
         only selection: Selection?,
-        gone: [String]?,
+        lost: [String]?,
         promoting: [String]?
     )
         throws(PlanningError) -> RepairPlan
     {
-        guard let gone else { return plan(examination, only: selection) }
-        return try LostNodes.plan(gone: gone, promoting: promoting ?? [], in: examination)
+        guard let lost else { return plan(examination, only: selection) }
+        return try LostNodes.plan(lost: lost, promoting: promoting ?? [], in: examination)
     }
 
     /// Checks the steps and the advice with the gate; every plan must pass through here.
@@ -358,14 +358,14 @@ package struct RepairPlanner: Sendable {
 
     /// Replaces rewrites that a container would lose with advice on what to change; rcdoctor never edits a deployment.
     private static func adviseOnContainerSettings(_ plan: inout RepairPlan, in examination: Examination) {
-        guard !examination.machines.containers.isEmpty else { return }
+        guard !examination.hosts.containers.isEmpty else { return }
         for (node, steps) in Dictionary(grouping: plan.steps, by: \.node).sorted(by: { $0.key < $1.key }) {
             guard let origin = SettingOrigin(of: node, examination: examination),
                 let save = steps.last(where: { origin.isSave($0.action) })
             else { continue }
-            plan.steps.removeAll { $0.node == node && origin.isFutile($0.action) }
+            plan.steps.removeAll { $0.node == node && origin.isEphemeral($0.action) }
             // After a change of the Secret, the next start brings the right passwords by itself.
-            let lasting = steps.filter { !examination.machines.hasChangedSecret || !$0.action.changesPassword }
+            let lasting = steps.filter { !examination.hosts.hasChangedSecret || !$0.action.changesPassword }
             if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
             for step in origin.advice(toPersist: lasting.map(\.action))
             where !plan.advice.contains(where: { $0.steps == [step] }) {
@@ -423,7 +423,7 @@ package struct RepairPlanner: Sendable {
             if !rewrite.wasRead {
                 step.loses =
                     language.localized("the file could not be read beforehand, so any pending edits in it will be lost")
-                    + (examination.machines.allContainers.isEmpty ? language.localized(" (--ssh checks the file)") : "")
+                    + (examination.hosts.allContainers.isEmpty ? language.localized(" (--ssh checks the file)") : "")
             }
             return step
         }
@@ -439,8 +439,8 @@ package struct RepairPlanner: Sendable {
             risk: command.risk
         )
         step.undo = command.undo.isEmpty ? nil : Action(command.undo.flatMap { arguments($0, for: finding) })
-        step.checkWithin = command.goneWithinMilliseconds ?? step.checkWithin
-        step.goneWithin = command.goneWithinMilliseconds
+        step.checkWithin = command.resolvedWithinMilliseconds ?? step.checkWithin
+        step.resolvedWithin = command.resolvedWithinMilliseconds
         if step.action == .rewriteConfig { (step.undo, step.undoLast) = (.rewriteConfig, true) }
         step.loses = command.loses
         return step

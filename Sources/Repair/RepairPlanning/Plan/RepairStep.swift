@@ -34,7 +34,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// How long the checks must keep passing, milliseconds: for changes that others may revert.
     package var lastsFor: Int?
     /// The finding must be resolved within this many milliseconds.
-    package var goneWithin: Int?
+    package var resolvedWithin: Int?
     /// Nil if undo is impossible or unnecessary.
     package var undo: Action?
     /// The nodes to run the undo on, if not the node itself.
@@ -63,7 +63,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     private enum CodingKeys: String, CodingKey {
         case action = "run"
-        case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor, goneWithin
+        case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor
+        case resolvedWithin = "goneWithin"
         case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves, pause, rewrite, successor
         case restoresNodes, handover
     }
@@ -73,7 +74,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// `first`, then `action`.
     package var actions: [Action] { (first ?? []) + [action] }
     package var move: SlotMove? { if case .move(let move) = action { move } else { nil } }
-    package var machine: MachineWork? { if case .machine(let work) = action { work } else { nil } }
+    package var hostOperation: HostOperation? { if case .onHost(let work) = action { work } else { nil } }
 
     package init(rule: String, findings: [String], title: String, node: String, action: Action, risk: Risk) {
         self.rule = rule
@@ -109,7 +110,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var postconditions: [Condition] {
         switch action {
         case .set(let name, let value): [Condition(node, kind: .config(name: name, oneOf: [value]))]
-        case .failover, .promote: [Condition(node, kind: .leads)]
+        case .failover, .promote: [Condition(node, kind: .isMaster)]
         case .sentinelFailover, .switchOver: checks
         case .addSlots, .addSlotRange, .assignSlot, .closeSlots, .setEpoch, .replicate:
             checks.filter { $0.node == node }

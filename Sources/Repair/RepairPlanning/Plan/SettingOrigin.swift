@@ -1,9 +1,9 @@
 import ClusterModel
 import Diagnosis
 import Examination
+import HostAccess
 import Hosts
 import Localization
-import MachineAccess
 import Nodes
 import RuleFormat
 
@@ -13,24 +13,24 @@ struct SettingOrigin {
     /// The file that the server has read; nil if there is none.
     private let file: String?
     private let usersFile: String?
-    private let dataFolder: String?
+    private let dataDirectory: String?
     private let language: Language
 
     /// Nil for a node whose container is not known.
     init?(of node: String, examination: Examination) {
-        guard let container = examination.machines.containers[node] else { return nil }
+        guard let container = examination.hosts.containers[node] else { return nil }
         self.init(of: container, server: examination.member(node), language: examination.language)
     }
 
     /// - Parameter server: the replies of its server; nil if that did not answer.
     init(of container: ServerContainer, server: NodeSample?, language: Language) {
         func path(_ text: String?) -> String? { text?.isEmpty == false ? text : nil }
-        let folder = path(server?.config?["dir"]?.text)
+        let directory = path(server?.config?["dir"]?.text)
         self.container = container
         self.language = language
         file = path(server?.info?["config_file"] ?? container.start.configFile)
-        usersFile = path(server?.config?["aclfile"]?.text).map { $0.hasPrefix("/") ? $0 : "\(folder ?? "")/\($0)" }
-        dataFolder = folder
+        usersFile = path(server?.config?["aclfile"]?.text).map { $0.hasPrefix("/") ? $0 : "\(directory ?? "")/\($0)" }
+        dataDirectory = directory
     }
 
     private var mount: ContainerStart.Mount? { file.flatMap(container.start.mount) }
@@ -47,7 +47,7 @@ struct SettingOrigin {
     }
 
     /// Whether an action does nothing but write a file that a new container will not find.
-    func isFutile(_ action: Action) -> Bool {
+    func isEphemeral(_ action: Action) -> Bool {
         action == .rewriteConfig && !canLast(file) || action == .saveUsers && !canLast(usersFile)
     }
 
@@ -89,21 +89,22 @@ struct SettingOrigin {
             container.platform == .kubernetes
             ? language.localized(" If the server lacks write permission, set securityContext.fsGroup in \(owner).")
             : language.localized(" The directory must be owned by the container's user.")
-        guard let dataFolder else {
+        guard let dataDirectory else {
             return language.localized("The data directory needs a writable volume with free space.") + permissions
         }
-        guard let mount = container.start.mount(of: dataFolder), mount.isLasting else {
+        guard let mount = container.start.mount(of: dataDirectory), mount.isLasting else {
             return language.localized(
                 """
-                \(dataFolder) is not on a writable, persistent volume. Mount one at that path in \(owner). This \
+                \(dataDirectory) is not on a writable, persistent volume. Mount one at that path in \(owner). This \
                 recreates the container, so first back up the data or fail over to a replica.
                 """
             )
         }
         let space = mount.claim.map {
-            language.localized("If the volume of \(dataFolder) is full, expand the PersistentVolumeClaim \($0).")
+            language.localized("If the volume of \(dataDirectory) is full, expand the PersistentVolumeClaim \($0).")
         }
-        return (space ?? language.localized("Make sure that the volume of \(dataFolder) has free space.")) + permissions
+        return (space ?? language.localized("Make sure that the volume of \(dataDirectory) has free space."))
+            + permissions
     }
 
     /// Advice on making the actions of a plan survive a restart; empty if the server's own files are enough.

@@ -159,7 +159,7 @@ extension Examination {
 
     /// The master of the shard to which a node belonged before it was reset.
     func formerMaster(of node: NodeSample) -> NodeSample? {
-        masters.first { $0.nodes?.myself?.slots.isEmpty == false && $0.sharesHistory(with: node) }
+        masters.first { $0.nodes?.myself?.slots.isEmpty == false && $0.sharesReplicationID(with: node) }
     }
 
     /// All masters with slots, as the first live node sees them.

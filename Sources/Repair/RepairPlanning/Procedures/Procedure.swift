@@ -25,17 +25,17 @@ extension Procedure {
         let finding = finding.restricted(to: Set(Self.columns.joined()))
         guard examination.kind == .files else { return plan(finding, in: examination) }
         let node = finding.row["replica"]?.text ?? finding.nodes.first ?? ""
-        let machines = examination.machines
+        let hosts = examination.hosts
         let edits = edits(finding)
         // Settings in YAML, scripts and templates are left to a person.
         let areEditable = edits.allSatisfy { step in
-            if case .copySecret(_, _, let source) = step.edit, !machines.isConfigFile(source) { return false }
-            return machines.isConfigFile(step.file)
+            if case .copySecret(_, _, let source) = step.edit, !hosts.isConfigFile(source) { return false }
+            return hosts.isConfigFile(step.file)
         }
         guard areEditable else { return ProcedureResult() }
         return ProcedureResult(
             steps: edits.map {
-                RepairStep(finding, on: node, title: $0.title, action: .machine(.edit($0, backup: nil)))
+                RepairStep(finding, on: node, title: $0.title, action: .onHost(.edit($0, backup: nil)))
             }
         )
     }

@@ -37,8 +37,10 @@ struct ClusterRecovery {
         }
         let steps =
             promotions + masters + recovery.remainingServers.flatMap { start($0, following: successors[$0.name]) }
-        guard !recovery.gone.isEmpty else { return RepairPlan(steps: steps) }
-        return RepairPlan(steps: steps + replaceLostNodes(started: steps.filter { $0.machine != nil }.map(\.node)))
+        guard !recovery.lost.isEmpty else { return RepairPlan(steps: steps) }
+        return RepairPlan(
+            steps: steps + replaceLostNodes(started: steps.filter { $0.hostOperation != nil }.map(\.node))
+        )
     }
 
     /// Why the lost nodes can't be replaced now; nil if the known preconditions hold.
@@ -83,10 +85,10 @@ struct ClusterRecovery {
     /// Names the members that were neither examined nor declared lost, if they may serve clients or hold the only copy.
     private var partialView: String? {
         let unexamined = recovery.members.filter { member in
-            !recovery.gone.contains(member) && member.line.map { examination.sample.name(of: $0.id) == nil } == true
+            !recovery.lost.contains(member) && member.line.map { examination.sample.name(of: $0.id) == nil } == true
                 && recovery.start(member.name).isEmpty && !(member.isGhost && member.slots.isEmpty)
         }
-        let lastCopies = recovery.gone.filter { !$0.slots.isEmpty }.map(recovery.replicas).filter { shard in
+        let lastCopies = recovery.lost.filter { !$0.slots.isEmpty }.map(recovery.replicas).filter { shard in
             shard.allSatisfy { unexamined.contains($0) || recovery.copies[$0.name].isEmpty }
         }
         let hasMajority = examination.hasMajority
@@ -116,7 +118,7 @@ struct ClusterRecovery {
     private func start(_ member: Member, following master: NodeID?) -> [RepairStep] {
         guard let master, let id = member.line?.id else { return recovery.start(member.name) }
         return recovery.start(member.name).checked(by: [
-            Condition(member.name, kind: .follows(replica: id, master: master))
+            Condition(member.name, kind: .listsAsReplica(replica: id, master: master))
         ])
     }
 
@@ -139,21 +141,21 @@ struct ClusterRecovery {
         if examination.member(replica.name).map(examination.hasNoCopy) ?? recovery.copies[replica.name].isEmpty {
             markDataLoss(of: master, in: &step)
         }
-        step.guards = [Condition(replica.name, kind: .follows(replica: id, master: masterID))]
+        step.guards = [Condition(replica.name, kind: .listsAsReplica(replica: id, master: masterID))]
         step.checks = examination.clusterMembers.map { $0.sees(master.slots, at: id) }
         step.checks += examination.liveReplicas(of: masterID).filter { $0.id != id }.compactMap { other in
-            other.id.map { Condition(other.name, kind: .follows(replica: $0, master: id)) }
+            other.id.map { Condition(other.name, kind: .listsAsReplica(replica: $0, master: id)) }
         }
         // A replica that has just started must learn the current epoch, and reach the voters.
-        let hearsMasters = Condition(replica.name, kind: .knows(examination.masters.compactMap(\.id)))
-        return start(replica, following: masterID).checked(by: [hearsMasters]) + [step]
+        let knowsMasters = Condition(replica.name, kind: .knows(examination.masters.compactMap(\.id)))
+        return start(replica, following: masterID).checked(by: [knowsMasters]) + [step]
             + examination.masters.flatMap { reopen($0.importedSlots.intersection(master.slots), from: replica, to: $0) }
     }
 
     /// Steps for the masters that have missed the failover of a node from which they import slots.
     private var staleImports: [RepairStep] {
         examination.masters.filter { !$0.importedSlots.isEmpty }.flatMap { node in
-            let absent = Set((recovery.gone + recovery.absent).compactMap(\.line?.id))
+            let absent = Set((recovery.lost + recovery.absent).compactMap(\.line?.id))
             let open = (node.nodes?.myself?.openSlots ?? []).filter { absent.contains($0.peer) }.map(\.slot)
             let stale = node.importedSlots.intersection(SlotSet(slots: open))
             return recovery.members.filter { examination.member($0.name) != nil && $0.name != node.name }.flatMap {
@@ -233,7 +235,7 @@ struct ClusterRecovery {
         }
         steps += shared.flatMap { share($0.slots, of: $0.master, among: $0.heirs ?? owners, members: members) }
         let orphanedReplicas = examination.clusterMembers.filter { node in
-            recovery.gone.contains { $0.line?.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
+            recovery.lost.contains { $0.line?.id == node.nodes?.myself?.masterID && $0.slots.isEmpty }
         }
         for node in orphanedReplicas + spare {
             owners.sort { ($0.replicas, $0.name) < ($1.replicas, $1.name) }
@@ -247,7 +249,7 @@ struct ClusterRecovery {
                 title: "make the node a replica of \(master.name), which has the fewest replicas",
                 action: .replicate(master.id)
             )
-            step.checks = members.map { Condition($0.name, kind: .follows(replica: id, master: master.id)) }
+            step.checks = members.map { Condition($0.name, kind: .listsAsReplica(replica: id, master: master.id)) }
             steps.append(step)
             owners[0].replicas += 1
         }
@@ -338,7 +340,7 @@ struct ClusterRecovery {
     }
 
     private func forget(on nodes: [String]) -> [RepairStep] {
-        var steps = recovery.gone.flatMap { member -> [RepairStep] in
+        var steps = recovery.lost.flatMap { member -> [RepairStep] in
             guard let id = member.line?.id else { return [] }
             return nodes.map { node in
                 var step = Recovery.step(

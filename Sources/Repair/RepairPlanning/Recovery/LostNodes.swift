@@ -18,11 +18,11 @@ enum LostNodes {
     /// - Parameters:
     ///   - names: addresses, or node ids of at least eight digits.
     ///   - chosen: addresses of the replicas that are to be promoted.
-    static func plan(gone names: [String], promoting chosen: [String] = [], in examination: Examination)
+    static func plan(lost names: [String], promoting chosen: [String] = [], in examination: Examination)
         throws(PlanningError)
         -> RepairPlan
     {
-        let plan = try draft(gone: names, promoting: chosen, in: examination)
+        let plan = try draft(lost: names, promoting: chosen, in: examination)
         guard let choice = openChoices(in: plan, of: examination).first(where: { !chosen.contains($0.node) }) else {
             return plan
         }
@@ -44,7 +44,7 @@ enum LostNodes {
                 anyway.
                 """
             )
-            let others = copies.followers(of: copy.master ?? "").filter {
+            let others = copies.attachedReplicas(of: copy.master ?? "").filter {
                 $0.place == .memory && $0.noFailoverSetting == nil
             }
             if let other = copies.successors(among: others.map(\.node)).first {
@@ -56,22 +56,22 @@ enum LostNodes {
         }
     }
 
-    private static func draft(gone names: [String], promoting chosen: [String], in examination: Examination)
+    private static func draft(lost names: [String], promoting chosen: [String], in examination: Examination)
         throws(PlanningError) -> RepairPlan
     {
         let members = Member.all(in: examination)
-        var gone: [Member] = []
+        var lost: [Member] = []
         for name in names {
             let member = try member(named: name, among: members, in: examination)
-            if !gone.contains(member) { gone.append(member) }
+            if !lost.contains(member) { lost.append(member) }
         }
         var examination = examination
         // Replicas may know a master by an address that the cluster has dropped.
-        let followed = gone.compactMap(\.line).flatMap { examination.liveReplicas(of: $0.id) }.compactMap {
+        let followed = lost.compactMap(\.line).flatMap { examination.liveReplicas(of: $0.id) }.compactMap {
             examination.copies[$0.name].master
         }
-        let addresses = Set(gone.compactMap(\.address) + followed).filter { examination.member($0) == nil }
-        examination.gone = addresses
+        let addresses = Set(lost.compactMap(\.address) + followed).filter { examination.member($0) == nil }
+        examination.lost = addresses
         for name in chosen
         where examination.copies[name].master.map((followed + addresses).contains) != true
             || examination.member(name) == nil
@@ -82,38 +82,38 @@ enum LostNodes {
                 )
             )
         }
-        let recovery = Recovery(examination, gone: gone, promoting: chosen)
+        let recovery = Recovery(examination, lost: lost, promoting: chosen)
         if let objection = recovery.isCluster
             ? ClusterRecovery(recovery).objection : ReplicationRecovery(recovery).objection
         {
             throw PlanningError(description: objection)
         }
         var plan = recovery.plan()
-        plan.gone = RepairPlan.Gone(
+        plan.lost = RepairPlan.DeclaredLoss(
             names: names,
             addresses: addresses.sorted(),
             promoted: chosen.isEmpty ? nil : chosen
         )
-        let list = gone.map(\.name).joined(separator: ", ")
-        let lost = examination.language.localized("Writes that existed only on \(list) are lost. ")
+        let list = lost.map(\.name).joined(separator: ", ")
+        let warning = examination.language.localized("Writes that existed only on \(list) are lost. ")
         let returning = examination.language.localized(
             """
             If you recover a lost node, back up its data files before starting it, because the new master will \
             overwrite them.
             """
         )
-        plan.advice.append(Recovery.advice(lost + (unlistedReplicasWarning(in: examination) ?? returning)))
+        plan.advice.append(Recovery.advice(warning + (unlistedReplicasWarning(in: examination) ?? returning)))
         RepairPlanner.dropRewrites(&plan, in: examination)
         return RepairPlanner.gated(plan, in: examination)
     }
 
     /// The command that gives up these members, and its caveats; nil if it would be refused, or would do nothing.
     static func offer(for members: [Member], in examination: Examination) -> NextStep? {
-        guard !members.isEmpty, var plan = try? draft(gone: members.map(\.name), promoting: [], in: examination),
+        guard !members.isEmpty, var plan = try? draft(lost: members.map(\.name), promoting: [], in: examination),
             !plan.steps.isEmpty
         else { return nil }
         let choices = openChoices(in: plan, of: examination)
-        plan.gone?.promoted = choices.isEmpty ? nil : choices.map(\.node)
+        plan.lost?.promoted = choices.isEmpty ? nil : choices.map(\.node)
         var caveats = [unlistedReplicasWarning(in: examination)].compactMap(\.self) + choices.map(\.text)
         if plan.risk == .destructive {
             caveats.append(

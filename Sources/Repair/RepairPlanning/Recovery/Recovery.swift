@@ -35,7 +35,7 @@ struct Recovery {
     /// All members; empty if none is absent.
     let members: [Member]
     /// The members that the operator has declared permanently lost.
-    let gone: [Member]
+    let lost: [Member]
     /// The replicas that the operator wants promoted.
     let chosen: [String]
     /// The other members that don't answer, except those whose findings are muted or not selected.
@@ -57,23 +57,23 @@ struct Recovery {
     var unrestored: [Member] { outages.filter { if case .hold = $0.remedy { true } else { false } }.map(\.master) }
 
     /// - Parameter selected: limits the recovery to the members that these findings are about.
-    init(_ examination: Examination, gone: [Member] = [], promoting chosen: [String] = [], selected: [Finding]? = nil) {
+    init(_ examination: Examination, lost: [Member] = [], promoting chosen: [String] = [], selected: [Finding]? = nil) {
         self.examination = examination
-        self.gone = gone
+        self.lost = lost
         self.chosen = chosen
         isForced = selected != nil
         findings = selected ?? examination.diagnosis.unmutedFindings.filter(\.isForRecovery)
         let isNeeded =
             examination.kind == .live && examination.diagnosis.cluster.service == nil
             && !examination.absentMembers.isEmpty
-        members = isNeeded || !gone.isEmpty ? Member.all(in: examination) : []
+        members = isNeeded || !lost.isEmpty ? Member.all(in: examination) : []
         copies = members.isEmpty ? Copies() : examination.copies
-        absent = members.filter { !gone.contains($0) && needsRecovery($0) }
+        absent = members.filter { !lost.contains($0) && needsRecovery($0) }
         for member in absent where member.absence == .stopped {
             startups[member.name] = Startup(of: member.name, ignoresFindings: isForced, in: examination)
         }
-        outages = (gone + absent).filter(isMaster).map { ($0, remedy(for: $0)) }
-        if !isForced { holdPointlessLosses() }
+        outages = (lost + absent).filter(isMaster).map { ($0, remedy(for: $0)) }
+        if !isForced { withholdUnnecessaryLosses() }
     }
 
     /// The steps, not yet checked by the gate: promotions, then masters, then replicas and Sentinels.
@@ -105,7 +105,7 @@ struct Recovery {
     /// The members that replicate a master, or will once they run, except those declared lost.
     func replicas(of master: Member) -> [Member] {
         members.filter { member in
-            guard !gone.contains(member), !member.isGhost else { return false }
+            guard !lost.contains(member), !member.isGhost else { return false }
             return member.line?.masterID.map { $0 == master.line?.id } ?? (copies[member.name].master == master.name)
         }
     }
@@ -134,7 +134,7 @@ struct Recovery {
 
     private func isMaster(_ member: Member) -> Bool {
         if isCluster { return !member.slots.isEmpty }
-        return gone.contains(member) || copies[member.name].master == nil && !isSentinel(member)
+        return lost.contains(member) || copies[member.name].master == nil && !isSentinel(member)
     }
 
     private func isSentinel(_ member: Member) -> Bool { examination.isSentinel(member.name) }
@@ -147,7 +147,7 @@ struct Recovery {
         // Of equally current replicas, one that is running is promoted sooner.
         let best = ranked.first { $0.place == .memory && $0.containment(of: ranked[0]) >= .presumed } ?? ranked.first
         let successor = ranked.first?.place == .memory ? ranked.first : best
-        if gone.contains(master) {
+        if lost.contains(master) {
             return (available.first(where: chosen.contains) ?? successor?.node).map(Remedy.promote) ?? .reassignSlots
         }
         let (files, canStart) = (copies[master.name], !start(master.name).isEmpty)
@@ -181,12 +181,12 @@ struct Recovery {
     }
 
     /// Withdraws the remedies that may lose data, unless they are the last resort and end the whole outage.
-    private mutating func holdPointlessLosses() {
+    private mutating func withholdUnnecessaryLosses() {
         guard !outages.isEmpty else { return }
         let gate = Gate(examination)
         let risky = outages.indices.filter { index in
             let (master, remedy) = outages[index]
-            guard !gone.contains(master) else { return false }
+            guard !lost.contains(master) else { return false }
             switch remedy {
             case .startMaster:
                 return start(master.name).prefix(1).contains { gate.evaluate($0.action, on: $0.node).mayLoseData }
@@ -205,7 +205,7 @@ struct Recovery {
             return switch startups[member.name] {
             case .ready: false
             // Its files may exist where the search has not looked.
-            case .manual: examination.machines.canAccessMachine(of: member.name)
+            case .manual: examination.hosts.canAccessHost(of: member.name)
             case .needsShell, .blocked, nil: true
             }
         }
@@ -215,7 +215,7 @@ struct Recovery {
     private func attributed(_ step: RepairStep) -> RepairStep? {
         var step = step
         step.restoresNodes = true
-        guard gone.isEmpty else {
+        guard lost.isEmpty else {
             (step.rule, step.findings) = (Self.label, [Self.label])
             return step
         }
@@ -224,11 +224,11 @@ struct Recovery {
         let master = outages.map(\.master).first { replicas(of: $0).contains { $0.name == step.node } }
         let all = own + (master.map(findings(about:)) ?? [])
         // The steps that reopen a slot run on healthy nodes.
-        let fallback = step.machine == nil ? findings.first ?? examination.diagnosis.unmutedFindings.first : nil
+        let fallback = step.hostOperation == nil ? findings.first ?? examination.diagnosis.unmutedFindings.first : nil
         guard let first = all.first ?? fallback else { return nil }
         let others = all.filter { !$0.nodes.isEmpty && $0.id != first.id }.map(\.id)
         (step.rule, step.findings) = (first.rule.id, [first.id] + Set(others).sorted())
-        if step.machine != nil, first.rule.breaks.contains("process") { step.goneWithin = 20_000 }
+        if step.hostOperation != nil, first.rule.breaks.contains("process") { step.resolvedWithin = 20_000 }
         return step
     }
 

@@ -33,7 +33,7 @@ struct ReplicationRecovery {
                 // The rest is planned in the next round, when its passwords and the Sentinels' view of it are known.
                 plan.steps += recovery.start(replica)
                 isComplete = false
-            case .promote where recovery.gone.contains(master): lost.append(master.name)
+            case .promote where recovery.lost.contains(master): lost.append(master.name)
             case .promote(let replica):
                 guard let finding = recovery.findings(about: master).first else { continue }
                 let result = PromoteBestCopy.steps(
@@ -47,16 +47,16 @@ struct ReplicationRecovery {
                 plan.steps += result.steps + (recovery.isForced ? result.options.first?.steps ?? [] : [])
                 for text in result.advice { plan.advise(finding, message: text) }
                 plan.advise(finding, steps: result.instructions)
-                isComplete = isComplete && result.steps.contains { $0.machine != nil }
+                isComplete = isComplete && result.steps.contains { $0.hostOperation != nil }
             case .wait, .reassignSlots, .hold: break
             }
         }
-        if let step = plan.steps.firstIndex(where: { $0.machine != nil }), let warning = unlistedReplicas {
+        if let step = plan.steps.firstIndex(where: { $0.hostOperation != nil }), let warning = unlistedReplicas {
             plan.steps[step].loses = warning
         }
         if !lost.isEmpty {
             replace(lost, in: &plan)
-        } else if recovery.gone.isEmpty {
+        } else if recovery.lost.isEmpty {
             let servers = recovery.remainingServers.filter { isComplete || examination.isSentinel($0.name) }
             plan.steps += servers.flatMap { recovery.start($0.name) + rejoin($0.name) }
         }
@@ -65,7 +65,7 @@ struct ReplicationRecovery {
 
     /// A warning that a stopped master may have further replicas; nil if Sentinels or a nodes.conf list them all.
     var unlistedReplicas: String? {
-        guard copies.sentinels.isEmpty, !recovery.isCluster, examination.machines.membersOfStoppedServers.isEmpty,
+        guard copies.sentinels.isEmpty, !recovery.isCluster, examination.hosts.membersOfStoppedServers.isEmpty,
             let master = recovery.outages.first?.master.name
         else { return nil }
         let list = language.names(copies.shard(of: master).map(\.node))
@@ -79,13 +79,13 @@ struct ReplicationRecovery {
         guard let master = examination.member(copies[node].master),
             copies.sentinels.contains(where: { $0.master == master.name })
         else { return [] }
-        let action = Action.follow(master.replicationEndpoint())
+        let action = Action.replicaOf(master.replicationEndpoint())
         return [Recovery.step(on: node, title: "replicate from the master that the Sentinels elected", action: action)]
     }
 
     /// Why the Sentinels can't be given a new master; nil if the known preconditions hold.
     var objection: String? {
-        for case (let master, .promote(let name)) in recovery.outages where recovery.gone.contains(master) {
+        for case (let master, .promote(let name)) in recovery.outages where recovery.lost.contains(master) {
             let sentinels = copies.sentinels.filter { $0.master == master.name }
             let absent = Set(examination.absentMembers.map(\.node) + [master.name])
             if let node = sentinels.flatMap(\.members).first(where: {
@@ -127,7 +127,7 @@ struct ReplicationRecovery {
                 let chosen = examination.member(sentinel.candidate)
             {
                 var step = failover(by: sentinel, all: sentinels)
-                step.checks.append(Condition(chosen.name, kind: .leads))
+                step.checks.append(Condition(chosen.name, kind: .isMaster))
                 markDataLoss(of: master, ifEmpty: chosen, in: &step)
                 // The Sentinel now reconfigures the replicas, and closes their client connections when it does.
                 step.lastsFor = 1500
@@ -143,11 +143,11 @@ struct ReplicationRecovery {
                         + (chosen.contains(best.name) ? "" : ", because it has the most recent data"),
                     action: .promote
                 )
-                step.checks = [Condition(best.name, kind: .leads)]
+                step.checks = [Condition(best.name, kind: .isMaster)]
                 markDataLoss(of: master, ifEmpty: best, in: &step)
                 let informed = sentinels.first { $0.members.contains(best.name) }
-                let isBarred = informed != nil && copies[best.name].noFailoverSetting != nil
-                if isBarred {
+                let isFailoverDisabled = informed != nil && copies[best.name].noFailoverSetting != nil
+                if isFailoverDisabled {
                     plan.steps.append(setPriority("1", of: best, title: "allow the Sentinels to promote this replica"))
                     // While the master is down, they ask for INFO once a second.
                     plan.steps[plan.steps.count - 1].settle = 3000
@@ -155,9 +155,9 @@ struct ReplicationRecovery {
                 plan.steps += [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
                 // Now all replicas have the newest dataset, so it does not matter which of them the Sentinel picks.
                 plan.steps += informed.map { [failover(by: $0, all: sentinels)] } ?? monitor(best, with: sentinels)
-                if isBarred {
+                if isFailoverDisabled {
                     // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
-                    plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .leads)])
+                    plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .isMaster)])
                     plan.steps +=
                         [setPriority("0", of: best, title: "restore the original replica-priority")]
                         + persistRole(of: best)
@@ -220,7 +220,8 @@ struct ReplicationRecovery {
     private func successor(of replica: NodeSample) -> NodeSample? {
         examination.servers.first {
             !$0.isReplica
-                && ($0.sharesHistory(with: replica) || $0.info?["master_replid"] == replica.info?["master_replid"])
+                && ($0.sharesReplicationID(with: replica)
+                    || $0.info?["master_replid"] == replica.info?["master_replid"])
         }
     }
 
@@ -253,7 +254,7 @@ struct ReplicationRecovery {
     private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
             let address = master.replicationEndpoint(from: node)
-            var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .follow(address))
+            var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
             // It may have been cut off by a wrong password, which must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
                 examination.logins?.isRefused(node.name, by: master.name) == true

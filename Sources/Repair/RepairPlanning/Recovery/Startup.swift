@@ -25,7 +25,7 @@ enum Startup {
     init(of node: String, ignoresFindings: Bool, in examination: Examination) {
         // A firewall or a wrong bind makes a running server refuse connections, too.
         let functions =
-            ["startup", "process"] + (examination.machines.stoppedServer(named: node) == nil ? ["connections"] : [])
+            ["startup", "process"] + (examination.hosts.stoppedServer(named: node) == nil ? ["connections"] : [])
         let obstacle = examination.diagnosis.problems.flatMap { $0.findings + $0.consequences }.first {
             !$0.isForRecovery && $0.nodes.contains(node) && $0.severity >= .error
                 && $0.rule.breaks.contains(where: functions.contains)
@@ -42,11 +42,11 @@ enum Startup {
     }
 
     private static func withoutCommand(_ node: String, in examination: Examination) -> Startup {
-        let (machines, language) = (examination.machines, examination.language)
-        guard machines.allContainers.isEmpty else {
+        let (hosts, language) = (examination.hosts, examination.language)
+        guard hosts.allContainers.isEmpty else {
             return .manual(language.localized("rcdoctor does not start containers."))
         }
-        if machines.canAccessMachine(of: node) {
+        if hosts.canAccessHost(of: node) {
             return .manual(
                 language.localized(
                     """
@@ -64,7 +64,7 @@ enum Startup {
 
     private static func objection(to server: ServerStart, of node: String, in examination: Examination) -> String? {
         let (copies, language) = (examination.copies, examination.language)
-        if server.unit == nil, examination.machines.stoppedServer(named: node)?.daemonize != true {
+        if server.unit == nil, examination.hosts.stoppedServer(named: node)?.daemonize != true {
             return language.localized(
                 "\(server.config) runs the server in the foreground, and rcdoctor found no systemd unit for it."
             )
@@ -82,7 +82,7 @@ enum Startup {
         // Only a cluster, or Sentinels that list it, turn a master that was replaced into a replica.
         if examination.namesWithClusterView.isEmpty, server.isSentinel != true,
             !copies.sentinels.contains(where: { $0.members.contains(node) }), copies[node].master == nil,
-            copies.followers(of: node).isEmpty, let successor = copies.all.first(where: \.wasPromoted)
+            copies.attachedReplicas(of: node).isEmpty, let successor = copies.all.first(where: \.wasPromoted)
         {
             return language.localized(
                 """
@@ -98,9 +98,9 @@ enum Startup {
         var step = Recovery.step(
             on: node,
             title: "start the server the same way as before",
-            action: .machine(.start(server))
+            action: .onHost(.start(server))
         )
-        step.undo = .machine(.stop(server))
+        step.undo = .onHost(.stop(server))
         guard let appendonly = server.appendonly else { return [step] }
         step.title =
             "start the server from its \(appendonly ? "AOF" : "RDB file"), which it would otherwise ignore"
@@ -112,20 +112,20 @@ enum Startup {
 
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
     private static func missingSettings(of node: String, isSentinel: Bool, in examination: Examination) -> String? {
-        if let seen = examination.machines.stoppedServer(named: node)?.unsavedSettings { return seen }
+        if let seen = examination.hosts.stoppedServer(named: node)?.unsavedSettings { return seen }
         // It may never have been scanned, but its peers tell whether it needs a password.
         let peers =
             isSentinel
             ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)
             : examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
         let isLocked = !peers.isEmpty && !peers.contains(false)
-        return isLocked && examination.machines.stoppedServer(named: node)?.hasPassword == false ? "requirepass" : nil
+        return isLocked && examination.hosts.stoppedServer(named: node)?.hasPassword == false ? "requirepass" : nil
     }
 
     /// How a stopped node is started, if that is known.
     static func startCommand(of node: String, in examination: Examination, copies: Copies) -> ServerStart? {
-        guard let server = examination.machines.stoppedServer(named: node), let config = server.configFile,
-            let folder = server.startFolder
+        guard let server = examination.hosts.stoppedServer(named: node), let config = server.configFile,
+            let directory = server.startDirectory
         else { return nil }
         // A nil state means that the unit file exists but systemd is not running.
         let unit = server.unitState == nil ? nil : server.unit
@@ -133,10 +133,10 @@ enum Startup {
         let isSkipped = [.rdb, .aof].contains(copy.place) && (copy.place == .aof) != copy.files.readsAOF
         return ServerStart(
             unit: unit,
-            program: server.program ?? (config.contains("valkey") ? "valkey-server" : "redis-server"),
+            executable: server.executable ?? (config.contains("valkey") ? "valkey-server" : "redis-server"),
             version: server.version,
             config: config,
-            folder: folder,
+            directory: directory,
             user: server.user,
             log: server.logFile,
             appendonly: isSkipped && unit == nil ? copy.place == .aof : nil,

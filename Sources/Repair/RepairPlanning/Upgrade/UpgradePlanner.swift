@@ -27,18 +27,18 @@ package struct UpgradePlanner {
     private let shell: UpgradeShell
     private let language: Language
     /// The new binary as a shell finds it; nil for the path at which each server's binary is now.
-    private let program: String?
+    private let executable: String?
     /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
     private var previousChecks: [Check] = []
 
     /// Plans the rolling upgrade of all servers that don't run the target version yet.
     ///
-    /// - Parameter program: the path of the new server; nil if it is installed in place of the old one.
+    /// - Parameter executable: the path of the new server; nil if it is installed in place of the old one.
     /// - Throws: a database error if the facts can't be read. An unsafe step sets `isBlocked` instead.
-    package static func plan(to target: UpgradeTarget, program: String?, in examination: Examination) throws
+    package static func plan(to target: UpgradeTarget, executable: String?, in examination: Examination) throws
         -> UpgradePlan
     {
-        var planner = try UpgradePlanner(to: target, program: program, examination: examination)
+        var planner = try UpgradePlanner(to: target, executable: executable, examination: examination)
         guard planner.plan.isPossible, !planner.plan.from.isEmpty else { return planner.plan }
         planner.addNotes(migratingNodes: try examination.migratingNodes())
         do throws(PlanningError) {
@@ -50,7 +50,7 @@ package struct UpgradePlanner {
         return planner.plan
     }
 
-    private init(to target: UpgradeTarget, program: String?, examination: Examination) throws {
+    private init(to target: UpgradeTarget, executable: String?, examination: Examination) throws {
         servers = try examination.store.read { try UpgradeServer.read($0) }
         sentinels = examination.copies.sentinels
         addresses = examination.sample.nodes.reduce(into: [:]) { $0[$1.name] = $1.replicationEndpoint() }
@@ -60,7 +60,7 @@ package struct UpgradePlanner {
         files = ConfigEdits(examination.store, language: examination.language)
         shell = UpgradeShell(connection: examination.sample.commandLine)
         language = examination.language
-        self.program = program
+        self.executable = executable
     }
 
     private mutating func addNotes(migratingNodes moving: [String]) {
@@ -185,11 +185,11 @@ package struct UpgradePlanner {
             let command = "! \(shell.command(stop, on: node)) | grep ."
             run += [Check(command: command, failure: "\(node) failed to stop").line] + aside + [start(server)]
         }
-        let follows = server.role == "replica" || reason == .formerMaster
-        previousChecks = [isUpgraded(node)] + (follows ? [shell.isLinked(node)] : [])
+        let listsAsReplica = server.role == "replica" || reason == .formerMaster
+        previousChecks = [isUpgraded(node)] + (listsAsReplica ? [shell.isLinked(node)] : [])
         var ready =
             previousChecks
-            + (follows ? [] : [shell.replyCheck(node, query: "PING", answer: "PONG", otherwise: "is loading")])
+            + (listsAsReplica ? [] : [shell.replyCheck(node, query: "PING", answer: "PONG", otherwise: "is loading")])
         if server.inCluster {
             ready.append(
                 shell.replyCheck(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down")
@@ -255,7 +255,7 @@ package struct UpgradePlanner {
                 shell.replyCheck(node, query: "INFO server", answer: process, otherwise: "is not running on this host")
             )
         } else if server.runsInBackground, !server.configFile.isEmpty {
-            let command = "\(program(for: server)) --version | grep -qw v=\(plan.target.number)"
+            let command = "\(executable(for: server)) --version | grep -qw v=\(plan.target.number)"
             checks.append(Check(command: command, failure: "\(plan.target) is not installed"))
         }
         return checks
@@ -279,17 +279,17 @@ package struct UpgradePlanner {
     }
 
     /// The new binary, as a word for the shell.
-    private func program(for server: UpgradeServer) -> String {
+    private func executable(for server: UpgradeServer) -> String {
         let flavour = plan.target.version.flavour
         let same = server.version.flavour == flavour ? server.executable : nil
-        let path = ShellWord.quoted(program ?? same ?? "\(flavour.rawValue)-server")
+        let path = ShellWord.quoted(executable ?? same ?? "\(flavour.rawValue)-server")
         // For a binary started through PATH, INFO wrongly reports a path in the working directory.
-        guard program == nil, let same, !FilePath.folder(of: same).hasSuffix("bin") else { return path }
+        guard executable == nil, let same, !FilePath.directory(of: same).hasSuffix("bin") else { return path }
         return "\"$(command -v \(path) || echo \(ShellWord.quoted(FilePath.name(of: same))))\""
     }
 
     private func start(_ server: UpgradeServer) -> String {
-        let path = program(for: server)
+        let path = executable(for: server)
         guard !server.configFile.isEmpty else { return "# start \(path) with the same arguments as before" }
         let start = "\(path) \(ShellWord.quoted(server.configFile))"
         guard server.runsInBackground else { return "# use the process supervisor to run \(start)" }
@@ -381,7 +381,7 @@ package struct UpgradePlanner {
             )
             run += try persist(successor) + persist(master)
             for other in replicas where other.node != successor.node {
-                run += [shell.checked(.follow(address), on: other.node).line] + (try persist(other))
+                run += [shell.checked(.replicaOf(address), on: other.node).line] + (try persist(other))
                 done.append(shell.isLinked(other.node))
             }
         } else {

@@ -1,6 +1,6 @@
 import ClusterModel
 import Derivations
-import MachineAccess
+import HostAccess
 import Nodes
 import ServerConnection
 

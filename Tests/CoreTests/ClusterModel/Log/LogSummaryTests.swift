@@ -44,24 +44,24 @@ import Testing
     }
 
     @Test("a server that ends at its start has a last word, one that has taken clients has none")
-    func lastWord() {
+    func fatalError() {
         let start = "Redis is starting oO0OoO0OoO0Oo"
         let complaint = "Failed opening the new file: No such file or directory"
         let ended = LogSummary([start, "Configuration loaded", complaint].map(Self.head).joined(separator: "\n"))
-        #expect(ended[.lastWord]?.text == complaint)
+        #expect(ended[.fatalError]?.text == complaint)
         let tls = [
             start, "Failed to load certificate: ee key too small", "Failed to configure TLS. Check logs for more info.",
         ]
         #expect(
-            LogSummary(tls.map(Self.head).joined(separator: "\n"))[.lastWord]?.text.contains("key too small") == true
+            LogSummary(tls.map(Self.head).joined(separator: "\n"))[.fatalError]?.text.contains("key too small") == true
         )
         let denied = "Error moving temp append only file on the final destination: Permission denied"
-        #expect(LogSummary([start, denied].map(Self.head).joined(separator: "\n"))[.lastWord]?.text == denied)
+        #expect(LogSummary([start, denied].map(Self.head).joined(separator: "\n"))[.fatalError]?.text == denied)
         for lines in [
             [complaint, start], [start, "Server initialized"],
             [start, "Ready to accept connections", complaint],
         ] {
-            #expect(LogSummary(lines.map(Self.head).joined(separator: "\n"))[.lastWord] == nil, "\(lines)")
+            #expect(LogSummary(lines.map(Self.head).joined(separator: "\n"))[.fatalError] == nil, "\(lines)")
         }
     }
 
@@ -96,9 +96,9 @@ import Testing
             ("Error reply to PING from master: '-DENIED Redis is running in protected mode'", .masterIsProtected),
             (
                 "REPLICAOF 1.2.3.4:5 enabled (user request from 'id=23 addr=1.2.3.4:6 name= cmd=replicaof')",
-                .toldToFollow
+                .replicaOfRequested
             ),
-            ("MASTER MODE enabled (user request from 'id=3 addr=1.2.3.4:6 name= cmd=replicaof')", .toldToLead),
+            ("MASTER MODE enabled (user request from 'id=3 addr=1.2.3.4:6 name= cmd=replicaof')", .promotionRequested),
             ("Can't handle RDB format version 10", .rdbVersionTooNew),
             ("Currently unable to failover: Waiting for votes, but majority still not reached.", .votesMissing),
             ("Currently unable to failover: Disconnected from primary for longer than allowed.", .tooStale),

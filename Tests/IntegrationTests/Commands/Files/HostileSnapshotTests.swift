@@ -6,13 +6,13 @@ import Testing
 @Suite(.scheduled) struct HostileSnapshotTests {
     @Test("every file that is not a good snapshot ends with 66 and its name, at once")
     func refused() async throws {
-        let folder = try TemporaryFolder("hostile")
-        defer { folder.remove() }
-        let good = try await snapshot(in: folder)
+        let directory = try TemporaryDirectory("hostile")
+        defer { directory.remove() }
+        let good = try await snapshot(in: directory)
         let bytes = try #require(FileManager.default.contents(atPath: good))
         func write(_ name: String, data: Data) throws -> String {
-            try data.write(to: URL(fileURLWithPath: folder.file(name)))
-            return folder.file(name)
+            try data.write(to: URL(fileURLWithPath: directory.file(name)))
+            return directory.file(name)
         }
         func change(_ name: String, at offset: Int, value word: [UInt8]) throws -> String {
             var changed = bytes
@@ -20,10 +20,10 @@ import Testing
             return try write(name, data: changed)
         }
         func link(_ name: String, to target: String) throws -> String {
-            try FileManager.default.createSymbolicLink(atPath: folder.file(name), withDestinationPath: target)
-            return folder.file(name)
+            try FileManager.default.createSymbolicLink(atPath: directory.file(name), withDestinationPath: target)
+            return directory.file(name)
         }
-        try FileManager.default.createDirectory(atPath: folder.file("folder"), withIntermediateDirectories: false)
+        try FileManager.default.createDirectory(atPath: directory.file("folder"), withIntermediateDirectories: false)
         let huge = try write("huge.rcd", data: bytes)
         #expect(truncate(huge, 8 << 30) == 0)
         // Offsets of the header: https://www.sqlite.org/fileformat.html, user version at 60, application id at 68.
@@ -39,30 +39,30 @@ import Testing
             (try change("earlier.rcd", at: 60, value: [0, 0, 0, 1]), "older rcdoctor"),
             (try change("odd.rcd", at: 60, value: [255, 255, 255, 255]), "its format is -1"),
             (try link("nowhere.rcd", to: "/nowhere/at/all"), "broken symbolic link"),
-            (try link("loop.rcd", to: folder.file("loop.rcd")), "can't be read"),
+            (try link("loop.rcd", to: directory.file("loop.rcd")), "can't be read"),
             (try link("device.rcd", to: "/dev/zero"), "is not a regular file"),
         ]
         for (file, expectedText) in cases {
-            let run = try await folder.doctor(["scan", file])
+            let run = try await directory.doctor(["scan", file])
             #expect(run.exit == 66, "\(file): \(run.text)")
             #expect(run.errors.contains(file) && run.errors.contains(expectedText), "\(run.text)")
             #expect(run.output.isEmpty)
-            let diff = try await folder.doctor(["diff", good, file])
+            let diff = try await directory.doctor(["diff", good, file])
             #expect(diff.exit == 66, "\(file): \(diff.text)")
-            let query = try await folder.doctor(["query", file, "SELECT 1"])
+            let query = try await directory.doctor(["query", file, "SELECT 1"])
             #expect(query.exit == 66, "\(file): \(query.text)")
         }
         // A link to a good one is as good.
-        let linked = try await folder.doctor(["scan", try link("good-link.rcd", to: good)])
-        #expect(linked.exit == (try await folder.doctor(["scan", good])).exit, "\(linked.text)")
+        let linked = try await directory.doctor(["scan", try link("good-link.rcd", to: good)])
+        #expect(linked.exit == (try await directory.doctor(["scan", good])).exit, "\(linked.text)")
         #expect(linked.exit == 0)
     }
 
     @Test("views, triggers and virtual tables in the place of facts are not read, and foreign rows do no harm")
     func schema() async throws {
-        let folder = try TemporaryFolder("hostile")
-        defer { folder.remove() }
-        let good = try await snapshot(in: folder)
+        let directory = try TemporaryDirectory("hostile")
+        defer { directory.remove() }
+        let good = try await snapshot(in: directory)
         let statements = [
             "view.rcd": "DROP TABLE node; CREATE VIEW node AS SELECT 'evil' AS node, 'answered' AS state",
             "endless.rcd": """
@@ -76,7 +76,7 @@ import Testing
             "stranger.rcd": "CREATE TABLE stranger (a); INSERT INTO stranger VALUES (zeroblob(100000))",
         ]
         for (name, sql) in statements.sorted(by: { $0.key < $1.key }) {
-            let file = folder.file(name)
+            let file = directory.file(name)
             try FileManager.default.copyItem(atPath: good, toPath: file)
             try await SpawnedProcess.run(
                 "python3",
@@ -85,14 +85,14 @@ import Testing
                     "import sqlite3,sys\nc=sqlite3.connect(sys.argv[1])\nc.executescript(sys.argv[2])\nc.commit()",
                     file, sql,
                 ],
-                in: folder
+                in: directory
             )
-            let run = try await folder.doctor(["scan", file, "--format", "json"])
+            let run = try await directory.doctor(["scan", file, "--format", "json"])
             #expect(run.exit == 0, "\(name): \(run.text)")
             #expect(!run.output.contains("evil"), "\(name)")
         }
         // A value of the wrong type can't get in.
-        let typed = folder.file("typed.rcd")
+        let typed = directory.file("typed.rcd")
         try FileManager.default.copyItem(atPath: good, toPath: typed)
         let script = """
             import sqlite3,sys
@@ -100,17 +100,17 @@ import Testing
             c.execute("DROP TABLE node"); c.execute("CREATE TABLE node (node, host, port)")
             c.execute("INSERT INTO node VALUES ('a', 'b', 'no number')"); c.commit()
             """
-        try await SpawnedProcess.run("python3", arguments: ["-c", script, typed], in: folder)
-        let run = try await folder.doctor(["scan", typed])
+        try await SpawnedProcess.run("python3", arguments: ["-c", script, typed], in: directory)
+        let run = try await directory.doctor(["scan", typed])
         #expect(run.exit == 66 && run.errors.contains(typed), "\(run.text)")
     }
 
     /// Of config files: it needs no server.
-    private func snapshot(in folder: TemporaryFolder) async throws -> String {
-        try FileManager.default.createDirectory(atPath: folder.file("7001"), withIntermediateDirectories: false)
-        try folder.write("port 7001\ncluster-enabled yes\n", to: "7001/redis.conf")
-        let file = folder.file("good.rcd")
-        let run = try await folder.doctor(["scan", folder.file("7001"), "--save", file])
+    private func snapshot(in directory: TemporaryDirectory) async throws -> String {
+        try FileManager.default.createDirectory(atPath: directory.file("7001"), withIntermediateDirectories: false)
+        try directory.write("port 7001\ncluster-enabled yes\n", to: "7001/redis.conf")
+        let file = directory.file("good.rcd")
+        let run = try await directory.doctor(["scan", directory.file("7001"), "--save", file])
         guard FileManager.default.fileExists(atPath: file) else { throw TestError(run.text) }
         return file
     }

@@ -16,7 +16,7 @@ extension RealClusters {
                     try member.execute("CONFIG", "REWRITE")
                 }
                 _ = try await cluster.scan(from: [cluster.names[0]])
-                let capture = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/big-reply.pcap.gz")
+                let capture = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/big-reply.pcap.gz")
                     .path
                 let traffic = try await cluster.doctor("pcap", capture)
                 #expect(traffic.exit == 0, "\(traffic.text)")
@@ -67,7 +67,7 @@ extension RealClusters {
                 #expect(closed.exit == 77, "\(closed.text)")
                 #expect(closed.errors.contains("\(target) requires a password, and none was given"), "\(closed.text)")
 
-                let page = cluster.folder.file("page.html")
+                let page = cluster.directory.file("page.html")
                 let scan = try await cluster.doctor(
                     ["scan", target, "--report", "html=\(page)"],
                     environment: password

@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite struct LiveTrafficTests {
         private func capture(_ cluster: TestCluster, body: () async throws -> Void) async throws -> ScanReport {
             let filter = cluster.members.map { "port \($0.port) or port \($0.port + 10_000)" }.joined(separator: " or ")
-            let file = cluster.folder.file("live.pcap")
+            let file = cluster.directory.file("live.pcap")
             let run = try cluster.startDoctor([
                 "pcap", "-i", "lo", "--filter", filter, "--write", file, "--format", "json",
             ])
@@ -39,12 +39,12 @@ extension RealClusters {
                 }
                 #expect(scans.findings.map(\.rule) == [])
 
-                try FileManager.default.removeItem(atPath: cluster.folder.file("live.pcap"))
+                try FileManager.default.removeItem(atPath: cluster.directory.file("live.pcap"))
                 let start = [["AUTH", "app", "x"], ["COMMAND", "COUNT"]]
                 let refused = try await capture(cluster) { _ = try cluster.members[0].askAll(start) }
                 let advice = try #require(refused.findings.first { $0.rule == "clients/rights-missing" }?.fix?.advice)
                 let line = try #require(advice.split(separator: "\n").first { $0.contains("SETUSER") })
-                try await SpawnedProcess.run("sh", arguments: ["-c", String(line)], in: cluster.folder)
+                try await SpawnedProcess.run("sh", arguments: ["-c", String(line)], in: cluster.directory)
                 #expect(try cluster.members[0].askAll(start).last?.integer != nil)
             }
         }

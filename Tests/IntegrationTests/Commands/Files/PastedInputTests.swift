@@ -5,15 +5,15 @@ import Testing
 /// Whatever is given to `scan` is recognized by its content, and proves no more than it shows.
 @Suite(.scheduled) struct PastedInputTests {
     /// Runs a shell command in a new folder; `rcdoctor` is the built program, and `$F` the folder of fixtures.
-    private func shell(_ command: String) async throws -> ProgramRun {
-        let folder = try TemporaryFolder("pastes")
-        defer { folder.remove() }
-        let more = ["R": try BuiltBinary.path(), "F": try ProjectFolder.url().appending(path: "fixtures").path]
+    private func shell(_ command: String) async throws -> ProcessRun {
+        let directory = try TemporaryDirectory("pastes")
+        defer { directory.remove() }
+        let more = ["R": try BuiltBinary.path(), "F": try ProjectDirectory.url().appending(path: "fixtures").path]
         let script = "cd \"$HOME\"; mkdir tmp; export TMPDIR=$HOME/tmp; rcdoctor() { \"$R\" \"$@\"; }; \(command)"
-        return try await ProgramRun.start(
+        return try await ProcessRun.start(
             "sh",
             arguments: ["-c", script],
-            environment: folder.environment.merging(more) { $1 }
+            environment: directory.environment.merging(more) { $1 }
         )
         .end()
     }

@@ -4,8 +4,8 @@ import Testing
 
 /// `rcdoctor pcap` as one calls it.
 @Suite(.scheduled) struct PcapTests {
-    private func pcap(_ arguments: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
-        try await folder.doctor(["pcap"] + arguments)
+    private func pcap(_ arguments: [String], in directory: TemporaryDirectory) async throws -> ProcessRun {
+        try await directory.doctor(["pcap"] + arguments)
     }
 
     private func capture() -> CaptureBuilder {
@@ -29,18 +29,18 @@ import Testing
         return capture
     }
 
-    private func write(_ bytes: [UInt8], name: String, in folder: TemporaryFolder) throws -> String {
-        let path = folder.file(name)
+    private func write(_ bytes: [UInt8], name: String, in directory: TemporaryDirectory) throws -> String {
+        let path = directory.file(name)
         try Data(bytes).write(to: URL(filePath: path))
         return path
     }
 
     @Test("the page of a capture has its quality, a plot of latencies, the line of time and the events")
     func page() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let fixture = try ProjectFolder.url().appending(path: "fixtures/captures/failover.pcap.gz").path
-        let run = try await pcap([fixture, "--format", "html"], in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let fixture = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
+        let run = try await pcap([fixture, "--format", "html"], in: directory)
         #expect(run.exit == 1, "\(run.errors)")
         let page = run.output
         for expectedText in [
@@ -54,12 +54,12 @@ import Testing
 
     @Test("what it shows, saves and answers holds no password and no key", .tags(.quick))
     func secrecy() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
-        let saved = folder.file("a.rcd")
-        let terminal = try await pcap([file, "--save", saved, "-v"], in: folder)
-        let json = try await pcap([file, "--format", "json"], in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try write(capture().pcap(), name: "a.pcap", in: directory)
+        let saved = directory.file("a.rcd")
+        let terminal = try await pcap([file, "--save", saved, "-v"], in: directory)
+        let json = try await pcap([file, "--format", "json"], in: directory)
         #expect(terminal.exit == 1, "\(terminal.errors)")
         #expect(terminal.output.contains("1 connection, 6 commands"), "\(terminal.output)")
         #expect(terminal.output.contains("MOVED"))
@@ -69,7 +69,7 @@ import Testing
             for secret in 2...6 { #expect(!text.contains("hunter\(secret)secret")) }
             #expect(!text.contains("private:key"))
         }
-        let query = try await folder.doctor([
+        let query = try await directory.doctor([
             "query", saved, "SELECT client, node, count FROM clear_password WHERE command = 'AUTH'",
         ])
         #expect(query.output.contains("10.0.4.20  10.0.0.15:7000  2"), "\(query.text)")
@@ -77,16 +77,16 @@ import Testing
 
     @Test("a saved capture is judged again with the same advice")
     func advice() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try ProjectFolder.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz").path
-        let saved = folder.file("a.rcd")
-        let now = try ScanReport(await pcap([file, "--save", saved, "--format", "json"], in: folder))
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try ProjectDirectory.url().appending(path: "fixtures/captures/traffic/acl-denied.pcap.gz").path
+        let saved = directory.file("a.rcd")
+        let now = try ScanReport(await pcap([file, "--save", saved, "--format", "json"], in: directory))
         let later = try ScanReport(
-            await ProgramRun.start(
+            await ProcessRun.start(
                 BuiltBinary.path(),
                 arguments: ["scan", saved, "--format", "json"],
-                environment: ["XDG_STATE_HOME": folder.path, "PATH": "/usr/bin:/bin"]
+                environment: ["XDG_STATE_HOME": directory.path, "PATH": "/usr/bin:/bin"]
             ).end()
         )
         #expect(now.findings.first?.fix?.advice?.isEmpty == false)
@@ -96,25 +96,25 @@ import Testing
 
     @Test("an interface that can't be listened on is named, and what belongs to one is refused without")
     func interface() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let run = try await pcap(["--interface", "nosuch0", "--duration", "1s"], in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let run = try await pcap(["--interface", "nosuch0", "--duration", "1s"], in: directory)
         #expect(run.exit == 66 && run.errors.contains("nosuch0"), "\(run.text)")
-        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
+        let file = try write(capture().pcap(), name: "a.pcap", in: directory)
         for arguments in [["--duration", "1s", file], ["--interface", "lo", file], []] {
-            let run = try await pcap(arguments, in: folder)
+            let run = try await pcap(arguments, in: directory)
             #expect(run.exit == 64, "\(arguments): \(run.text)")
         }
     }
 
     @Test("a capture without readable Redis traffic is exit 2, with the reason and what to do")
     func unreadable() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try ProjectFolder.url().appending(
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try ProjectDirectory.url().appending(
             path: "fixtures/captures/networks/tls-only-wrong-password.pcapng.gz"
         )
-        let run = try await pcap([file.path], in: folder)
+        let run = try await pcap([file.path], in: directory)
         #expect(run.exit == 2 && !run.output.contains("No problems found."), "\(run.text)")
         for expectedText in ["% encrypted", "readable", "tcpdump"] {
             #expect(run.output.contains(expectedText), "\(run.text)")
@@ -123,10 +123,10 @@ import Testing
 
     @Test("JSON has the keys of the contract and the capture's own", .tags(.quick))
     func json() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try write(capture().pcapng(), name: "a.pcapng", in: folder)
-        let run = try await pcap([file, "--format", "json"], in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try write(capture().pcapng(), name: "a.pcapng", in: directory)
+        let run = try await pcap([file, "--format", "json"], in: directory)
         let report = try JSONDecoder().decode(ScanReport.self, from: Data(run.output.utf8))
         #expect(report.source.kind == "capture")
         #expect(report.source.targets == [file])
@@ -171,18 +171,19 @@ import Testing
 
     @Test("names of keys only for who asks for them; a pseudonym where nobody may know")
     func keys() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
-        let saved = folder.file("a.rcd")
-        let terminal = try await pcap([file, "--include-user-data", "--save", saved], in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try write(capture().pcap(), name: "a.pcap", in: directory)
+        let saved = directory.file("a.rcd")
+        let terminal = try await pcap([file, "--include-user-data", "--save", saved], in: directory)
         #expect(terminal.output.contains("private:key  slot 14035  1 request"), "\(terminal.output)")
-        let keys = try overview(await pcap([file, "--include-user-data", "--format", "json"], in: folder).output).keys
+        let keys = try overview(await pcap([file, "--include-user-data", "--format", "json"], in: directory).output)
+            .keys
         #expect(keys.map(\.key) == ["k", "private:key"], "\(keys)")
         #expect(keys.last?.slot == 14035 && keys.last?.reads == 1)
-        #expect(try overview(await pcap([file, "--format", "json"], in: folder).output).keys.isEmpty)
-        let shared = folder.file("shared.rcd")
-        let scan = try await folder.doctor(["scan", saved, "--save", shared, "--anonymize"])
+        #expect(try overview(await pcap([file, "--format", "json"], in: directory).output).keys.isEmpty)
+        let shared = directory.file("shared.rcd")
+        let scan = try await directory.doctor(["scan", saved, "--save", shared, "--anonymize"])
         #expect(scan.output.contains("private:key"), "the overview stands in scans of snapshots, too: \(scan.text)")
         let snapshot = String(decoding: try #require(FileManager.default.contents(atPath: shared)), as: UTF8.self)
         for text in ["private:key", "10.0.4.20", "10.0.0.15"] { #expect(!snapshot.contains(text), "\(text)") }
@@ -190,21 +191,21 @@ import Testing
 
     @Test("the life of a cluster, with the frames of its events", .tags(.quick))
     func timeline() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try ProjectFolder.url().appending(path: "fixtures/captures/failover.pcap.gz").path
-        let terminal = try await pcap([file], in: folder).output
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
+        let terminal = try await pcap([file], in: directory).output
         for line in [
             "manual failover", "3 voted, won", "2 of 3 voted, won", "from 127.0.0.1:9703", "slots 10923-16383",
         ] {
             #expect(terminal.contains(line), "\(line) in \(terminal)")
         }
         // A dead node is the cause; its neighbours on the same machine, which go on, do not make it half reachable.
-        let brief = try await pcap([file, "--brief"], in: folder).output.split(separator: "\n")
+        let brief = try await pcap([file, "--brief"], in: directory).output.split(separator: "\n")
         #expect(brief.first?.contains("   983 frames   1 error  1 notice") == true, "\(brief)")
         #expect(brief.dropFirst().first?.hasPrefix("ERROR traffic/server-gone") == true, "\(brief)")
         let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
-        let json = try overview(await pcap([file, "--format", "json"], in: folder).output)
+        let json = try overview(await pcap([file, "--format", "json"], in: directory).output)
         #expect(json.elections.map(\.outcome) == ["won", "won"] && json.elections.map(\.votes) == [3, 2])
         let fail = try #require(json.events.first { $0.kind == "fail" })
         #expect(fail.filter == "frame.number == \(fail.frame)" && look.contains("\(fail.frame),"))
@@ -212,19 +213,19 @@ import Testing
 
     @Test("the filters of a report show its frames in Wireshark", .requires(.tshark))
     func filters() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try ProjectFolder.url().appending(path: "fixtures/captures/failover.pcap.gz").path
-        let terminal = try await pcap([file], in: folder).output
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
+        let terminal = try await pcap([file], in: directory).output
         let look = try #require(terminal.split(separator: "\n").first { $0.hasPrefix("  Wireshark") })
-        let json = try overview(await pcap([file, "--format", "json"], in: folder).output)
+        let json = try overview(await pcap([file, "--format", "json"], in: directory).output)
         let peer = try #require(json.peers.first)
         let listed = Set(look.matches(of: /\d+/).map(\.output))
         for (filter, frames) in [(look.drop { $0 != "f" }, listed), (peer.filter[...], nil)] {
-            let run = try await ProgramRun.start(
+            let run = try await ProcessRun.start(
                 try Requirement.tshark.path,
                 arguments: ["-r", file, "-Y", String(filter), "-T", "fields", "-e", "frame.number"],
-                environment: folder.environment
+                environment: directory.environment
             ).end()
             let shown = Set(run.output.split(separator: "\n"))
             #expect(run.exit == 0 && !shown.isEmpty && (frames == nil || frames == shown), "\(filter): \(run.text)")
@@ -233,45 +234,45 @@ import Testing
 
     @Test("packed files, several files, and standard input", .requires(.zstd))
     func inputs() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let file = try write(capture().pcap(), name: "a.pcap", in: folder)
-        for program in ["gzip", "zstd"] {
-            _ = try await ProgramRun.start(program, arguments: ["-k", "-q", file]).end()
-            let packed = file + (program == "gzip" ? ".gz" : ".zst")
-            let run = try await pcap([packed], in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let file = try write(capture().pcap(), name: "a.pcap", in: directory)
+        for executable in ["gzip", "zstd"] {
+            _ = try await ProcessRun.start(executable, arguments: ["-k", "-q", file]).end()
+            let packed = file + (executable == "gzip" ? ".gz" : ".zst")
+            let run = try await pcap([packed], in: directory)
             #expect(run.output.contains("6 commands"), "\(run.text)")
             let bytes = try #require(FileManager.default.contents(atPath: packed))
-            let cut = try write(Array(bytes.dropLast(12)), name: "cut\(packed.suffix(4))", in: folder)
-            #expect(try await pcap([cut], in: folder).exit == 66)
+            let cut = try write(Array(bytes.dropLast(12)), name: "cut\(packed.suffix(4))", in: directory)
+            #expect(try await pcap([cut], in: directory).exit == 66)
         }
-        let piped = try await ProgramRun.start(
+        let piped = try await ProcessRun.start(
             "/bin/sh",
             arguments: ["-c", "exec \"$0\" pcap - --format json < \"$1\"", BuiltBinary.path(), file],
-            environment: folder.environment
+            environment: directory.environment
         ).end()
         #expect(piped.output.contains("\"commands\" : 6"), "\(piped.text)")
     }
 
     @Test("what can't be read ends with 66 and clear words; a wrong filter with 64")
     func refusals() async throws {
-        let folder = try TemporaryFolder("pcap")
-        defer { folder.remove() }
-        let good = try write(capture().pcap(), name: "a.pcap", in: folder)
+        let directory = try TemporaryDirectory("pcap")
+        defer { directory.remove() }
+        let good = try write(capture().pcap(), name: "a.pcap", in: directory)
         let cases: [(file: String, expectedText: String)] = [
-            (try write([], name: "empty.pcap", in: folder), "is empty"),
-            (try write(Array("#!/bin/sh\n# no capture".utf8), name: "text.pcap", in: folder), "not a capture"),
-            (folder.file("absent.pcap"), "can't be opened"),
-            (try write(CaptureBuilder().pcap(), name: "none.pcap", in: folder), "no packets"),
-            (try write(Array(capture().pcap().dropLast(3)), name: "cut.pcap", in: folder), "is truncated"),
+            (try write([], name: "empty.pcap", in: directory), "is empty"),
+            (try write(Array("#!/bin/sh\n# no capture".utf8), name: "text.pcap", in: directory), "not a capture"),
+            (directory.file("absent.pcap"), "can't be opened"),
+            (try write(CaptureBuilder().pcap(), name: "none.pcap", in: directory), "no packets"),
+            (try write(Array(capture().pcap().dropLast(3)), name: "cut.pcap", in: directory), "is truncated"),
         ]
         for (file, expectedText) in cases {
-            let run = try await pcap([file], in: folder)
+            let run = try await pcap([file], in: directory)
             #expect(run.exit == 66, "\(file): \(run.text)")
             #expect(run.errors.contains(expectedText), "\(run.errors)")
         }
-        #expect(try await pcap([cases[4].file], in: folder).output.contains("6 commands"))
-        #expect(try await pcap([good, "--filter", "prt 7"], in: folder).exit == 64)
-        #expect(try await pcap([], in: folder).exit == 64)
+        #expect(try await pcap([cases[4].file], in: directory).output.contains("6 commands"))
+        #expect(try await pcap([good, "--filter", "prt 7"], in: directory).exit == 64)
+        #expect(try await pcap([], in: directory).exit == 64)
     }
 }

@@ -25,7 +25,7 @@ extension RealClusters {
                 try other.execute("ACL", "SETUSER", "app", "on", ">\(password)", "~*", "+get", password: password)
                 let lost = try cluster.shards(password: password)[2].replicas[0]
                 try FileManager.default.removeItem(atPath: "\(lost.path)/nodes.conf")
-                let snapshot = cluster.folder.file("differences.rcd")
+                let snapshot = cluster.directory.file("differences.rcd")
                 let (run, report) = try await cluster.scan(options: "--save", snapshot, password: password)
                 #expect(report.subjects(of: "config/running-differs-from-file") == [other.name])
                 let message = try #require(report.findings(of: "config/running-differs-from-file").first?.message)
@@ -77,7 +77,7 @@ extension RealClusters {
                 let text = String(decoding: FileManager.default.contents(atPath: log) ?? Data(), as: UTF8.self)
                 try Data((text + line).utf8).write(to: URL(fileURLWithPath: log))
 
-                let copies = cluster.folder.file("copies")
+                let copies = cluster.directory.file("copies")
                 try FileManager.default.createDirectory(atPath: copies, withIntermediateDirectories: true)
                 for (index, member) in cluster.members.enumerated() {
                     // Copied under other names, as from other machines, and with the port taken away.
@@ -86,7 +86,7 @@ extension RealClusters {
                         .write(to: URL(fileURLWithPath: "\(copies)/node\(index)/redis.conf"))
                 }
                 let alive = try #require(cluster.members.first { $0 != replica })
-                let snapshot = cluster.folder.file("copies.rcd")
+                let snapshot = cluster.directory.file("copies.rcd")
                 _ = try await cluster.doctor("scan", copies, alive.name, "--no-host", "--save", snapshot)
                 let pairs = try await cluster.doctor(
                     "query",
@@ -97,7 +97,7 @@ extension RealClusters {
                     #expect(pairs.output.contains("\(member.name) node\(index)/redis.conf"), "\(pairs.output)")
                 }
 
-                let (_, report) = try await cluster.scan(from: [cluster.folder.path, alive.name])
+                let (_, report) = try await cluster.scan(from: [cluster.directory.path, alive.name])
                 let corrupt = try #require(report.findings(of: "persistence/aof-corrupt").first)
                 #expect(corrupt.nodes == [replica.name] && report.findings(of: "topology/replica-node-down").count == 1)
             }
@@ -105,13 +105,13 @@ extension RealClusters {
 
         @Test("a node that is not there is refused, whatever folder is named beside it")
         func refused() async throws {
-            try await FileClusterFolder.with { cluster in
-                let empty = cluster.folder.file("empty")
+            try await FileClusterDirectory.with { cluster in
+                let empty = cluster.directory.file("empty")
                 try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
                 let none = try await cluster.doctor("scan", empty, "127.0.0.1:1")
                 #expect(none.exit == 69 && none.errors.contains("no config file under \(empty)"), "\(none.text)")
-                let gone = try await cluster.doctor("scan", cluster.path, "127.0.0.1:1")
-                #expect(gone.exit == 69 && gone.errors.contains("127.0.0.1:1"), "\(gone.text)")
+                let lost = try await cluster.doctor("scan", cluster.path, "127.0.0.1:1")
+                #expect(lost.exit == 69 && lost.errors.contains("127.0.0.1:1"), "\(lost.text)")
             }
         }
     }

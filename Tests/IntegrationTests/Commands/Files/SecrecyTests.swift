@@ -17,7 +17,7 @@ extension RealClusters {
         )
         func nowhere() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in
-                let passwordFile = try TemporaryFolder("password")
+                let passwordFile = try TemporaryDirectory("password")
                 defer { passwordFile.remove() }
                 try passwordFile.write(password + "\n", to: "secret")
                 try await cluster.lockMasters(password: password)
@@ -26,10 +26,10 @@ extension RealClusters {
                 for way in try ways(cluster, file: passwordFile.file("secret")) {
                     let kept =
                         [
-                            "--save", cluster.folder.file("\(said.count).rcd"),
+                            "--save", cluster.directory.file("\(said.count).rcd"),
                         ]
                         + (said.isEmpty ? Self.formats : Variants.of([], more: Self.formats)).flatMap {
-                            ["--report", "\($0)=\(cluster.folder.file("\(said.count).\($0)"))"]
+                            ["--report", "\($0)=\(cluster.directory.file("\(said.count).\($0)"))"]
                         }
                     let scan = try await cluster.doctor(
                         ["scan", "--verbose"] + way.arguments + kept,
@@ -63,7 +63,7 @@ extension RealClusters {
                 said.append(try await cluster.doctor("scan", cluster.names[0], password: password + "-wrong").text)
 
                 #expect(said.allSatisfy { !$0.contains(password) })
-                let holders = try files(below: cluster.folder.path).filter(holdsPassword)
+                let holders = try files(below: cluster.directory.path).filter(holdsPassword)
                 #expect(holders.allSatisfy { $0.hasSuffix("/redis.conf") }, "\(holders)")
                 #expect(!holders.isEmpty, "the masters' files hold it, so the search works")
                 try expectPrivate(cluster)
@@ -89,9 +89,9 @@ extension RealClusters {
 
         /// What is kept is for the owner's eyes only.
         private func expectPrivate(_ cluster: TestCluster) throws {
-            let kept = try files(below: cluster.stateFolder)
+            let kept = try files(below: cluster.stateDirectory)
             for suffix in [".rcd", ".journal", ".lock"] { #expect(kept.contains { $0.hasSuffix(suffix) }) }
-            let saved = try files(below: cluster.folder.path).filter { $0.hasSuffix(".rcd") }
+            let saved = try files(below: cluster.directory.path).filter { $0.hasSuffix(".rcd") }
             for file in kept + saved {
                 let mode = try FileManager.default.attributesOfItem(atPath: file)[.posixPermissions] as? Int
                 #expect(mode == 0o600, "\(file)")

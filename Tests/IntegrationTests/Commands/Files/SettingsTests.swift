@@ -14,8 +14,8 @@ extension RealClusters {
                 let plain = try await cluster.scan(options: "--fail-on", "notice")
                 #expect(plain.report.subjects(of: rule) == [replica.name] && plain.run.exit == 1)
 
-                let config = cluster.folder.file("settings.yaml")
-                func write(_ text: String) throws { try cluster.folder.write(text, to: "settings.yaml") }
+                let config = cluster.directory.file("settings.yaml")
+                func write(_ text: String) throws { try cluster.directory.write(text, to: "settings.yaml") }
                 try write("mute: [{ rule: \(rule), key: { node: \"\(replica.name)\" }, reason: exports, count: 1 }]\n")
                 let muted = try await cluster.scan(options: "--fail-on", "notice", "--config", config)
                 let finding = try #require(muted.report.finding(rule, on: replica.name))
@@ -56,7 +56,7 @@ extension RealClusters {
                 let replicas = try cluster.replicas()
                 let rule = "replication/replica-writable"
                 try replicas[0].execute("CONFIG", "SET", "replica-read-only", "no")
-                let file = cluster.folder.file("before.rcd")
+                let file = cluster.directory.file("before.rcd")
                 let before = try await cluster.scan(options: "--save", file)
                 #expect(before.report.findings(of: rule).map(\.muted) == [false])
                 let same = try await cluster.scan(options: "--baseline", file, "--fail-on", "notice")
@@ -73,7 +73,7 @@ extension RealClusters {
                     "scan",
                     cluster.names[0],
                     "--baseline",
-                    cluster.folder.file("no.rcd")
+                    cluster.directory.file("no.rcd")
                 )
                 #expect(none.exit == 66 && none.errors.contains("there is no file"))
             }
@@ -81,20 +81,20 @@ extension RealClusters {
 
         @Test("settings of the account and of the working folder are found by themselves, the nearer one wins")
         func found() async throws {
-            let folder = try TemporaryFolder("settings")
-            defer { folder.remove() }
-            for name in ["config", "config/rcdoctor", "work"] { mkdir(folder.file(name), 0o700) }
+            let directory = try TemporaryDirectory("settings")
+            defer { directory.remove() }
+            for name in ["config", "config/rcdoctor", "work"] { mkdir(directory.file(name), 0o700) }
             let rule = "replication/replica-writable"
-            try folder.write(
+            try directory.write(
                 "severity: { \(rule): error, host/thp-enabled: critical }\n",
                 to: "config/rcdoctor/config.yaml"
             )
-            try folder.write("severity: { \(rule): warning }\n", to: "work/.rcdoctor.yaml")
-            let environment = folder.environment.merging(["XDG_CONFIG_HOME": folder.file("config")]) { $1 }
+            try directory.write("severity: { \(rule): warning }\n", to: "work/.rcdoctor.yaml")
+            let environment = directory.environment.merging(["XDG_CONFIG_HOME": directory.file("config")]) { $1 }
             let command = "cd \"$0\" && exec \"$1\" rules list"
-            let run = try await ProgramRun.start(
+            let run = try await ProcessRun.start(
                 "/bin/sh",
-                arguments: ["-c", command, folder.file("work"), try BuiltBinary.path()],
+                arguments: ["-c", command, directory.file("work"), try BuiltBinary.path()],
                 environment: environment
             ).end()
             let lines = run.output.split(separator: "\n")

@@ -16,7 +16,7 @@ extension RealClusters {
         func offline() async throws {
             try await TestCluster.with(examinesHost: true) { cluster in
                 try await cluster.lockMasters(password: password)
-                let file = cluster.folder.file("incident.rcd")
+                let file = cluster.directory.file("incident.rcd")
                 let live = try await cluster.scan(options: "--save", file, password: password)
                 let plan = try await cluster.doctor("fix", cluster.names[0], password: password)
                 cluster.members.forEach { $0.kill() }
@@ -41,7 +41,7 @@ extension RealClusters {
 
                 let bytes = try #require(FileManager.default.contents(atPath: file))
                 #expect(bytes.count < 1_000_000)
-                for form in try await Self.forms(of: password, in: cluster.folder) {
+                for form in try await Self.forms(of: password, in: cluster.directory) {
                     #expect(
                         bytes.range(of: Data(form.utf8)) == nil,
                         "the password, as \(form.prefix(6))…, is in the snapshot"
@@ -59,7 +59,7 @@ extension RealClusters {
 
         /// Under pseudonyms the findings are the same, and nothing tells whose cluster it is.
         private func expectAnonymous(_ cluster: TestCluster, file: String, report: ScanReport) async throws {
-            let hidden = cluster.folder.file("public.rcd")
+            let hidden = cluster.directory.file("public.rcd")
             let run = try await cluster.doctor("scan", file, "--save", hidden, "--anonymize")
             #expect(run.exit == 1, "\(run.text)")
             let again = try ScanReport(try await cluster.doctor("scan", hidden, "--format", "json"))
@@ -69,30 +69,30 @@ extension RealClusters {
             let bytes = try #require(FileManager.default.contents(atPath: hidden))
             let ids = try await cluster.doctor("query", file, "SELECT id FROM node").output.split(separator: "\n")
             #expect(ids.count == 7)
-            let folder = cluster.folder.path.split(separator: "/").last ?? ""
-            for name in ids.dropFirst() + [folder] {
+            let directory = cluster.directory.path.split(separator: "/").last ?? ""
+            for name in ids.dropFirst() + [directory] {
                 #expect(bytes.range(of: Data(name.utf8)) == nil, "\(name) is in the anonymous snapshot")
             }
             // The same pseudonyms the next time, so that two of them can be compared.
-            let later = cluster.folder.file("public-later.rcd")
+            let later = cluster.directory.file("public-later.rcd")
             _ = try await cluster.doctor("scan", file, "--save", later, "--anonymize")
             #expect(try await cluster.doctor("diff", hidden, later).exit == 0)
         }
 
         /// One key of the report as text, keys sorted.
-        private static func part(_ key: String, of run: ProgramRun) throws -> String {
+        private static func part(_ key: String, of run: ProcessRun) throws -> String {
             let object = try JSONSerialization.jsonObject(with: Data(run.output.utf8)) as? [String: Any]
             let part = try JSONSerialization.data(withJSONObject: [object?[key]], options: [.sortedKeys])
             return String(decoding: part, as: UTF8.self)
         }
 
         /// A password in every form in which it might leak: as it is, base64, hex, and hashed as ACL LIST and others do.
-        private static func forms(of password: String, in folder: TemporaryFolder) async throws -> [String] {
+        private static func forms(of password: String, in directory: TemporaryDirectory) async throws -> [String] {
             let data = Data(password.utf8)
-            try data.write(to: URL(fileURLWithPath: folder.file("password")))
+            try data.write(to: URL(fileURLWithPath: directory.file("password")))
             var forms = [password, data.base64EncodedString(), data.map { String(format: "%02x", $0) }.joined()]
-            for program in ["sha256sum", "sha1sum", "md5sum"] {
-                let run = try await ProgramRun.start(program, arguments: [folder.file("password")]).end()
+            for executable in ["sha256sum", "sha1sum", "md5sum"] {
+                let run = try await ProcessRun.start(executable, arguments: [directory.file("password")]).end()
                 forms.append(String(run.output.prefix { $0.isHexDigit }))
             }
             return forms + forms.map { $0.uppercased() }
@@ -110,7 +110,7 @@ extension RealClusters {
                 // A client that stays connected under a name.
                 var client = try NodeClient(port: first.port)
                 _ = try client.send([["CLIENT", "SETNAME", "billing-app"]])
-                let (plain, full) = (cluster.folder.file("plain.rcd"), cluster.folder.file("full.rcd"))
+                let (plain, full) = (cluster.directory.file("plain.rcd"), cluster.directory.file("full.rcd"))
                 let scan = try await cluster.doctor("scan", cluster.names[0], "--save", plain)
                 let note = "not saved: 1 client name, 1 key or channel name"
                 #expect(scan.output.contains(note), "\(scan.text)")
@@ -130,7 +130,7 @@ extension RealClusters {
         @Test("diff tells what changed and what did not, by its exit code too")
         func diff() async throws {
             try await TestCluster.with { cluster in
-                let files = (0..<3).map { cluster.folder.file("\($0).rcd") }
+                let files = (0..<3).map { cluster.directory.file("\($0).rcd") }
                 for file in files.dropLast() { _ = try await cluster.scan(options: "--save", file) }
                 let same = try await cluster.doctor("diff", files[0], files[1])
                 #expect(same.exit == 0 && same.output.contains("No differences"), "\(same.text)")

@@ -7,10 +7,10 @@ import Testing
 @Suite(.scheduled, .requires(.compiler)) struct ClockTests {
     @Test("a clock that jumps a day back and forth at every call changes neither verdict nor timeouts")
     func jumps() async throws {
-        try await with { folder, library in
+        try await with { directory, library in
             let script = ServerScript(port: 7_000)
             try await ScriptedNode.with(script.behaviour) { node in
-                let run = try await scan(node, in: folder, adding: ["LD_PRELOAD": library, "CLOCK_JUMP": "86400"])
+                let run = try await scan(node, in: directory, adding: ["LD_PRELOAD": library, "CLOCK_JUMP": "86400"])
                 let report = try ScanReport(run)
                 #expect(run.exit == 1, "\(run.text)")
                 #expect(report.cluster.reachable == 1 && (0..<3600).contains(report.source.seconds), "\(run.text)")
@@ -20,14 +20,18 @@ import Testing
 
     @Test("what was scanned last is the last, though the clock was a year ahead before")
     func order() async throws {
-        try await with { folder, library in
+        try await with { directory, library in
             let script = ServerScript(port: 7_000)
             try await ScriptedNode.with(script.behaviour) { early in
                 try await ScriptedNode.with(script.behaviour) { late in
-                    _ = try await scan(early, in: folder, adding: ["LD_PRELOAD": library, "CLOCK_AHEAD": "31536000"])
+                    _ = try await scan(
+                        early,
+                        in: directory,
+                        adding: ["LD_PRELOAD": library, "CLOCK_AHEAD": "31536000"]
+                    )
                     for _ in 0..<2 {
-                        _ = try await scan(late, in: folder, adding: [:])
-                        let query = try await folder.doctor(["query", "SELECT targets FROM run"])
+                        _ = try await scan(late, in: directory, adding: [:])
+                        let query = try await directory.doctor(["query", "SELECT targets FROM run"])
                         #expect(query.output.contains("\(late.endpoint)"), "\(query.text)")
                     }
                 }
@@ -35,23 +39,24 @@ import Testing
         }
     }
 
-    private func scan(_ node: ScriptedNode, in folder: TemporaryFolder, adding more: [String: String]) async throws
-        -> ProgramRun
+    private func scan(_ node: ScriptedNode, in directory: TemporaryDirectory, adding more: [String: String])
+        async throws
+        -> ProcessRun
     {
-        try await folder.doctor(["scan", "\(node.endpoint)", "--format", "json", "--no-host"], environment: more)
+        try await directory.doctor(["scan", "\(node.endpoint)", "--format", "json", "--no-host"], environment: more)
     }
 
-    private func with(_ body: (TemporaryFolder, String) async throws -> Void) async throws {
-        let folder = try TemporaryFolder("clock")
-        defer { folder.remove() }
-        try folder.write(Self.source, to: "clock.c")
-        let library = folder.file("clock.so")
+    private func with(_ body: (TemporaryDirectory, String) async throws -> Void) async throws {
+        let directory = try TemporaryDirectory("clock")
+        defer { directory.remove() }
+        try directory.write(Self.source, to: "clock.c")
+        let library = directory.file("clock.so")
         try await SpawnedProcess.run(
             Requirement.compiler.path,
-            arguments: ["-shared", "-fPIC", "-o", library, folder.file("clock.c"), "-ldl"],
-            in: folder
+            arguments: ["-shared", "-fPIC", "-o", library, directory.file("clock.c"), "-ldl"],
+            in: directory
         )
-        try await body(folder, library)
+        try await body(directory, library)
     }
 
     /// CLOCK_AHEAD seconds are added always, CLOCK_JUMP seconds at every other call; the monotonic clock is left alone.

@@ -10,7 +10,7 @@ extension RealClusters {
         func keys() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 cluster.members[2].kill()
-                let file = cluster.folder.file("report.json")
+                let file = cluster.directory.file("report.json")
                 let scan = try await cluster.scan(options: "--report", "json=\(file)")
                 #expect(scan.run.exit == 1)
                 let document = try object(Data(scan.run.output.utf8))
@@ -45,7 +45,7 @@ extension RealClusters {
                 #expect(!collection.isEmpty)
                 for entry in collection { try expect(entry, keys: ["node", "collector", "status", "ms"]) }
                 let schema = JSONSchema(
-                    try JSON(parsing: Data(ProjectFolder.text("fixtures/schema/report-1.schema.json").utf8))
+                    try JSON(parsing: Data(ProjectDirectory.text("fixtures/schema/report-1.schema.json").utf8))
                 )
                 #expect(schema.problems(in: try JSON(parsing: Data(scan.run.output.utf8))) == [])
                 #expect((try? Date(scan.report.source.started, strategy: .iso8601)) != nil)
@@ -59,11 +59,11 @@ extension RealClusters {
                 victim.freeze()
                 let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "20"])
                 // Foundation reads nothing from a file that reports no size.
-                #expect(symlink("/proc/net/tcp", cluster.folder.file("tcp")) == 0)
+                #expect(symlink("/proc/net/tcp", cluster.directory.file("tcp")) == 0)
                 // An established connection to its client port: address, peer, state.
                 let port = String(format: "%04X", victim.port)
                 try await wait(for: "the scan to connect") {
-                    cluster.folder.read("tcp")?.contains(":\(port) 01 ") == true
+                    cluster.directory.read("tcp")?.contains(":\(port) 01 ") == true
                 }
                 victim.kill()
                 let run = try await scan.end()

@@ -18,17 +18,17 @@ extension RealClusters {
         ]
 
         private struct Session {
-            let folder: TemporaryFolder
+            let directory: TemporaryDirectory
             let ports: [Int]
             var environment: [String: String]
 
             var node: String { "127.0.0.1:\(ports[0])" }
 
-            func run(_ command: String) async throws -> ProgramRun { try await start(command).end() }
+            func run(_ command: String) async throws -> ProcessRun { try await start(command).end() }
 
-            func start(_ command: String) throws -> ProgramRun.Running {
-                let script = "cd \(folder.path) && exec </dev/null && \(command)"
-                return try ProgramRun.start("/bin/sh", arguments: ["-c", script], environment: environment)
+            func start(_ command: String) throws -> ProcessRun.Running {
+                let script = "cd \(directory.path) && exec </dev/null && \(command)"
+                return try ProcessRun.start("/bin/sh", arguments: ["-c", script], environment: environment)
             }
 
             /// The commands on a page of the help.
@@ -82,7 +82,7 @@ extension RealClusters {
             }
 
             /// Until its first scan is done, which only its page shows: a healthy cluster has no events.
-            private func watch(_ command: String) async throws -> ProgramRun {
+            private func watch(_ command: String) async throws -> ProcessRun {
                 let port = try Ports.claim()
                 let listen = " --listen 127.0.0.1:"
                 let running = try start("exec \(command.replacing(listen + "9188", with: ""))\(listen)\(port)")
@@ -97,14 +97,14 @@ extension RealClusters {
         }
 
         private func withSession(_ body: (inout Session) async throws -> Void) async throws {
-            let folder = try TemporaryFolder("examples")
-            var environment = folder.environment
-            let program = URL(fileURLWithPath: try BuiltBinary.path()).deletingLastPathComponent().path
-            environment["PATH"] = "\(program):\(environment["PATH"] ?? "")"
-            var session = Session(folder: folder, ports: try Ports.claim(6), environment: environment)
+            let directory = try TemporaryDirectory("examples")
+            var environment = directory.environment
+            let executable = URL(fileURLWithPath: try BuiltBinary.path()).deletingLastPathComponent().path
+            environment["PATH"] = "\(executable):\(environment["PATH"] ?? "")"
+            var session = Session(directory: directory, ports: try Ports.claim(6), environment: environment)
             do { try await body(&session) } catch { Issue.record(error) }
             _ = try await session.run("rcdoctor lab down")
-            folder.remove()
+            directory.remove()
         }
 
         @Test(
@@ -136,7 +136,7 @@ extension RealClusters {
         func others() async throws {
             try await withSession { session in
                 try await session.check("rcdoctor lab up")
-                let project = try ProjectFolder.url().path
+                let project = try ProjectDirectory.url().path
                 let capture = "'\(project)/fixtures/captures/traffic/acl-denied-lookalike.pcap.gz'"
                 let files = try await session.run(
                     """
@@ -167,14 +167,14 @@ extension RealClusters {
         }
 
         @Test("a folder stands for the servers that run from it, and for no others")
-        func folder() async throws {
+        func directory() async throws {
             try await withSession { session in
                 let ports = session.ports.prefix(3)
                 for port in ports {
                     for place in ["running", "copy"] {
-                        let folder = session.folder.file("\(place)/\(port)")
-                        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
-                        try session.folder.write(
+                        let directory = session.directory.file("\(place)/\(port)")
+                        try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
+                        try session.directory.write(
                             "port \(port)\ncluster-enabled yes\n",
                             to: "\(place)/\(port)/redis.conf"
                         )
@@ -196,7 +196,7 @@ extension RealClusters {
                 let bare = try await session.run("rcdoctor \(session.node)-\(ports[0])")
                 #expect(bare.output.contains("1 of 1 node responded"), "\(bare.text)")
 
-                try session.folder.write("port 9001\ncluster-enabled：启用集群模式。\nappendonly:yes\n", to: "redis.conf")
+                try session.directory.write("port 9001\ncluster-enabled：启用集群模式。\nappendonly:yes\n", to: "redis.conf")
                 let prose = try await session.run("rcdoctor scan redis.conf --brief").output
                 #expect(
                     prose.contains(":2: this line is plain text") && prose.contains(":3: a directive and"),

@@ -11,22 +11,22 @@ import Testing
         arguments: ["> /dev/full", ">&-"]
     )
     func output(redirection: String) async throws {
-        try await with { folder in
+        try await with { directory in
             for format in ["terminal", "json", "html"] {
-                let report = folder.file("\(format).report")
+                let report = directory.file("\(format).report")
                 let run = try await shell(
                     "exec \"$0\" scan \"$1\" --format \(format) --report json=\"$2\" --save \"$2.rcd\" \(redirection)",
-                    arguments: [folder.file("redis.conf"), report],
-                    in: folder
+                    arguments: [directory.file("redis.conf"), report],
+                    in: directory
                 )
                 #expect(run.exit == 70, "\(format): \(run.text)")
                 #expect(run.errors.contains("can't be written to standard output: "), "\(run.text)")
-                #expect(folder.read("\(format).report")?.hasSuffix("}\n") == true)
-                let again = try await folder.doctor(["scan", report + ".rcd"])
+                #expect(directory.read("\(format).report")?.hasSuffix("}\n") == true)
+                let again = try await directory.doctor(["scan", report + ".rcd"])
                 #expect(again.exit == 1, "the snapshot is whole: \(again.text)")
             }
             for command in ["facts", "query 'SELECT 1'", "explain slots/slot-uncovered", "--version"] {
-                let run = try await shell("exec \"$0\" \(command) \(redirection)", arguments: [], in: folder)
+                let run = try await shell("exec \"$0\" \(command) \(redirection)", arguments: [], in: directory)
                 #expect(run.exit == 70, "\(command): \(run.text)")
             }
         }
@@ -34,20 +34,20 @@ import Testing
 
     @Test("standard error that is full or closed, and all three closed, change neither result nor status")
     func errors() async throws {
-        try await with { folder in
+        try await with { directory in
             for redirection in ["2> /dev/full", "2>&-", "<&- 2>&-"] {
                 let run = try await shell(
                     "exec \"$0\" scan \"$1\" --format json \(redirection)",
-                    arguments: [folder.file("redis.conf")],
-                    in: folder
+                    arguments: [directory.file("redis.conf")],
+                    in: directory
                 )
                 let verdict = try ScanReport(run).verdict
                 #expect(run.exit == 1 && verdict == "errors", "\(run.text)")
             }
             let all = try await shell(
                 "exec \"$0\" scan \"$1\" <&- >&- 2>&-",
-                arguments: [folder.file("redis.conf")],
-                in: folder
+                arguments: [directory.file("redis.conf")],
+                in: directory
             )
             #expect(all.exit == 70)
         }
@@ -55,15 +55,15 @@ import Testing
 
     @Test("a reader who leaves early ends it as any other program, silently")
     func pipe() async throws {
-        try await with { folder in
+        try await with { directory in
             for reader in ["true", "head -c 10"] {
-                let run = try await ProgramRun.start(
+                let run = try await ProcessRun.start(
                     "bash",
                     arguments: [
                         "-c", "\"$0\" scan \"$1\" --format html | \(reader) > /dev/null; exit ${PIPESTATUS[0]}",
-                        try BuiltBinary.path(), folder.file("redis.conf"),
+                        try BuiltBinary.path(), directory.file("redis.conf"),
                     ],
-                    environment: folder.environment
+                    environment: directory.environment
                 ).end()
                 // The report may fit into the pipe before the reader goes.
                 #expect([1, 128 + Int(SIGPIPE)].contains(run.exit), "\(run.text)")
@@ -76,27 +76,27 @@ import Testing
         "without HOME, with one that is a file, and in a folder that takes no files, a scan scans and a repair refuses"
     )
     func noState() async throws {
-        try await with { folder in
-            let file = folder.file("redis.conf")
+        try await with { directory in
+            let file = directory.file("redis.conf")
             let states: [[String: String]] = [
                 [:], ["HOME": file], ["HOME": "relative"], ["XDG_STATE_HOME": "/proc/nowhere"], ["HOME": "/dev/null"],
             ]
             for state in states {
                 let path = ["PATH": "/usr/bin:/bin", "LANG": "C.UTF-8"]
-                let run = try await ProgramRun.start(
+                let run = try await ProcessRun.start(
                     try BuiltBinary.path(),
                     arguments: ["scan", file],
                     environment: state.merging(path) { $1 }
                 ).end()
                 #expect(run.exit == 1 && run.output.contains("config/refused-by-server"), "\(state): \(run.text)")
                 #expect(run.errors.split(separator: "\n").count <= 1, "\(state): \(run.text)")
-                let fix = try await ProgramRun.start(
+                let fix = try await ProcessRun.start(
                     try BuiltBinary.path(),
                     arguments: ["fix", file, "--apply", "--yes"],
                     environment: state.merging(path) { $1 }
                 ).end()
                 #expect(fix.exit == 3 && fix.errors.contains("XDG_STATE_HOME"), "\(state): \(fix.text)")
-                #expect(folder.read("redis.conf") == Self.config)
+                #expect(directory.read("redis.conf") == Self.config)
             }
         }
     }
@@ -106,22 +106,22 @@ import Testing
         .requires(.root)
     )
     func fullDisk() async throws {
-        try await with { folder in
+        try await with { directory in
             // A file system of one page, filled; it is gone with the process.
             let full = """
                 mount -t tmpfs -o size=4k,mode=700 none "$2" || exit 99
                 head -c 8192 /dev/zero > "$2/fill" 2>/dev/null
                 export XDG_STATE_HOME="$2"
                 """
-            try FileManager.default.createDirectory(atPath: folder.file("disk"), withIntermediateDirectories: false)
-            func run(_ command: String) async throws -> ProgramRun {
-                try await ProgramRun.start(
+            try FileManager.default.createDirectory(atPath: directory.file("disk"), withIntermediateDirectories: false)
+            func run(_ command: String) async throws -> ProcessRun {
+                try await ProcessRun.start(
                     "unshare",
                     arguments: [
                         "-m", "/bin/sh", "-c", "\(full)\nexec \"$0\" \(command)", try BuiltBinary.path(),
-                        folder.file("redis.conf"), folder.file("disk"),
+                        directory.file("redis.conf"), directory.file("disk"),
                     ],
-                    environment: folder.environment
+                    environment: directory.environment
                 ).end()
             }
             let scan = try await run("scan \"$1\"")
@@ -137,25 +137,27 @@ import Testing
             }
             let fix = try await run("fix \"$1\" --apply --yes")
             #expect(fix.exit == 3 && fix.errors.contains("No space left on device"), "\(fix.text)")
-            #expect(folder.read("redis.conf") == Self.config, "nothing was changed")
+            #expect(directory.read("redis.conf") == Self.config, "nothing was changed")
         }
     }
 
     private static let config = "port 7001\ncluster-enabled yes\nrequirepas secret\n"
 
-    private func with(_ body: (TemporaryFolder) async throws -> Void) async throws {
-        let folder = try TemporaryFolder("fault")
-        defer { folder.remove() }
-        try folder.write(Self.config, to: "redis.conf")
-        try await body(folder)
+    private func with(_ body: (TemporaryDirectory) async throws -> Void) async throws {
+        let directory = try TemporaryDirectory("fault")
+        defer { directory.remove() }
+        try directory.write(Self.config, to: "redis.conf")
+        try await body(directory)
     }
 
     /// Runs the doctor, which is `$0` there, in a shell.
-    private func shell(_ script: String, arguments: [String], in folder: TemporaryFolder) async throws -> ProgramRun {
-        try await ProgramRun.start(
+    private func shell(_ script: String, arguments: [String], in directory: TemporaryDirectory) async throws
+        -> ProcessRun
+    {
+        try await ProcessRun.start(
             "/bin/sh",
             arguments: ["-c", script, try BuiltBinary.path()] + arguments,
-            environment: folder.environment
+            environment: directory.environment
         ).end()
     }
 }

@@ -13,10 +13,10 @@ import Testing
 
     @Test(
         "beside scans and each other, watch and why show the rate of the application",
-        arguments: ServerProgram.sample
+        arguments: ServerExecutable.sample
     )
-    func commandRate(program: ServerProgram) async throws {
-        try await TestCluster.with(nodes: 3, program: program.path) { cluster in
+    func commandRate(executable: ServerExecutable) async throws {
+        try await TestCluster.with(nodes: 3, executable: executable.path) { cluster in
             try cluster.writeKeys(count: 100)
             let (key, start, port) = (TestCluster.key(inSlot: 0), Date.now, try Ports.claim())
             // The client keeps to a schedule, so that a busy host does not lower its rate.
@@ -46,10 +46,10 @@ import Testing
     @Test(
         "with CLUSTER SLOT-STATS, a scan sends no command for each slot",
         .requires(.server(.redis88), .server(.valkey91)),
-        arguments: [ServerProgram.redis88, .valkey91]
+        arguments: [ServerExecutable.redis88, .valkey91]
     )
-    func slotStatistics(program: ServerProgram) async throws {
-        try await TestCluster.with(nodes: 3, program: program.path) { cluster in
+    func slotStatistics(executable: ServerExecutable) async throws {
+        try await TestCluster.with(nodes: 3, executable: executable.path) { cluster in
             try cluster.writeKeys(count: 100)
             try cluster[0].writeKeys(count: 2000, prefix: TestCluster.key(inSlot: 7))
             let report = try await cluster.scan().report

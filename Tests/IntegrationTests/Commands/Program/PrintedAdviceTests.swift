@@ -15,7 +15,7 @@ extension RealClusters {
 
         private func run(_ commands: [String], environment: [String: String], mustSucceed: Bool = true) async throws {
             for command in commands {
-                let run = try await ProgramRun.start(
+                let run = try await ProcessRun.start(
                     "/bin/sh",
                     arguments: ["-c", "timeout 20 \(command)"],
                     environment: environment
@@ -61,18 +61,18 @@ extension RealClusters {
         /// Checks that the servers understand the commands; one may be for a node that a person has to start first.
         func followAdvice(in lab: TestCluster) async throws {
             let call = ["scan"] + lab.names + ["--format", "json"]
-            var scan = try await lab.folder.doctor(call)
+            var scan = try await lab.directory.doctor(call)
             let password =
                 scan.exit == 77 || scan.text.contains("requires a password") ? ["REDISCLI_AUTH": "tutorial"] : [:]
-            if !password.isEmpty { scan = try await lab.folder.doctor(call, environment: password) }
+            if !password.isEmpty { scan = try await lab.directory.doctor(call, environment: password) }
             // Some faults stop all nodes, and show in their files.
             if scan.exit == 69 {
-                scan = try await lab.folder.doctor(["scan", lab.folder.file("lab"), "--format", "json"])
+                scan = try await lab.directory.doctor(["scan", lab.directory.file("lab"), "--format", "json"])
             }
             let report = try ScanReport(scan)
             try await run(
                 commands(report),
-                environment: lab.folder.environment.merging(password) { $1 },
+                environment: lab.directory.environment.merging(password) { $1 },
                 mustSucceed: false
             )
         }
@@ -88,7 +88,7 @@ extension RealClusters {
                     "ops",
                 ]
                 let password = ["REDISCLI_AUTH": "ops-pass"]
-                let scan = try await files.folder.doctor(
+                let scan = try await files.directory.doctor(
                     ["scan", server.description, "--format", "json"] + options,
                     environment: password
                 )
@@ -98,7 +98,8 @@ extension RealClusters {
                 #expect(printed.contains { $0.contains("CONFIG SET maxmemory") }, "\(printed)")
                 try await run(
                     printed,
-                    environment: files.folder.environment.merging(password) { $1 }.merging(["MEMORY_LIMIT": "100mb"]) {
+                    environment: files.directory.environment.merging(password) { $1 }.merging(["MEMORY_LIMIT": "100mb"])
+                    {
                         $1
                     }
                 )

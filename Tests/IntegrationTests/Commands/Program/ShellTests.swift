@@ -6,20 +6,20 @@ import Testing
 @Suite(.scheduled) struct ShellTests {
     @Test("bash loads the completions and offers subcommands, options, formats and rules")
     func bash() async throws {
-        try await withScript("bash") { folder in
+        try await withScript("bash") { directory in
             let script = """
-                source '\(folder.file("script"))'
-                grep -c 'compopt +o filenames' '\(folder.file("script"))'
+                source '\(directory.file("script"))'
+                grep -c 'compopt +o filenames' '\(directory.file("script"))'
                 complete -p rcdoctor
                 offer() { COMP_WORDS=("$@"); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); COMPREPLY=(); COMP_LINE="$*"
                   COMP_POINT=${#COMP_LINE}; _rcdoctor rcdoctor "${COMP_WORDS[COMP_CWORD]}" "${COMP_WORDS[COMP_CWORD - 1]}"; echo "${COMPREPLY[@]}"; }
-                PATH='\(folder.path)':$PATH
+                PATH='\(directory.path)':$PATH
                 offer rcdoctor sc
                 offer rcdoctor scan --form
                 offer rcdoctor scan --format sa
                 offer rcdoctor explain slots/slot-unc
                 """
-            let run = try await ProgramRun.start("bash", arguments: ["-c", script]).end()
+            let run = try await ProcessRun.start("bash", arguments: ["-c", script]).end()
             #expect(run.exit == 0 && run.errors == "", "\(run.text)")
             let lines = run.output.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
             // Or `rules` would be completed to a folder of that name.
@@ -31,31 +31,31 @@ import Testing
 
     @Test("zsh loads the completions", .requires(.zsh))
     func zsh() async throws {
-        try await withScript("zsh") { folder in
-            try FileManager.default.copyItem(atPath: folder.file("script"), toPath: folder.file("_rcdoctor"))
+        try await withScript("zsh") { directory in
+            try FileManager.default.copyItem(atPath: directory.file("script"), toPath: directory.file("_rcdoctor"))
             let script = """
-                fpath=('\(folder.path)' $fpath)
-                autoload -Uz compinit && compinit -u -d '\(folder.file("dump"))'
+                fpath=('\(directory.path)' $fpath)
+                autoload -Uz compinit && compinit -u -d '\(directory.file("dump"))'
                 autoload +X _rcdoctor && print ${_comps[rcdoctor]} ${+functions[_rcdoctor]}
                 """
-            let run = try await ProgramRun.start(Requirement.zsh.path, arguments: ["-f", "-c", script]).end()
+            let run = try await ProcessRun.start(Requirement.zsh.path, arguments: ["-f", "-c", script]).end()
             #expect(run.exit == 0 && run.output == "_rcdoctor 1\n" && run.errors == "", "\(run.text)")
         }
     }
 
     @Test("fish loads the completions and offers subcommands, options and rules", .requires(.fish))
     func fish() async throws {
-        try await withScript("fish") { folder in
+        try await withScript("fish") { directory in
             let script = """
-                set -x PATH '\(folder.path)' $PATH
-                source '\(folder.file("script"))'
+                set -x PATH '\(directory.path)' $PATH
+                source '\(directory.file("script"))'
                 complete -C 'rcdoctor sc'; complete -C 'rcdoctor scan --format sa'
                 complete -C 'rcdoctor explain slots/slot-unc'
                 """
-            let run = try await ProgramRun.start(
+            let run = try await ProcessRun.start(
                 Requirement.fish.path,
                 arguments: ["--no-config", "-c", script],
-                environment: folder.environment
+                environment: directory.environment
             ).end()
             let offers = run.output.split(separator: "\n").map { $0.prefix { $0 != "\t" } }
             #expect(run.exit == 0 && offers == ["scan", "sarif", "slots/slot-uncovered"], "\(run.text)")
@@ -64,19 +64,19 @@ import Testing
 
     @Test("the manual page says what help says, and its checkers have nothing to add", .requires(.man, .mandoc))
     func manual() async throws {
-        let folder = try TemporaryFolder("manual")
-        defer { folder.remove() }
-        let page = try await ProgramRun.start(try BuiltBinary.path(), arguments: ["manual"]).end()
+        let directory = try TemporaryDirectory("manual")
+        defer { directory.remove() }
+        let page = try await ProcessRun.start(try BuiltBinary.path(), arguments: ["manual"]).end()
         #expect(page.exit == 0)
         for expectedText in [".TH RCDOCTOR 1", ".SH NAME", "\\-\\-format", "lab break", ".SH \"EXIT STATUS\""] {
             #expect(page.output.contains(expectedText), "\(expectedText)")
         }
         #expect(!page.output.contains("lab helper") && page.output.utf8.allSatisfy { $0 < 0x80 })
-        try folder.write(page.output, to: "rcdoctor.1")
-        let file = folder.file("rcdoctor.1")
-        let lint = try await ProgramRun.start(Requirement.mandoc.path, arguments: ["-Tlint", file]).end()
+        try directory.write(page.output, to: "rcdoctor.1")
+        let file = directory.file("rcdoctor.1")
+        let lint = try await ProcessRun.start(Requirement.mandoc.path, arguments: ["-Tlint", file]).end()
         #expect(lint.exit == 0 && lint.text == "", "\(lint.text)")
-        let man = try await ProgramRun.start(
+        let man = try await ProcessRun.start(
             "/bin/sh",
             arguments: ["-c", "LC_ALL=C.UTF-8 MANWIDTH=80 man --warnings -E UTF-8 -l -Tutf8 -Z '\(file)' > /dev/null"]
         ).end()
@@ -84,18 +84,18 @@ import Testing
     }
 
     /// A folder with the shell's script, and with rcdoctor for what it asks while it completes.
-    private func withScript(_ shell: String, body: (TemporaryFolder) async throws -> Void) async throws {
-        let folder = try TemporaryFolder(shell)
-        defer { folder.remove() }
+    private func withScript(_ shell: String, body: (TemporaryDirectory) async throws -> Void) async throws {
+        let directory = try TemporaryDirectory(shell)
+        defer { directory.remove() }
         let binary = try BuiltBinary.path()
-        let run = try await ProgramRun.start(binary, arguments: ["--generate-completion-script", shell]).end()
+        let run = try await ProcessRun.start(binary, arguments: ["--generate-completion-script", shell]).end()
         let offers = run.output.split { !($0.isLetter || $0 == "-" || $0 == "/") }
         #expect(
             run.exit == 0 && offers.contains("pcap") && !offers.contains("manual"),
             "hidden commands are not offered"
         )
-        try folder.write(run.output, to: "script")
-        try FileManager.default.createSymbolicLink(atPath: folder.file("rcdoctor"), withDestinationPath: binary)
-        try await body(folder)
+        try directory.write(run.output, to: "script")
+        try FileManager.default.createSymbolicLink(atPath: directory.file("rcdoctor"), withDestinationPath: binary)
+        try await body(directory)
     }
 }

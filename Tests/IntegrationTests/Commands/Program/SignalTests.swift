@@ -13,8 +13,8 @@ import Testing
         try await ScriptedNode.with(.neverAnswer) { silent in
             let port = try Ports.claim()
             let healthy = try await ScriptedNode.start(port: port, behaviour: ServerScript(port: port).behaviour)
-            try await with { folder in
-                let scan = try folder.startDoctor([
+            try await with { directory in
+                let scan = try directory.startDoctor([
                     "scan", "\(healthy.endpoint)", "\(silent.endpoint)", "--timeout", "3600", "--format", "json",
                     "--no-host",
                 ])
@@ -37,8 +37,8 @@ import Testing
     @Test("before any node has answered the end is 130, too")
     func early() async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in
-            try await with { folder in
-                let scan = try folder.startDoctor(["scan", "\(silent.endpoint)", "--timeout", "60"])
+            try await with { directory in
+                let scan = try directory.startDoctor(["scan", "\(silent.endpoint)", "--timeout", "60"])
                 while silent.commands.isEmpty { try await Task.sleep(for: .milliseconds(20)) }
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
@@ -51,17 +51,17 @@ import Testing
     @Test("a watch ends its hook, and the programs that the hook has started")
     func hook() async throws {
         try await TestServer.with(settings: ["min-replicas-to-write 1"]) { server in
-            try await with { folder in
-                let hook = "sleep 300 & echo $! > \(folder.file("pid")); wait"
-                let watch = try folder.startDoctor(["watch", server.name, "--on-change", hook])
+            try await with { directory in
+                let hook = "sleep 300 & echo $! > \(directory.file("pid")); wait"
+                let watch = try directory.startDoctor(["watch", server.name, "--on-change", hook])
                 defer { watch.process.signal(SIGKILL) }
-                try await wait(for: "the hook") { folder.read("pid")?.hasSuffix("\n") == true }
-                let program = "/proc/\(try #require(folder.read("pid")).dropLast())/exe"
-                #expect(access(program, F_OK) == 0)
+                try await wait(for: "the hook") { directory.read("pid")?.hasSuffix("\n") == true }
+                let executable = "/proc/\(try #require(directory.read("pid")).dropLast())/exe"
+                #expect(access(executable, F_OK) == 0)
                 watch.process.signal(SIGINT)
                 let run = try await watch.end()
                 #expect(run.exit == 0 && !run.errors.contains("--on-change"), "\(run.text)")
-                try await wait(for: "the end of the hook") { access(program, F_OK) != 0 }
+                try await wait(for: "the end of the hook") { access(executable, F_OK) != 0 }
             }
         }
     }
@@ -69,14 +69,14 @@ import Testing
     @Test("under nohup, SIGHUP is ignored")
     func nohup() async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in
-            try await with { folder in
-                let scan = try ProgramRun.start(
+            try await with { directory in
+                let scan = try ProcessRun.start(
                     "/bin/sh",
                     arguments: [
                         "-c", "trap '' HUP; exec \"$0\" scan \"$1\" --timeout 2", try BuiltBinary.path(),
                         "\(silent.endpoint)",
                     ],
-                    environment: folder.environment
+                    environment: directory.environment
                 )
                 while silent.commands.isEmpty { try await Task.sleep(for: .milliseconds(20)) }
                 scan.process.signal(SIGHUP)
@@ -88,19 +88,19 @@ import Testing
 
     @Test("while captured traffic comes in, SIGTERM ends the reading with a report of what was read")
     func capture() async throws {
-        try await with { folder in
-            let capture = try ProjectFolder.url().appending(path: "fixtures/samples/redis-7.0.15/bus.pcap").path
+        try await with { directory in
+            let capture = try ProjectDirectory.url().appending(path: "fixtures/samples/redis-7.0.15/bus.pcap").path
             // More packets than the pipe and the check of the format take: signals are handled only after that check.
             let feed = "cat \"$1\"; tail -c +25 \"$1\"; tail -c +25 \"$1\""
-            let pcap = try ProgramRun.start(
+            let pcap = try ProcessRun.start(
                 "bash",
                 arguments: [
                     "-c", "exec \"$0\" pcap - --format json < <(\(feed); touch \"$2\"; exec sleep 60)",
-                    try BuiltBinary.path(), capture, folder.file("sent"),
+                    try BuiltBinary.path(), capture, directory.file("sent"),
                 ],
-                environment: folder.environment
+                environment: directory.environment
             )
-            while folder.read("sent") == nil { try await Task.sleep(for: .milliseconds(20)) }
+            while directory.read("sent") == nil { try await Task.sleep(for: .milliseconds(20)) }
             pcap.process.signal(SIGTERM)
             let run = try await pcap.end(within: .seconds(30))
             #expect([66, 130].contains(run.exit), "\(run.exit) \(run.text.prefix(1000))")
@@ -112,33 +112,33 @@ import Testing
         "at any moment of a scan that is saved, no snapshot is damaged and none is half written in the place of another"
     )
     func anyMoment() async throws {
-        try await with { folder in
-            try folder.write("port 7001\ncluster-enabled yes\n", to: "redis.conf")
-            let file = folder.file("kept.rcd")
-            let call = ["scan", folder.file("redis.conf"), "--save", file]
-            let whole = try await folder.doctor(call)
+        try await with { directory in
+            try directory.write("port 7001\ncluster-enabled yes\n", to: "redis.conf")
+            let file = directory.file("kept.rcd")
+            let call = ["scan", directory.file("redis.conf"), "--save", file]
+            let whole = try await directory.doctor(call)
             #expect(whole.exit == 0, "\(whole.text)")
             for part in 1...8 {
-                let scan = try folder.startDoctor(call)
+                let scan = try directory.startDoctor(call)
                 try await Task.sleep(for: .milliseconds(Int(whole.seconds * 1000) * part / 8))
                 scan.process.signal(SIGTERM)
                 let run = try await scan.end()
                 #expect([-Int(SIGTERM), 0, 130].contains(run.exit), "\(run.exit) \(run.text)")
-                let saved = try FileManager.default.subpathsOfDirectory(atPath: folder.path).filter {
+                let saved = try FileManager.default.subpathsOfDirectory(atPath: directory.path).filter {
                     $0.hasSuffix(".rcd")
                 }
                 #expect(!saved.isEmpty)
-                let query = try await folder.doctor(["query", file, "SELECT count(*) FROM run"])
+                let query = try await directory.doctor(["query", file, "SELECT count(*) FROM run"])
                 #expect(query.exit == 0, "\(query.text)")
             }
-            let last = try await folder.doctor(["query", "SELECT targets FROM run"])
+            let last = try await directory.doctor(["query", "SELECT targets FROM run"])
             #expect(last.exit == 0 && last.output.contains("redis.conf"), "\(last.text)")
         }
     }
 
-    private func with(_ body: (TemporaryFolder) async throws -> Void) async throws {
-        let folder = try TemporaryFolder("signal")
-        defer { folder.remove() }
-        try await body(folder)
+    private func with(_ body: (TemporaryDirectory) async throws -> Void) async throws {
+        let directory = try TemporaryDirectory("signal")
+        defer { directory.remove() }
+        try await body(directory)
     }
 }

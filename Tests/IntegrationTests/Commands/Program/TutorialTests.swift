@@ -49,27 +49,27 @@ extension RealClusters {
 
         @Test("the tutorial runs as printed, and both READMEs quote it truly", .tags(.long))
         func tutorial() async throws {
-            let (home, folder) = (try TemporaryFolder("home"), try TemporaryFolder("tutorial"))
+            let (home, directory) = (try TemporaryDirectory("home"), try TemporaryDirectory("tutorial"))
             let ports = try Ports.claim(6)
             defer {
                 // A server removes its pid file when it shuts down.
-                let running = ports.compactMap { folder.read("\($0)/redis.pid").flatMap { pid_t($0.dropLast()) } }
+                let running = ports.compactMap { directory.read("\($0)/redis.pid").flatMap { pid_t($0.dropLast()) } }
                 for process in running { kill(process, SIGKILL) }
                 home.remove()
-                folder.remove()
+                directory.remove()
             }
             func read(_ path: String) throws -> String {
-                try ProjectFolder.text(path).replacing(/900([1-6])/) { "\(ports[(Int($0.1) ?? 1) - 1])" }
+                try ProjectDirectory.text(path).replacing(/900([1-6])/) { "\(ports[(Int($0.1) ?? 1) - 1])" }
             }
             var environment = home.environment
-            let programs = URL(fileURLWithPath: try BuiltBinary.path()).deletingLastPathComponent().path
-            environment["PATH"] = "\(programs):\(environment["PATH"] ?? "")"
-            var prelude = "cd '\(folder.path)'\n"
+            let executables = URL(fileURLWithPath: try BuiltBinary.path()).deletingLastPathComponent().path
+            environment["PATH"] = "\(executables):\(environment["PATH"] ?? "")"
+            var prelude = "cd '\(directory.path)'\n"
 
             func run(_ step: Step) async throws {
                 let deadline = ContinuousClock.now + .seconds(60)
                 while true {
-                    let run = try await ProgramRun.start(
+                    let run = try await ProcessRun.start(
                         "bash",
                         arguments: ["-c", prelude + step.command],
                         environment: environment

@@ -28,13 +28,13 @@ import Testing
                     run: [CLUSTER, DELSLOTS, "5"]
                     undo: [CLUSTER, ADDSLOTS, "5"]
                 """
-            mkdir(cluster.folder.file("ours"), 0o700)
-            mkdir(cluster.folder.file("ours/ours"), 0o700)
-            try cluster.folder.write(rule, to: "ours/ours/mistake.yaml")
+            mkdir(cluster.directory.file("ours"), 0o700)
+            mkdir(cluster.directory.file("ours/ours"), 0o700)
+            try cluster.directory.write(rule, to: "ours/ours/mistake.yaml")
             // It gives the cluster 15 s to recover, which this one never does.
             let fix = try await WaitClock.skippingWaits {
-                try await cluster.folder.run([
-                    "fix", owner.name, "--no-host", "--apply", "--yes", "--rules", cluster.folder.file("ours"),
+                try await cluster.directory.run([
+                    "fix", owner.name, "--no-host", "--apply", "--yes", "--rules", cluster.directory.file("ours"),
                     "--only", "ours/mistake",
                 ])
             }

@@ -17,7 +17,7 @@ extension RealClusters {
                 let port = try Ports.claim()
                 let options = [lab[1].name, "--timeout", "2", "--format", "json"]
                 let password = ["REDISCLI_AUTH": "tutorial"]
-                let watch = try lab.folder.startDoctor(
+                let watch = try lab.directory.startDoctor(
                     ["watch", "--every", "3s", "--listen", "127.0.0.1:\(port)"] + options,
                     environment: password
                 )
@@ -27,13 +27,13 @@ extension RealClusters {
                     try await Task.sleep(for: .milliseconds(100))
                 }
                 // Like the watch, the scan has seen the cluster before.
-                _ = try await lab.folder.doctor(["scan"] + options, environment: password)
+                _ = try await lab.directory.doctor(["scan"] + options, environment: password)
                 try await lab.inject(fault)
 
                 deadline = .now + Self.patience
                 var (scanned, watched): ([String], Set<String>) = ([], [])
                 repeat {
-                    scanned = try causes(await lab.folder.doctor(["scan"] + options, environment: password))
+                    scanned = try causes(await lab.directory.doctor(["scan"] + options, environment: password))
                     for _ in 1...15 {
                         watched = open(in: watch.output)
                         if agree(scanned: scanned, watched: watched) { break }
@@ -62,7 +62,7 @@ extension RealClusters {
         private static let silence = "watch/no-answer"
 
         /// The rules of the problems of a scan.
-        private func causes(_ scan: ProgramRun) throws -> [String] {
+        private func causes(_ scan: ProcessRun) throws -> [String] {
             [69, 77].contains(scan.exit) ? [Self.silence] : try ScanReport(scan).problems.map(\.rule)
         }
 

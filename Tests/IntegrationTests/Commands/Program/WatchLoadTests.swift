@@ -21,7 +21,7 @@ import Watch
 
     /// Runs the body beside a server on which KEYS is slow, and which has an innocent client on 127.0.0.2.
     private func withServer(
-        program: String = TestServer.executable,
+        executable: String = TestServer.executable,
         settings: [String] = [],
         keys: Int = 700_000,
         body: (TestServer) async throws -> Void
@@ -30,7 +30,7 @@ import Watch
     {
         // In protected mode, Redis 7.0 accepts no loopback address but 127.0.0.1.
         try await TestServer.with(
-            program: program,
+            executable: executable,
             settings: ["enable-debug-command local", "protected-mode no"] + settings
         ) { server in
             for part in 0..<(keys / 100_000) { try server.execute("DEBUG", "POPULATE", "100000", "key\(part)") }
@@ -51,37 +51,40 @@ import Watch
     @Test("after a client has run KEYS and left, alerts, history and the page name it", .requires(.chromium))
     func remembered() async throws {
         try await withServer(settings: Self.slowLog) { server in
-            let folder = try TemporaryFolder("watch")
-            defer { folder.remove() }
+            let directory = try TemporaryDirectory("watch")
+            defer { directory.remove() }
             let port = try Ports.claim()
             let call = [
-                "watch", server.name, "--listen", "127.0.0.1:\(port)", "--on-change", "cat >> \(folder.file("hook"))",
+                "watch", server.name, "--listen", "127.0.0.1:\(port)", "--on-change",
+                "cat >> \(directory.file("hook"))",
             ]
-            var watch = try folder.startDoctor(call)
+            var watch = try directory.startDoctor(call)
             defer { watch.process.signal(SIGKILL) }
             try await wait(for: "the first scan") { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
             let (client, sentence) = (runKeys(on: server), "KEYS, from 127.0.0.7 (counted)")
-            try await wait(for: "the hook", atMost: .seconds(180)) { folder.read("hook")?.contains(sentence) == true }
+            try await wait(for: "the hook", atMost: .seconds(180)) {
+                directory.read("hook")?.contains(sentence) == true
+            }
             client.stop()
             watch.process.signal(SIGTERM)
             #expect(try await watch.end().output.contains(sentence))
 
             let file = try #require(
-                FileManager.default.subpaths(atPath: folder.path)?.first { $0.hasSuffix(".history") }
+                FileManager.default.subpaths(atPath: directory.path)?.first { $0.hasSuffix(".history") }
             )
-            let history = try History(URL(filePath: folder.file(file)), readonly: true)
+            let history = try History(URL(filePath: directory.file(file)), readonly: true)
             let time = try #require(try history.events().first { $0.text.contains(sentence) }).time + 1
-            watch = try folder.startDoctor(call)
+            watch = try directory.startDoctor(call)
             try await wait(for: "the next watch") { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
             for options in [[], ["--at", "\(Event.day(time)) \(Event.timeOfDay(time))"]] {
-                let text = try await folder.doctor(["history"] + options).output.replacing(/\s+/, with: " ")
+                let text = try await directory.doctor(["history"] + options).output.replacing(/\s+/, with: " ")
                 #expect(text.contains(sentence) && !text.contains("127.0.0.2"), "\(text)")
             }
             let past = LoopbackHTTP.get("/at?time=\(time.timeIntervalSince1970)", port: port)
             #expect(past?.body.contains(sentence) == true)
             #expect(try await page(port: port).contains(sentence))
             for name in [file, file + "-wal"] {
-                let bytes = try Data(contentsOf: URL(filePath: folder.file(name)))
+                let bytes = try Data(contentsOf: URL(filePath: directory.file(name)))
                 #expect(["nightly-export", "invoice"].allSatisfy { bytes.range(of: Data($0.utf8)) == nil })
             }
         }
@@ -93,14 +96,14 @@ import Watch
     )
     func userData() async throws {
         try await withServer(settings: Self.slowLog) { server in
-            let folder = try TemporaryFolder("watch")
-            defer { folder.remove() }
+            let directory = try TemporaryDirectory("watch")
+            defer { directory.remove() }
             let port = try Ports.claim()
             let client = RepeatingClient(of: server, host: 7, name: "<i>export</i>", pause: 0.7) { _ in
                 [["KEYS", "*\u{1b}[2J"]]
             }
             defer { client.stop() }
-            let watch = try folder.startDoctor([
+            let watch = try directory.startDoctor([
                 "watch", server.name, "--listen", "127.0.0.1:\(port)", "--include-user-data", "--format", "terminal",
             ])
             defer { watch.process.signal(SIGKILL) }
@@ -110,9 +113,9 @@ import Watch
             let page = try await page(port: port)
             #expect(page.contains("&lt;i&gt;export") && !page.contains("<i>export"))
             let file = try #require(
-                FileManager.default.subpaths(atPath: folder.path)?.first { $0.hasSuffix(".history") }
+                FileManager.default.subpaths(atPath: directory.path)?.first { $0.hasSuffix(".history") }
             )
-            let history = try History(URL(filePath: folder.file(file)), readonly: true)
+            let history = try History(URL(filePath: directory.file(file)), readonly: true)
             for isIncluded in [true, false] {
                 let text = try history.text(
                     .distantPast ..< .now,
@@ -198,7 +201,7 @@ import Watch
     )
     func growth() async throws {
         // Older servers do not count the bytes of each connection.
-        try await withServer(program: ServerProgram.redis88.path, keys: 0) { server in
+        try await withServer(executable: ServerExecutable.redis88.path, keys: 0) { server in
             // The rule takes three connections of such a user for an application.
             try server.execute("ACL", "SETUSER", "admin", "on", ">secret", "~*", "+@all")
             let operators = (3...4).map { host in
@@ -265,7 +268,7 @@ struct WatchRounds {
                 return sources
             },
             examiner: Examiner(rules: RuleBook().rules.filter { rules.contains($0.id) }, toolVersion: "0"),
-            symptoms: try SymptomBook.read(folders: []).book,
+            symptoms: try SymptomBook.read(directories: []).book,
             report: {
                 let source = ReportSource(kind: "live", targets: [], started: "", seconds: 0)
                 return Report(diagnosis: $0.diagnosis, source: source, toolVersion: "0", fixes: [:], facts: $0.store)

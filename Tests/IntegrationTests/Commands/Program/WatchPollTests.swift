@@ -70,12 +70,12 @@ import Watch
         "settings, users, refused writes and connections, errors and stalls",
         .requires(.server(.redis62)),
         .requires(.server(.valkey91)),
-        arguments: [ServerProgram.redis62, .valkey91]
+        arguments: [ServerExecutable.redis62, .valkey91]
     )
-    func server(program: ServerProgram) async throws {
-        try await TestServer.with(program: program.path, settings: ["slowlog-log-slower-than 10000"]) { server in
+    func server(executable: ServerExecutable) async throws {
+        try await TestServer.with(executable: executable.path, settings: ["slowlog-log-slower-than 10000"]) { server in
             let stall = "local t = redis.call('TIME')[1] + 2 while redis.call('TIME')[1] + 0 < t do end"
-            let bySubcommand: ClusterPoller.Change = program.path == ServerProgram.redis62.path ? .minor : .state
+            let bySubcommand: ClusterPoller.Change = executable.path == ServerExecutable.redis62.path ? .minor : .state
             let changes: [(ClusterPoller.Change, [String])] = [
                 (.state, ["CONFIG", "SET", "min-replicas-to-write", "1"]),
                 (.load, ["SET", "first", "refusal"]),

@@ -65,7 +65,7 @@ extension RealClusters {
         @Test("a broken link is reported when it begins and when it ends, and is remembered", .tags(.quick))
         func brokenLink() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
-                let watch = try group.folder.startDoctor(
+                let watch = try group.directory.startDoctor(
                     ["watch", group.names[1], "--every", "1s", "--no-host"],
                     environment: ["REDISCLI_AUTH": TestCluster.daemonPassword]
                 )
@@ -77,19 +77,19 @@ extension RealClusters {
                 watch.process.signal(SIGTERM)
                 #expect(try await watch.end().exit == 0)
 
-                let history = try await group.folder.doctor(["history", "--format", "json"])
+                let history = try await group.directory.doctor(["history", "--format", "json"])
                 #expect(history.output.split(separator: "\n").count { $0.contains(fault) } == 2, "\(history.text)")
             }
         }
 
         /// The file that the last event about packets names.
-        private func packets(_ watch: ProgramRun.Running) -> String {
+        private func packets(_ watch: ProcessRun.Running) -> String {
             let line = watch.output.split(separator: "\n").last { $0.contains("rcdoctor pcap") } ?? ""
             let text = (try? JSON(parsing: Data(line.utf8)))?["text"]?.string ?? ""
             return text.split(separator: " ").last.map(String.init) ?? "none"
         }
 
-        private func has(_ kind: String, rule: String, in watch: ProgramRun.Running) -> Bool {
+        private func has(_ kind: String, rule: String, in watch: ProcessRun.Running) -> Bool {
             for line in watch.output.split(separator: "\n") {
                 guard let event = try? JSON(parsing: Data(line.utf8)) else { continue }
                 if event["kind"]?.string == kind, event["rule"]?.string == rule { return true }

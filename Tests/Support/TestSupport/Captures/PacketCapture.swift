@@ -47,7 +47,7 @@ package struct PacketCapture {
 
     /// A capture of `fixtures/samples`.
     package static func sample(_ path: String) throws -> PacketCapture {
-        try PacketCapture([UInt8](Data(contentsOf: ProjectFolder.url().appending(path: "fixtures/samples/\(path)"))))
+        try PacketCapture([UInt8](Data(contentsOf: ProjectDirectory.url().appending(path: "fixtures/samples/\(path)"))))
     }
 
     private func field(_ file: [UInt8], at offset: Int) -> Int {

@@ -35,7 +35,7 @@ package struct ClusterConfiguration: Sendable, CustomTestStringConvertible {
     /// Whether it has any of these values.
     package func has(_ some: Value...) -> Bool { some.contains(where: values.contains) }
 
-    package var program: ServerProgram {
+    package var executable: ServerExecutable {
         has(.redis62) ? .redis62 : has(.redis72) ? .redis72 : has(.redis88) ? .redis88 : .valkey91
     }
 

@@ -21,13 +21,13 @@ package struct ConfiguredCluster: Sendable {
         body: (ConfiguredCluster) async throws -> Void
     ) async throws {
         let certificates = try await TestCertificates(hosts: subjectNames, days: 400)
-        defer { certificates.folder.remove() }
+        defer { certificates.directory.remove() }
         let (tlsPorts, busPorts) = (try Ports.claim(6), try Ports.claim(6))
         let common = try settings(for: configuration, certificates: certificates)
         try await TestCluster.run {
             try await $0.start(
                 nodes: isCluster ? 6 : 3,
-                programs: [configuration.program.path],
+                executables: [configuration.executable.path],
                 launch: .daemon,
                 waitsForPing: false
             ) { index in
@@ -68,7 +68,7 @@ package struct ConfiguredCluster: Sendable {
     @discardableResult
     package func send(_ commands: [[String]], to node: Int) throws -> [RESPValue] {
         let user = configuration.has(.aclUsers) ? "admin" : "default"
-        var client = try NodeClient(socket: servers[node].folder.file("socket"))
+        var client = try NodeClient(socket: servers[node].directory.file("socket"))
         let replies = try client.send([["AUTH", user, Self.password]] + commands)
         if let error = replies.compactMap(\.error).first { throw TestError("node \(node) answers \(error)") }
         return Array(replies.dropFirst())
@@ -81,7 +81,7 @@ package struct ConfiguredCluster: Sendable {
     }
 
     /// Runs rcdoctor against one node, as the user with the least permissions for that subcommand.
-    package func doctor(_ arguments: [String], tls: Bool, node: Int = 0) async throws -> ProgramRun {
+    package func doctor(_ arguments: [String], tls: Bool, node: Int = 0) async throws -> ProcessRun {
         var options = [address(of: node, tls: tls)]
         if configuration.has(.aclUsers) { options += ["--user", arguments[0] == "fix" ? "repairer" : "scanner"] }
         if tls {
@@ -148,7 +148,7 @@ package struct ConfiguredCluster: Sendable {
 
     /// Users with exactly the permissions that docs/usage.md lists.
     private static func users(for configuration: ClusterConfiguration) throws -> [String] {
-        let text = try String(contentsOf: ProjectFolder.url().appending(path: "docs/usage.md"), encoding: .utf8)
+        let text = try String(contentsOf: ProjectDirectory.url().appending(path: "docs/usage.md"), encoding: .utf8)
         func permissions(_ row: String) throws -> String {
             guard
                 let cell = text.split(separator: "\n").first(where: { $0.hasPrefix("| \(row) | ") })?

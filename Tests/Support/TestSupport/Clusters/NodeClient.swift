@@ -4,7 +4,7 @@ package import RESP
 
 /// A plain connection to one server, without an event loop and without the client under test.
 package struct NodeClient: ~Copyable {
-    static var timeoutSeconds: Int { BusyMachine.applies ? BusyMachine.timeoutSeconds : 5 }
+    static var timeoutSeconds: Int { BusyHost.applies ? BusyHost.timeoutSeconds : 5 }
 
     private let descriptor: CInt
     /// The port or socket, for errors.

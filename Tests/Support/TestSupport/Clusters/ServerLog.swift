@@ -42,8 +42,8 @@ final class ServerLog: Sendable {
             return false
         }
         guard hasFailed.load(ordering: .relaxed) else { return }
-        let folder = try TemporaryFolder("logs")
-        for server in servers() { try folder.write(server.log, to: "\(server.port).log") }
-        print("server logs of \(Test.current?.name ?? "the test"): \(folder.path)")
+        let directory = try TemporaryDirectory("logs")
+        for server in servers() { try directory.write(server.log, to: "\(server.port).log") }
+        print("server logs of \(Test.current?.name ?? "the test"): \(directory.path)")
     }
 }

@@ -47,7 +47,7 @@ extension TestCluster {
     /// The value of a directive in each member's config file; empty where the file does not have it.
     package func written(_ directive: String) -> [String] {
         members.map { member in
-            let lines = folder.read("\(member.port)/redis.conf")?.split(separator: "\n") ?? []
+            let lines = directory.read("\(member.port)/redis.conf")?.split(separator: "\n") ?? []
             let fields = lines.map { $0.split(separator: " ") }.last { $0.first?.lowercased() == directive }
             return fields?.dropFirst().joined(separator: " ").filter { $0 != "\"" } ?? ""
         }

@@ -2,7 +2,9 @@ import Foundation
 
 extension TestCluster {
     package var environment: [String: String] {
-        var environment = folder.environment.merging(["TMPDIR": folder.path, "XDG_STATE_HOME": stateFolder]) { $1 }
+        var environment = directory.environment.merging(["TMPDIR": directory.path, "XDG_STATE_HOME": stateDirectory]) {
+            $1
+        }
         environment["REDISCLI_AUTH"] = defaultPassword
         return environment
     }
@@ -12,11 +14,11 @@ extension TestCluster {
         _ arguments: [String],
         password: String? = nil,
         environment: [String: String] = [:]
-    ) async throws -> ProgramRun {
+    ) async throws -> ProcessRun {
         try await startDoctor(arguments, password: password, environment: environment).end()
     }
 
-    package func doctor(_ arguments: String..., password: String? = nil) async throws -> ProgramRun {
+    package func doctor(_ arguments: String..., password: String? = nil) async throws -> ProcessRun {
         try await doctor(arguments, password: password)
     }
 
@@ -27,39 +29,39 @@ extension TestCluster {
         _ arguments: [String],
         password: String? = nil,
         environment more: [String: String] = [:]
-    ) throws -> ProgramRun.Running {
+    ) throws -> ProcessRun.Running {
         var environment = environment
         if let password { environment["REDISCLI_AUTH"] = password }
         environment.merge(more) { $1 }
         let leavesOutHost = !examinesHost && ["scan", "fix", "why"].contains(arguments.first)
-        return try folder.startDoctor(arguments + (leavesOutHost ? ["--no-host"] : []), environment: environment)
+        return try directory.startDoctor(arguments + (leavesOutHost ? ["--no-host"] : []), environment: environment)
     }
 
     /// Runs `redis-cli` to its end: the second opinion.
-    package func redisCLI(_ arguments: String..., password: String? = nil) async throws -> ProgramRun {
+    package func redisCLI(_ arguments: String..., password: String? = nil) async throws -> ProcessRun {
         var environment = environment
         if let password { environment["REDISCLI_AUTH"] = password }
         // Its reshard asks for one slot after the other: slow, where every processor is busy.
-        return try await ProgramRun.start("redis-cli", arguments: arguments, environment: environment).end(
+        return try await ProcessRun.start("redis-cli", arguments: arguments, environment: environment).end(
             within: .seconds(300)
         )
     }
 
     /// Runs the built `rcdoctor` with all members as its targets.
-    package func doctorOnAll(_ arguments: String...) async throws -> ProgramRun { try await doctor(arguments + names) }
+    package func doctorOnAll(_ arguments: String...) async throws -> ProcessRun { try await doctor(arguments + names) }
 
     /// Runs a command as a person would paste it.
-    package func shell(_ command: String) async throws -> ProgramRun {
+    package func shell(_ command: String) async throws -> ProcessRun {
         var environment = environment
-        let programs = URL(filePath: try BuiltBinary.path()).deletingLastPathComponent().path
-        environment["PATH"] = "\(programs):\(environment["PATH"] ?? "")"
-        return try await ProgramRun.start("/bin/sh", arguments: ["-c", command], environment: environment).end()
+        let executables = URL(filePath: try BuiltBinary.path()).deletingLastPathComponent().path
+        environment["PATH"] = "\(executables):\(environment["PATH"] ?? "")"
+        return try await ProcessRun.start("/bin/sh", arguments: ["-c", command], environment: environment).end()
     }
 
     /// Runs a subcommand of `rcdoctor lab` on the cluster of `withLab`, and throws unless it succeeds.
     @discardableResult
-    package func runLab(_ arguments: String...) async throws -> ProgramRun {
-        let run = try await doctor(["lab"] + arguments + ["--dir", labFolder.path])
+    package func runLab(_ arguments: String...) async throws -> ProcessRun {
+        let run = try await doctor(["lab"] + arguments + ["--dir", labDirectory.path])
         guard run.exit == 0 else { throw TestError("lab \(arguments) exits with \(run.exit): \(run.text)") }
         return run
     }
@@ -87,7 +89,7 @@ extension TestCluster {
         from targets: [String]? = nil,
         options: String...,
         password: String? = nil
-    ) async throws -> (run: ProgramRun, report: ScanReport) {
+    ) async throws -> (run: ProcessRun, report: ScanReport) {
         let run = try await doctor(
             ["scan"] + (targets ?? [names[0]]) + ["--format", "json"] + options,
             password: password
@@ -96,7 +98,7 @@ extension TestCluster {
     }
 
     /// `fix … --apply --yes`.
-    package func apply(_ options: String..., password: String? = nil) async throws -> ProgramRun {
+    package func apply(_ options: String..., password: String? = nil) async throws -> ProcessRun {
         try await doctor(["fix", names[0], "--apply", "--yes"] + options, password: password)
     }
 }

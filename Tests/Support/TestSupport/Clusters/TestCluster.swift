@@ -31,7 +31,7 @@ package struct TestCluster: Sendable {
         return cluster
     }
 
-    package let folder: TemporaryFolder
+    package let directory: TemporaryDirectory
     package private(set) var members: [TestServer] = []
     package private(set) var sentinels: [TestServer] = []
     /// Whether commands examine this machine, too, which makes their results depend on it.
@@ -39,13 +39,15 @@ package struct TestCluster: Sendable {
     /// Given to programs and commands that are given no other.
     private(set) var defaultPassword: String?
 
-    private init(inMemory: Bool) throws { folder = try TemporaryFolder(Watchdog.serverFolderName, inMemory: inMemory) }
+    private init(inMemory: Bool) throws {
+        directory = try TemporaryDirectory(Watchdog.serverDirectoryName, inMemory: inMemory)
+    }
 
     package subscript(index: Int) -> TestServer { members[index] }
     package var names: [String] { members.map(\.name) }
     package var ports: [Int] { members.map(\.port) }
-    package var stateFolder: String { folder.file("state") }
-    package var labFolder: TemporaryFolder { folder.subfolder("lab") }
+    package var stateDirectory: String { directory.file("state") }
+    package var labDirectory: TemporaryDirectory { directory.subdirectory("lab") }
 
     /// Runs the body against a healthy cluster.
     ///
@@ -57,7 +59,7 @@ package struct TestCluster: Sendable {
     ///   - examinesHost: for a test that needs the files, logs or processes of the servers.
     package static func with(
         nodes: Int = 6,
-        program: String = TestServer.executable,
+        executable: String = TestServer.executable,
         nodeTimeout: Int = nodeTimeout,
         settings: [String] = [],
         password: String? = nil,
@@ -68,7 +70,8 @@ package struct TestCluster: Sendable {
         try await run { cluster in
             cluster.examinesHost = examinesHost
             let topology: Topology = formed ? .cluster : .unconnected
-            try await cluster.start(nodes: nodes, topology: topology, programs: [program], launch: .foreground) { _ in
+            try await cluster.start(nodes: nodes, topology: topology, executables: [executable], launch: .foreground) {
+                _ in
                 (formed ? [] : ["cluster-enabled yes"]) + [
                     "cluster-config-file nodes.conf", "cluster-node-timeout \(nodeTimeout)",
                 ] + settings
@@ -87,24 +90,24 @@ package struct TestCluster: Sendable {
     /// Runs the body against daemons with ``daemonPassword``, which the test or rcdoctor can stop and restart.
     ///
     /// - Parameters:
-    ///   - programs: by index; the last one also runs as the remaining nodes and the Sentinels.
+    ///   - executables: by index; the last one also runs as the remaining nodes and the Sentinels.
     ///   - settings: further lines of each redis.conf, by index.
     package static func withDaemons(
         nodes: Int,
         topology: Topology = .replication(),
-        programs: [String] = ["redis-server"],
+        executables: [String] = ["redis-server"],
         settings: (Int) -> [String] = { _ in [] },
         body: (TestCluster) async throws -> Void
     ) async throws {
         try await run { cluster in
             cluster.defaultPassword = daemonPassword
-            try await cluster.start(nodes: nodes, topology: topology, programs: programs, launch: .daemon) {
+            try await cluster.start(nodes: nodes, topology: topology, executables: executables, launch: .daemon) {
                 ["requirepass \(daemonPassword)", "masterauth \(daemonPassword)"] + settings($0)
             }
             if topology == .cluster { try await cluster.waitUntilSettled() }
             try await cluster.waitForReplicas(password: nil)
-            if case .replication(let count) = topology, count > 0, let program = programs.last {
-                try await cluster.startSentinels(count: count, program: program)
+            if case .replication(let count) = topology, count > 0, let executable = executables.last {
+                try await cluster.startSentinels(count: count, executable: executable)
             }
         } body: {
             try await body($0)
@@ -114,7 +117,7 @@ package struct TestCluster: Sendable {
     /// Runs the body against the practice cluster of `rcdoctor lab up`.
     package static func withLab(body: (TestCluster) async throws -> Void) async throws {
         try await run(inMemory: false) { cluster in
-            cluster.members = try Ports.claim(6).map { TestServer(port: $0, in: cluster.labFolder) }
+            cluster.members = try Ports.claim(6).map { TestServer(port: $0, in: cluster.labDirectory) }
             try await cluster.runLab("up", "--ports", cluster.ports.map(String.init).joined(separator: ","))
         } body: {
             try await body($0)
@@ -128,8 +131,8 @@ package struct TestCluster: Sendable {
     ) async throws {
         var cluster = try TestCluster(inMemory: inMemory)
         defer {
-            cluster.folder.killProcesses()
-            cluster.folder.remove()
+            cluster.directory.killProcesses()
+            cluster.directory.remove()
         }
         try await ServerLog.keepingOnFailure(of: cluster.members + cluster.sentinels) {
             try await setUp(&cluster)
@@ -141,7 +144,7 @@ package struct TestCluster: Sendable {
     mutating func start(
         nodes: Int,
         topology: Topology = .unconnected,
-        programs: [String] = [TestServer.executable],
+        executables: [String] = [TestServer.executable],
         launch: TestServer.Launch,
         waitsForPing: Bool = true,
         settings: (Int) -> [String]
@@ -151,11 +154,11 @@ package struct TestCluster: Sendable {
         for (index, port) in ports.enumerated() {
             var role = topology == .cluster ? ["cluster-enabled yes"] : []
             if case .replication = topology, index > 0 { role = ["replicaof 127.0.0.1 \(ports[0])"] }
-            var server = TestServer(port: port, in: folder)
+            var server = TestServer(port: port, in: directory)
             server.password = defaultPassword
-            let program = programs[min(index, programs.count - 1)]
-            try server.configure(program: program, launch: launch, settings: role + settings(index))
-            if topology == .cluster { try server.folder.write(layout.file(of: index), to: "nodes.conf") }
+            let executable = executables[min(index, executables.count - 1)]
+            try server.configure(executable: executable, launch: launch, settings: role + settings(index))
+            if topology == .cluster { try server.directory.write(layout.file(of: index), to: "nodes.conf") }
             members.append(server)
             // A replica that finds no master would log a failure, and scans read the logs of daemons.
             if launch == .daemon, waitsForPing { try await server.start() } else { try await server.spawn() }
@@ -166,13 +169,13 @@ package struct TestCluster: Sendable {
     }
 
     /// Starts Sentinels, and waits until they could fail over.
-    private mutating func startSentinels(count: Int, program: String) async throws {
+    private mutating func startSentinels(count: Int, executable: String) async throws {
         let settings =
             ["monitor main 127.0.0.1 \(ports[0]) 2", "auth-pass main \(Self.daemonPassword)"]
             + ["down-after-milliseconds main 5000"] + ports.dropFirst().map { "known-replica main 127.0.0.1 \($0)" }
         for port in try Ports.claim(count) {
-            var sentinel = TestServer(port: port, in: folder)
-            try sentinel.configure(program: program, launch: .daemon, settings: settings.map { "sentinel \($0)" })
+            var sentinel = TestServer(port: port, in: directory)
+            try sentinel.configure(executable: executable, launch: .daemon, settings: settings.map { "sentinel \($0)" })
             sentinels.append(sentinel)
             try await sentinel.start()
         }

@@ -20,15 +20,15 @@ package struct TestServer: Sendable, Hashable {
     package static let executable = ProcessInfo.processInfo.environment["RCDOCTOR_TEST_SERVER"] ?? "redis-server"
 
     private static let preloadedLibrary = Task.detached {
-        let folder = try TemporaryFolder(Watchdog.serverFolderName)
-        let source = try ProjectFolder.url().appending(path: "Tests/Support/slow-reconnect.c").path
-        let library = folder.file("slow-reconnect.so")
-        try await SpawnedProcess.run("clang", arguments: ["-shared", "-fPIC", "-o", library, source], in: folder)
+        let directory = try TemporaryDirectory(Watchdog.serverDirectoryName)
+        let source = try ProjectDirectory.url().appending(path: "Tests/Support/slow-reconnect.c").path
+        let library = directory.file("slow-reconnect.so")
+        try await SpawnedProcess.run("clang", arguments: ["-shared", "-fPIC", "-o", library, source], in: directory)
         return library
     }
 
     package let port: Int
-    package let folder: TemporaryFolder
+    package let directory: TemporaryDirectory
     /// Sent before commands that are given no other.
     var password: String?
     private var command: [String] = []
@@ -36,25 +36,25 @@ package struct TestServer: Sendable, Hashable {
 
     package var endpoint: Endpoint { Endpoint(host: "127.0.0.1", port: port) }
     package var name: String { endpoint.description }
-    package var path: String { folder.path }
-    package var configFile: String { folder.file("redis.conf") }
+    package var path: String { directory.path }
+    package var configFile: String { directory.file("redis.conf") }
     /// Its output and its log file.
-    package var log: String { output.text + (folder.read("redis.log") ?? "") }
+    package var log: String { output.text + (directory.read("redis.log") ?? "") }
     /// Nil while it is down.
-    package var processID: Int32? { folder.processIDs.min() }
+    package var processID: Int32? { directory.processIDs.min() }
 
     package static func == (left: Self, right: Self) -> Bool { left.port == right.port }
     package func hash(into hasher: inout Hasher) { hasher.combine(port) }
 
-    init(port: Int, in parent: TemporaryFolder) {
+    init(port: Int, in parent: TemporaryDirectory) {
         self.port = port
-        folder = parent.subfolder("\(port)")
+        directory = parent.subdirectory("\(port)")
     }
 
     /// Creates its folder and its configuration.
     ///
     /// - Parameter settings: lines of redis.conf that override the defaults, with `{port}` for its port.
-    mutating func configure(program: String, launch: Launch, settings: [String]) throws {
+    mutating func configure(executable: String, launch: Launch, settings: [String]) throws {
         mkdir(path, 0o700)
         let isSentinel = settings.contains { $0.hasPrefix("sentinel ") }
         var lines = ["port \(port)", "bind 127.0.0.1", "dir \(path)"]
@@ -67,13 +67,13 @@ package struct TestServer: Sendable, Hashable {
         }
         lines += settings.map { $0.replacing("{port}", with: "\(port)") }
         if launch == .commandLine {
-            command = [program] + lines.flatMap { "--\($0)".replacing("\"", with: "").components(separatedBy: " ") }
+            command = [executable] + lines.flatMap { "--\($0)".replacing("\"", with: "").components(separatedBy: " ") }
             return
         }
-        try folder.write(lines.joined(separator: "\n") + "\n", to: "redis.conf")
+        try directory.write(lines.joined(separator: "\n") + "\n", to: "redis.conf")
         // To restart itself, as with DEBUG CRASH-AND-RECOVER, a server must be started by its full path.
         let lookup = launch == .foreground ? ["sh", "-c", #"exec "$(command -v "$0")" "$@""#] : []
-        command = lookup + [program, configFile] + (isSentinel ? ["--sentinel"] : [])
+        command = lookup + [executable, configFile] + (isSentinel ? ["--sentinel"] : [])
     }
 
     /// Starts it, and waits until it has loaded its data.
@@ -84,20 +84,20 @@ package struct TestServer: Sendable, Hashable {
 
     func spawn() async throws {
         let preload = "LD_PRELOAD=\(try await Self.preloadedLibrary.value)"
-        try output.record(through: folder.file("output")) {
+        try output.record(through: directory.file("output")) {
             try SpawnedProcess("env", arguments: [preload] + command, output: $0)
         }
     }
 
-    package func signal(_ number: Int32) { for process in folder.processIDs { Glibc.kill(process, number) } }
+    package func signal(_ number: Int32) { for process in directory.processIDs { Glibc.kill(process, number) } }
     /// Stops its process; the kernel goes on accepting connections for it.
     package func freeze() { signal(SIGSTOP) }
     package func thaw() { signal(SIGCONT) }
 
     /// Kills it, and returns when its ports are closed.
     package func kill() {
-        folder.killProcesses()
-        unlink(folder.file("pid"))
+        directory.killProcesses()
+        unlink(directory.file("pid"))
     }
 
     /// Sends one command over a connection of its own.
@@ -144,12 +144,12 @@ package struct TestServer: Sendable, Hashable {
 extension TestServer {
     /// Runs the body against a server without a config file.
     package static func with(
-        program: String = executable,
+        executable: String = executable,
         settings: [String] = [],
         body: (TestServer) async throws -> Void
     ) async throws {
         try await TestCluster.run(inMemory: false) {
-            try await $0.start(nodes: 1, programs: [program], launch: .commandLine) { _ in settings }
+            try await $0.start(nodes: 1, executables: [executable], launch: .commandLine) { _ in settings }
         } body: {
             try await body($0[0])
         }
@@ -177,7 +177,7 @@ extension TestServer {
         body: (Endpoint, TestCertificates) async throws -> Void
     ) async throws {
         let files = try await TestCertificates(hosts: hosts, days: days)
-        defer { files.folder.remove() }
+        defer { files.directory.remove() }
         let tls = [
             "port 0", "tls-port {port}", "tls-ca-cert-file \(files.authority)", "tls-cert-file \(files.certificate)",
             "tls-key-file \(files.key)", "tls-auth-clients \(authenticatesClients ? "yes" : "no")",

@@ -21,14 +21,14 @@ struct SampleTexts: Sendable {
     }
 
     init(isSick: Bool, isBusy: Bool) throws {
-        let folder = "fixtures/samples/redis-7.0.15"
-        let parts = try ProjectFolder.text("\(folder)/info-all.txt")
+        let directory = "fixtures/samples/redis-7.0.15"
+        let parts = try ProjectDirectory.text("\(directory)/info-all.txt")
             .split(separator: "# ====", omittingEmptySubsequences: true)
-        guard parts.count >= 2 else { throw TestError("\(folder)/info-all.txt holds no two answers") }
+        guard parts.count >= 2 else { throw TestError("\(directory)/info-all.txt holds no two answers") }
         let changes = (isSick ? FaultyTexts.info : [:]).merging(isBusy ? FaultyTexts.busy : [:]) { $1 }
         masterInfo = Self.sections(parts[0]).map { $0.changed(changes) }
         replicaInfo = Self.sections(parts[1]).map { $0.changed(changes) }
-        let fields = try ProjectFolder.text("\(folder)/config-get.txt").split(
+        let fields = try ProjectDirectory.text("\(directory)/config-get.txt").split(
             separator: "\n",
             omittingEmptySubsequences: false
         ).map(String.init)

@@ -6,7 +6,7 @@ package struct PlacementFact: Fact {
     package var node: String
     /// Name of the host: its host name if it was examined locally or has a loopback address here, else the host of its
     /// address; loopback if no host was examined.
-    package var machine: String
+    package var host: String  // machine
     /// 1 if it was examined locally; 0 if inferred from its address.
     package var certain: Bool
     /// Availability zone that it announces (Valkey 8+).

@@ -1,6 +1,6 @@
 /// Probes run from here: bus ports, announced addresses, and whether a master accepts its replica's password.
 package struct ProbeFact: Fact {
-    static let filledBy: [CollectorName] = [.busProbe, .loginProbe, .addressProbe]
+    static let filledBy: [CollectorName] = [.busProbe, .authenticationProbe, .addressProbe]
 
     /// bus-port, replication-login, announced-address, replication-state (the state of a disconnected replica),
     /// key-events (clients subscribe to keyspace notifications that are off), same-server (whether new connections

@@ -54,7 +54,7 @@ struct ForgetNode: Procedure {
         guard
             examination.absentMembers.contains(where: { $0.id == id.text && $0.reason == Absence.addressLost.rawValue }
             ),
-            examination.machines.allContainers.isEmpty, !members.allSatisfy(\.isOnLoopback),
+            examination.hosts.allContainers.isEmpty, !members.allSatisfy(\.isOnLoopback),
             !examination.sample.nodes.contains(where: { $0.nodes?.nodes.count == 1 })
         else { return false }
         guard examination.sample.possibleSuccessors.isEmpty else { return true }

@@ -99,9 +99,9 @@ struct FormCluster: Procedure {
                 action: .replicate(masterID),
                 risk: .disruptive
             )
-            let follows = Condition.Kind.follows(replica: replicaID, master: masterID)
-            step.checks = [.init(replica.name, kind: follows)]
-            views += names.filter { $0 != replica.name }.map { .init($0, kind: follows) }
+            let listsAsReplica = Condition.Kind.listsAsReplica(replica: replicaID, master: masterID)
+            step.checks = [.init(replica.name, kind: listsAsReplica)]
+            views += names.filter { $0 != replica.name }.map { .init($0, kind: listsAsReplica) }
             links.append(.init(replica.name, kind: .linkUp))
             step.checkWithin = 60_000
             steps.append(step)

@@ -40,7 +40,7 @@ struct MeetNode: Procedure {
             )
             result += readdress(node, id: id, among: others, for: finding, in: examination)
             // The remaining nodes learn of it by gossip.
-            if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 30_000 }
+            if !result.steps.isEmpty { result.steps[result.steps.count - 1].resolvedWithin = 30_000 }
             return result
         }
         guard node.info?.entries(in: "keyspace").isEmpty == true else {

@@ -43,7 +43,7 @@ struct ResetAnnouncedAddress: Procedure {
             set: name,
             to: empty
         )
-        step.goneWithin = 20_000
+        step.resolvedWithin = 20_000
         let keep = RepairStep.persist(for: finding, on: node)
         result.steps += [step, keep]
     }

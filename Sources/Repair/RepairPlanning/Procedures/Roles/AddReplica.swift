@@ -24,7 +24,7 @@ struct AddReplica: Procedure {
                 && $0.info?.databases.isEmpty == true
         }
         // Valkey's peers pull a replica that was reset back in, as a master without slots.
-        if let former = empty.first(where: { $0.sharesHistory(with: master) }) {
+        if let former = empty.first(where: { $0.sharesReplicationID(with: master) }) {
             return ProcedureResult(
                 steps: Replicate(examination).steps(finding, node: former, master: master, why: "its previous master")
             )
@@ -53,7 +53,7 @@ struct AddReplica: Procedure {
 
     /// What to do if there are too few nodes; the rule's advice applies to containers, and to nodes that may return.
     private static func advice(for master: NodeSample, in examination: Examination) -> [Instruction] {
-        guard examination.absentMembers.isEmpty, examination.machines.allContainers.isEmpty, master.service == nil,
+        guard examination.absentMembers.isEmpty, examination.hosts.allContainers.isEmpty, master.service == nil,
             examination.sample.nodes.count == examination.clusterMembers.count
         else { return [] }
         let text = examination.language.localized(
@@ -66,6 +66,6 @@ struct AddReplica: Procedure {
     /// Prefers a replica on a different host than the master.
     private static func spare(_ replicas: [NodeSample], for master: NodeSample) -> NodeSample? {
         let ordered = replicas.sorted { $0.name < $1.name }
-        return ordered.last { $0.machine != master.machine } ?? ordered.last
+        return ordered.last { $0.host != master.host } ?? ordered.last
     }
 }

@@ -29,7 +29,7 @@ struct ChooseMaster: Procedure {
                 )
             ])
         }
-        let adrift = shard.filter { copy in
+        let unattached = shard.filter { copy in
             copy.process?.isMaster == false && copy.master.map { copies.chain(from: $0).contains(copy.node) } ?? true
         }
         let running = shard.filter { $0.place == .memory }
@@ -50,15 +50,15 @@ struct ChooseMaster: Procedure {
                     action: .promote
                 )
             ]
-            steps[0].checks = [Condition(master.name, kind: .leads)]
+            steps[0].checks = [Condition(master.name, kind: .isMaster)]
         }
-        for copy in adrift where copy.node != master.name {
+        for copy in unattached where copy.node != master.name {
             let address = master.replicationEndpoint(from: examination.member(copy.node))
             var step = RepairStep(
                 finding,
                 on: copy.node,
                 title: "replicate from \(master.name)",
-                action: .follow(address)
+                action: .replicaOf(address)
             )
             (step.checks, step.checkWithin) = ([Condition(copy.node, kind: .linkUp)], 120_000)
             steps.append(step)
@@ -66,7 +66,7 @@ struct ChooseMaster: Procedure {
         steps += steps.map { RepairStep(finding, on: $0.node, title: "persist the new role", action: .rewriteConfig) }
         let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node
         let title =
-            !masters.isEmpty && adrift.count == 1
+            !masters.isEmpty && unattached.count == 1
             ? language.localized("make \(node) a replica of the current master \(name)")
             : language.localized("make \(name) the only master")
         return ProcedureResult(

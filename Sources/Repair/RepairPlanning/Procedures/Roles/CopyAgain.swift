@@ -33,7 +33,7 @@ struct CopyAgain: Procedure {
             finding,
             on: replica.name,
             title: "force a full sync from the master",
-            action: .follow(master),
+            action: .replicaOf(master),
             risk: .disruptive
         )
         // With its own replication ID, it can't get a partial sync.
@@ -42,7 +42,7 @@ struct CopyAgain: Procedure {
         copy.settle = 1000
         copy.checks = [Condition(replica.name, kind: .linkUp)]
         copy.checkWithin = 120_000
-        copy.goneWithin = 20_000
+        copy.resolvedWithin = 20_000
         return ProcedureResult(steps: [setting, .persist(for: finding, on: replica), copy])
     }
 }

@@ -24,10 +24,10 @@ struct FailoverElsewhere: Procedure {
         let here = owners.filter { examination.host(of: $0) == host }
         // The most masters that a host may have so that the others are a majority without it.
         let most = owners.count - (owners.count / 2 + 1)
-        let machines = Set(examination.clusterMembers.map(examination.host)).count
-        guard machines * most >= owners.count else {
+        let hosts = Set(examination.clusterMembers.map(examination.host)).count
+        guard hosts * most >= owners.count else {
             return ProcedureResult(advice: [
-                "\(machines) hosts are too few for \(owners.count) masters to keep a majority when a host "
+                "\(hosts) hosts are too few for \(owners.count) masters to keep a majority when a host "
                     + "fails. Start replicas of \(here.map(\.name).joined(separator: ", ")) on another host, then run "
                     + "rcdoctor fix again."
             ])

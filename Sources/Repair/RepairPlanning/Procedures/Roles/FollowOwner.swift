@@ -19,8 +19,10 @@ struct FollowOwner: Procedure {
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
         let upstream = finding.row["upstream"]?.text.flatMap { name in owners.first { $0.name == name } }
-        let neediest = owners.min { replicas(of: $0, in: examination) < replicas(of: $1, in: examination) }
-        guard let master = upstream ?? neediest else { return ProcedureResult() }
+        let masterWithFewestReplicas = owners.min {
+            replicas(of: $0, in: examination) < replicas(of: $1, in: examination)
+        }
+        guard let master = upstream ?? masterWithFewestReplicas else { return ProcedureResult() }
         let why = upstream == nil ? "which has the fewest replicas" : "the master at the top of the replication chain"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: node, master: master, why: why))
     }

@@ -84,7 +84,7 @@ struct PromoteBestCopy: Procedure {
             action: .sentinelFailover(sentinel.group)
         )
         step.checks =
-            [Condition(best, kind: .leads)]
+            [Condition(best, kind: .isMaster)]
             + sentinels.map {
                 Condition($0.node, kind: .watches(group: $0.group, port: replica.replicationEndpoint().port))
             }
@@ -94,7 +94,7 @@ struct PromoteBestCopy: Procedure {
             finding,
             on: master,
             title: "replicate from the master that the Sentinels elected",
-            action: .follow(replica.replicationEndpoint())
+            action: .replicaOf(replica.replicationEndpoint())
         )
         return ProcedureResult(steps: [save, step] + starting + [follow])
     }
@@ -124,16 +124,18 @@ struct PromoteBestCopy: Procedure {
         let follow = step(
             master,
             title: "sync the data from \(replica.name)",
-            action: .follow(replica.replicationEndpoint())
+            action: .replicaOf(replica.replicationEndpoint())
         )
         // Its other replicas would sync from the old files as soon as the master is started.
-        let others = examination.copies.followers(of: master).filter { !starting.isEmpty && !chain.contains($0.node) }
-            .compactMap { examination.member($0.node) }
+        let others = examination.copies.attachedReplicas(of: master).filter {
+            !starting.isEmpty && !chain.contains($0.node)
+        }
+        .compactMap { examination.member($0.node) }
         let detour = others.map {
             step(
                 $0.name,
                 title: "temporarily replicate from \(replica.name)",
-                action: .follow(replica.replicationEndpoint())
+                action: .replicaOf(replica.replicationEndpoint())
             )
         }
         let starting = detour + starting
@@ -179,14 +181,14 @@ struct PromoteBestCopy: Procedure {
             action: .switchOver(address)
         )
         back.guards = [Condition(master, kind: .linkUp)]
-        back.checks = [Condition(master, kind: .leads), Condition(replica.name, kind: .linkUp)]
+        back.checks = [Condition(master, kind: .isMaster), Condition(replica.name, kind: .linkUp)]
         back.checkWithin = 30_000
         steps.append(back)
         steps += others.map {
-            step($0.name, title: "replicate from \(master) again", action: .follow($0.masterAddress ?? address))
+            step($0.name, title: "replicate from \(master) again", action: .replicaOf($0.masterAddress ?? address))
         }
         if chain.count > 2, examination.copies[chain[1]].process?.linkIsUp == true, let former = replica.masterAddress {
-            var follow = step(replica.name, title: "restore the original replication chain", action: .follow(former))
+            var follow = step(replica.name, title: "restore the original replication chain", action: .replicaOf(former))
             if usesDefault { follow.first = masterauth(for: chain[1]).map { [.set("masterauth", $0)] } }
             (follow.checks, follow.checkWithin) = ([Condition(replica.name, kind: .linkUp)], 120_000)
             steps.append(follow)

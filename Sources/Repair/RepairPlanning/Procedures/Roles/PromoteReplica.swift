@@ -37,7 +37,7 @@ enum PromoteReplica {
                 """
             )
         }
-        step.guards = [Condition(best.name, kind: .follows(replica: id, master: line.id))]
+        step.guards = [Condition(best.name, kind: .listsAsReplica(replica: id, master: line.id))]
         step.checks = examination.clusterMembers.map { $0.sees(line.slots, at: id) }
         step.checkWithin = 30_000
         return step

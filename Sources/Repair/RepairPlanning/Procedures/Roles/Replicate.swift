@@ -24,7 +24,7 @@ struct Replicate {
             risk: .disruptive
         )
         if let old = node.nodes?.myself?.masterID {
-            step.guards = [Condition(node.name, kind: .follows(replica: id, master: old))]
+            step.guards = [Condition(node.name, kind: .listsAsReplica(replica: id, master: old))]
             // A node can't be made to follow a replica, so leaving a chain can't be undone.
             if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
@@ -35,10 +35,10 @@ struct Replicate {
             // A master with keys is refused by the server, too.
             step.guards = [Condition(node.name, kind: .noKeys)]
         }
-        step.guards.append(Condition(node.name, kind: .isMaster(masterID)))
+        step.guards.append(Condition(node.name, kind: .listsAsMaster(masterID)))
         let observers = examination.clusterMembers.map(\.name)
         step.checks = Set(observers + [node.name]).sorted().map {
-            Condition($0, kind: .follows(replica: id, master: masterID))
+            Condition($0, kind: .listsAsReplica(replica: id, master: masterID))
         }
         // If the master refuses its password, the next round repairs that.
         if examination.logins?.isRefused(node.name, by: master.name) != true {

@@ -210,7 +210,7 @@ struct AlignPasswords: Procedure {
         step.undo = .set("masterauth", change.previous("masterauth"))
         step.guards = [.init(change.name, kind: .config(name: "masterauth", oneOf: [change.previous("masterauth")]))]
         if let login = change.login, let master = change.master {
-            step.guards.append(.init(master, kind: .admits(user: login.user, password: word)))
+            step.guards.append(.init(master, kind: .acceptsLogin(user: login.user, password: word)))
         }
         step.checks = [.init(change.name, kind: .config(name: "masterauth", oneOf: [word]))]
         let link = change.sample.info.flatMap { ReplicationInfo($0) }

@@ -20,7 +20,7 @@ struct AllowFailover: Procedure {
                 continue
             }
             var step = RepairStep(finding, on: node, title: "allow automatic failover", set: setting, to: "no")
-            step.goneWithin = 5_000
+            step.resolvedWithin = 5_000
             result.steps += [step, .persist(for: finding, on: node)]
         }
         return result

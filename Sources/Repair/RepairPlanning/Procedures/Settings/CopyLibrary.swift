@@ -29,7 +29,7 @@ struct CopyLibrary: Procedure {
             result.steps.append(step)
         }
         if finding.row["different"]?.integer == 0, !result.steps.isEmpty {
-            result.steps[result.steps.count - 1].goneWithin = 10_000
+            result.steps[result.steps.count - 1].resolvedWithin = 10_000
         } else if finding.row["different"]?.integer != 0 {
             result.advice.append(
                 "The masters have different versions of the library \(library). Load the correct version on "

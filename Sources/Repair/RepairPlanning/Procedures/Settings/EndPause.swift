@@ -21,7 +21,7 @@ struct EndPause: Procedure {
             node.info?["master_failover_state"] ?? "no-failover" == "no-failover"
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "unpause the clients", action: .unpause)
-        step.goneWithin = 10_000
+        step.resolvedWithin = 10_000
         return ProcedureResult(steps: [step])
     }
 }

@@ -50,7 +50,7 @@ struct GrantReplication: Procedure {
             steps.append(step)
         }
         if var last = steps.popLast() {
-            last.goneWithin = 30_000
+            last.resolvedWithin = 30_000
             steps.append(last)
         }
         let changed = Set(steps.map(\.node))

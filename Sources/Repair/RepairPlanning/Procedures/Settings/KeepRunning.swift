@@ -25,7 +25,7 @@ struct KeepRunning: Procedure {
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, in: examination)
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
-        step.goneWithin = 10_000
+        step.resolvedWithin = 10_000
         let language = finding.rule.language
         guard finding.row["is_new"]?.integer != 1,
             ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node.name)
@@ -44,7 +44,7 @@ struct KeepRunning: Procedure {
         let vault = examination.vault
         let isOnlyDifference =
             examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node } == 1
-        guard name == "masterauth", isOnlyDifference, examination.machines.localNodes.contains(node),
+        guard name == "masterauth", isOnlyDifference, examination.hosts.localNodes.contains(node),
             vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"]
         else {
             return ProcedureResult(advice: [
@@ -62,9 +62,9 @@ struct KeepRunning: Procedure {
             edit: change,
             risk: .safe
         )
-        var step = RepairStep(finding, on: node, title: title, action: .machine(.edit(edit, backup: nil)))
-        step.undo = .machine(.restore(edit, backup: ""))
-        step.goneWithin = 10_000
+        var step = RepairStep(finding, on: node, title: title, action: .onHost(.edit(edit, backup: nil)))
+        step.undo = .onHost(.restore(edit, backup: ""))
+        step.resolvedWithin = 10_000
         return ProcedureResult(steps: [step])
     }
 
@@ -105,7 +105,7 @@ struct KeepUsers: Procedure {
         }
         if isExtra { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.saveUsersAction)
-        step.goneWithin = 10_000
+        step.resolvedWithin = 10_000
         return ProcedureResult(steps: [step])
     }
 }

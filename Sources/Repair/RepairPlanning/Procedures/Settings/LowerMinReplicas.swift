@@ -32,7 +32,7 @@ struct LowerMinReplicas: Procedure {
         step.undo = .set(name, .text(String(wanted)))
         step.risk = .disruptive
         step.loses = finding.rule.language.localized("writes will be accepted with fewer replicas than before")
-        step.goneWithin = 10_000
+        step.resolvedWithin = 10_000
         let keep = RepairStep.persist(for: finding, on: node)
         return ProcedureResult(steps: [step, keep])
     }

@@ -35,7 +35,7 @@ struct SaveLikeOthers: Procedure {
             let keep = RepairStep.persist(for: finding, on: node)
             result.steps.append(keep)
         }
-        if !result.steps.isEmpty { result.steps[result.steps.count - 1].goneWithin = 20_000 }
+        if !result.steps.isEmpty { result.steps[result.steps.count - 1].resolvedWithin = 20_000 }
         return result
     }
 

@@ -44,7 +44,7 @@ struct TellSentinels: Procedure {
             ]
         }
         guard !steps.isEmpty else { return ProcedureResult() }
-        steps[steps.count - 1].goneWithin = 30_000
+        steps[steps.count - 1].resolvedWithin = 30_000
         return ProcedureResult(steps: steps)
     }
 }

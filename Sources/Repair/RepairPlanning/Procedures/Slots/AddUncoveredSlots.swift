@@ -61,9 +61,9 @@ struct AddUncoveredSlots: Procedure {
         let owner = node.name
         // Nodes that know nobody would each claim a part, and never hear of each other.
         // One that has lost its nodes.conf looks like a cluster of one, but claims only the slots of its keys.
-        let isWhole =
+        let isComplete =
             examination.namesWithClusterView.count == 1 && node.nodes?.myself?.slots.count ?? 0 > HashSlot.count * 2 / 3
-        guard node.nodes?.nodes.count ?? 0 > 1 || isWhole else {
+        guard node.nodes?.nodes.count ?? 0 > 1 || isComplete else {
             guard RejoinNodes(finding, examination: examination).stepsForAll().isEmpty else { return ProcedureResult() }
             let step = RepairStep(
                 finding,

@@ -66,15 +66,15 @@ struct SlotShares {
         for index in byCount.prefix(rest) { wanted[index] += 1 }
         var surplus = byCount.filter { owned[$0].count > wanted[$0] }
             .map { (index: $0, slots: Array(owned[$0]).suffix(owned[$0].count - wanted[$0])) }
-        for taker in byCount.reversed() where owned[taker].count < wanted[taker] {
-            var need = wanted[taker] - owned[taker].count
-            while need > 0, let giver = surplus.first {
-                let given = giver.slots.suffix(need)
+        for recipient in byCount.reversed() where owned[recipient].count < wanted[recipient] {
+            var need = wanted[recipient] - owned[recipient].count
+            while need > 0, let donor = surplus.first {
+                let given = donor.slots.suffix(need)
                 var set = SlotSet()
                 for slot in given { set.insert(slot) }
-                transfers.append(Transfer(from: giver.index, to: taker, slots: set))
+                transfers.append(Transfer(from: donor.index, to: recipient, slots: set))
                 need -= given.count
-                surplus[0].slots = giver.slots.dropLast(given.count)
+                surplus[0].slots = donor.slots.dropLast(given.count)
                 if surplus[0].slots.isEmpty { surplus.removeFirst() }
             }
         }

@@ -1,0 +1,55 @@
+package import ClusterModel
+package import Foundation
+package import ServerConnection
+
+/// What the operator has given to log in with; it takes precedence over what a container has.
+package struct GivenCredentials: Sendable {
+    /// With a named user, no other password is tried.
+    let hasUser: Bool
+    let password: @Sendable (ServerContainer) -> Secret?
+    let tls: TLSOptions?
+
+    package init(hasUser: Bool, tls: TLSOptions?, password: @escaping @Sendable (ServerContainer) -> Secret?) {
+        (self.hasUser, self.tls, self.password) = (hasUser, tls, password)
+    }
+}
+
+/// The password that a Secret holds now; a server that has started earlier may have another.
+package struct StoredPassword: Sendable {
+    package struct Place: Sendable {
+        package let secret: String
+        package let key: String
+        /// When the data of the Secret was last written.
+        package let changed: Date?
+    }
+
+    package let value: Secret
+    package let place: Place
+}
+
+/// How to log in to the server of one container; held in memory only.
+package struct ContainerCredentials: Sendable {
+    /// What a login needs and does not have.
+    package struct Obstacle: Sendable, Hashable {
+        /// Sentences that say what is missing and where it probably is.
+        package let explanation: String
+        /// The options with which the operator can supply it.
+        package let options: [String]
+    }
+
+    /// Nil for plain text.
+    package internal(set) var tls: TLSContext?
+    /// The password that the server has accepted; the likeliest one if it has accepted none.
+    package internal(set) var password: Secret?
+    package internal(set) var stored: StoredPassword?
+    /// The TLS options for a redis-cli that runs in the container.
+    package internal(set) var clientOptions: [String] = []
+    /// Nil if the operator has given it, or if it does not work.
+    package internal(set) var passwordOrigin: String?
+    package internal(set) var certificateOrigin: String?
+    package internal(set) var obstacles: [Obstacle] = []
+    /// Whether the server has refused every password that was tried.
+    package internal(set) var isRefused = false
+    /// Whether it has refused any, so that rcdoctor is in its ACL LOG.
+    package internal(set) var hasFailedAttempts = false
+}

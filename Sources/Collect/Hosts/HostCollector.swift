@@ -1,0 +1,257 @@
+package import ClusterModel
+package import ConfigFiles
+package import Facts
+package import HostAccess
+package import Nodes
+import Platform
+
+/// Examines a cluster's machines: the local one, and any others that are accessible.
+///
+/// It reads `/proc`, `/sys` and the output of a few read-only commands through a ``FileTree``. Nothing throws: a
+/// machine that can't be reached becomes a `CollectionFact`.
+package struct HostCollector: Sendable {
+    /// Config files that the operator named besides the nodes.
+    package var givenFiles: FileCollector?
+    package var examinesLocalHost = true
+    /// Access to other machines.
+    package var access: HostAccess?
+    package var routes = Routes()
+    package var knownServers = KnownServers()
+
+    package init() {}
+
+    package func collect(_ nodes: [NodeSample]) async -> HostSample {
+        var sample = HostSample()
+        guard !nodes.isEmpty || givenFiles != nil else { return sample }
+        if let access, let containers = access.containers {
+            let running = nodes.filter { containers.container(of: $0)?.state == .running }
+            async let platform = ContainerCollector(containers: containers).collect(nodes)
+            await visit(running, of: nodes, access: access, sample: &sample)
+            await sample.add(platform)
+            sample.files = await localFiles(nodes, sample: sample)
+            return sample
+        }
+        let here = FileTree(at: sample.sampledAt)
+        if examinesLocalHost { sample.system = await SystemCollector(files: here, known: knownServers).collect(nodes) }
+        let local = Set(sample.system.processes.map(\.node))
+        let own = sample.system.hosts.isEmpty ? [] : here.ownAddresses.map(String.init)
+        let hosts = Set(nodes.filter { local.contains($0.name) }.map(\.endpoint.host) + own)
+        let isNear = { (node: NodeSample) in
+            local.contains(node.name) || node.endpoint.isOnlyLocal || hosts.contains(node.endpoint.host)
+        }
+        if !sample.system.hosts.isEmpty {
+            let near = nodes.filter(isNear)
+            sample.localNodes = Set(near.map(\.name))
+            sample.addStopped(near, of: nodes, files: here, known: knownServers)
+        }
+        if let access { await visit(nodes.filter { !isNear($0) }, of: nodes, access: access, sample: &sample) }
+        sample.files = await localFiles(nodes, sample: sample)
+        return sample
+    }
+
+    /// Rereads the local files for comparison with new replies, and reuses the rest of `first`.
+    package func collectAgain(_ nodes: [NodeSample], after first: HostSample) async -> HostSample {
+        var sample = first
+        let running = Set(nodes.filter { $0.state == .answered }.map(\.name))
+        sample.system.stopped.removeAll { running.contains($0.node) }
+        // Ages of files are compared with each other, and with the uptimes of servers.
+        sample.sampledAt = .current
+        sample.files = await localFiles(nodes, sample: sample)
+        let seconds = sample.sampledAt.now - first.sampledAt.now
+        for index in sample.cachedFiles.dataFiles.indices { sample.cachedFiles.dataFiles[index].age(by: seconds) }
+        return sample
+    }
+
+    private func localFiles(_ nodes: [NodeSample], sample: HostSample) async -> FileSample {
+        guard examinesLocalHost || givenFiles != nil else { return FileSample() }
+        let rest = nodes.filter { !sample.remoteNodes.contains($0.name) }
+        return await RunningFiles(given: givenFiles, files: FileTree(at: sample.sampledAt)).collect(
+            rest,
+            host: sample.system
+        )
+    }
+
+    private func visit(
+        _ nodes: [NodeSample],
+        of cluster: [NodeSample],
+        access: HostAccess,
+        sample: inout HostSample
+    ) async {
+        var visits: [[String]: RemoteHostScan] = [:]
+        for node in nodes {
+            do throws(ShellError) {
+                let command = try access.command(
+                    for: access.containers?.container(of: node)?.endpoint ?? node.endpoint,
+                    routes: routes
+                )
+                visits[
+                    command,
+                    default: RemoteHostScan(command, name: node.endpoint.host, peers: cluster, timeout: access.timeout)
+                ].nodes
+                    .append(node)
+            } catch {
+                sample.system.refusals.append(.refused(node.name, failure: error))
+            }
+        }
+        let results = await visits.values.sorted { $0.name < $1.name }
+            .limitedMap(HostAccess.maxConcurrency) { await $0.run(knownServers) }
+        var names: Set<String> = Set(sample.system.hosts.map(\.host))
+        for (address, result) in results {
+            var result = result
+            // Clones of one image may all have the same name.
+            for host in result.system.hosts where !names.insert(host.host).inserted {
+                result.system.rename(host.host, to: "\(host.host) (\(address))")
+            }
+            sample.add(result)
+        }
+    }
+}
+
+/// Data collected about machines and the servers on them.
+package struct HostSample: Sendable {
+    var system = SystemSample()
+    /// Files of this machine, and those that the operator named.
+    var files = FileSample()
+    /// Files of other machines and of stopped servers, which a recheck does not read again.
+    var cachedFiles = FileSample()
+    /// Nodes on remote machines that were examined.
+    var remoteNodes: Set<String> = []
+    /// The names of the nodes on this machine.
+    package var localNodes: Set<String> = []
+    /// The containers of nodes, by the names of the nodes.
+    package var containers: [String: ServerContainer] = [:]
+    /// All containers of the set when it was examined.
+    package var allContainers: [ServerContainer] = []
+    /// Programs of this machine, if they were looked for.
+    package var tools: ToolSample?
+    /// The moment that the ages of data files refer to.
+    var sampledAt = HostClock.current
+
+    package init() {}
+
+    /// Whether no remote machine was examined.
+    package var isLocalOnly: Bool { remoteNodes.isEmpty }
+
+    /// The servers that the config files describe, simulated as if they had just started.
+    package var offlineSample: LiveSample {
+        let servers = OfflineCluster(files)
+        return LiveSample(nodes: servers.nodes, probes: servers.probes)
+    }
+
+    /// Whether a path is that of a config file itself, and not of a script or YAML file that holds settings.
+    package func isConfigFile(_ path: String) -> Bool {
+        files.inputs.contains { $0.path == path && $0.kind.hasSuffix("config") }
+            || files.nodesConfs.contains { $0.fact.file == path && $0.fact.realPath.hasPrefix("/") }
+                && !files.configs.contains { $0.container != nil && $0.nodesPath == path }
+    }
+
+    /// Whether containers, or a stopped server's config or log, are available to explain why a server is down.
+    package var hasStoppedServerEvidence: Bool {
+        !containers.isEmpty || system.stopped.contains { $0.configFile != nil || $0.logFile != nil }
+    }
+
+    /// Whether a Secret has a password that a pod will get only at its next start.
+    package var hasChangedSecret: Bool { system.podSecrets.contains { !$0.accepted && $0.changedSeconds != nil } }
+
+    /// Whether a node's machine is accessible.
+    package func canAccessHost(of node: String) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
+
+    /// What is known of a stopped node on an accessible machine.
+    package func stoppedServer(named node: String) -> StoppedServerFact? {
+        canAccessHost(of: node) ? system.stopped.first { $0.node == node } : nil
+    }
+
+    /// Returns the replication partners that appear in logs but not in `nodes`.
+    ///
+    /// The result is empty unless a cluster has lost a member's address, or a standalone server has stopped or has
+    /// recently lost a replica.
+    package func addressesInLogs(missingFrom nodes: [NodeSample]) -> Set<Endpoint> {
+        let unknown = partners.subtracting(nodes.flatMap(\.clientEndpoints))
+        if unknown.isEmpty { return [] }
+        if nodes.allSatisfy({ $0.nodes == nil }) { return hasLostReplica || !system.stopped.isEmpty ? unknown : [] }
+        let found = Set(nodes.compactMap(\.id))
+        let isMissing = nodes.contains { node in
+            node.nodes?.nodes.contains { $0.flags.contains(.noaddr) && !found.contains($0.id) } ?? false
+        }
+        guard isMissing else { return [] }
+        return unknown.filter { !$0.isOnlyLocal }
+    }
+
+    /// The members that the nodes.conf files of stopped servers list.
+    package var membersOfStoppedServers: Set<Endpoint> {
+        let stopped = Set(system.stopped.filter { $0.startDirectory != nil }.map(\.node))
+        return Set(cachedFiles.nodesConfs.filter { stopped.contains($0.fact.node) }.flatMap(\.otherMembers))
+    }
+
+    /// The nodes whose logs were read.
+    package var nodesWithLogs: Set<String> { Set((files.logs + cachedFiles.logs).map(\.node)) }
+
+    /// Replication peers mentioned in the logs.
+    var partners: Set<Endpoint> { Set((files.logs + cachedFiles.logs).flatMap(\.replicationPeers)) }
+
+    /// Whether a log says that a replica was disconnected within the last hour.
+    var hasLostReplica: Bool {
+        (files.logs + cachedFiles.logs).flatMap(\.events).contains {
+            $0.kind == LogEventKind.replicaLinkLost.rawValue && $0.ageSeconds ?? .max < 3600
+        }
+    }
+
+    mutating func add(_ other: HostSample) {
+        system.add(other.system)
+        cachedFiles.add(other.files)
+        cachedFiles.add(other.cachedFiles)
+        remoteNodes.formUnion(other.remoteNodes)
+    }
+
+    /// Adds the data from Kubernetes or Docker; a log file in a container takes precedence over its output.
+    mutating func add(_ platform: ContainerCollector.Sample) {
+        (containers, allContainers) = (platform.containers, platform.listed)
+        (system.pods, system.podSecrets, system.podServices) = (platform.pods, platform.secrets, platform.services)
+        // Many images have no shell, and many users may not start one; the servers are examined all the same.
+        cachedFiles.collections += system.refusals.map { refusal in
+            let reason = ContainerError(
+                ofShell: String((refusal.detail ?? "").trimmingPrefix("the host of \(refusal.node): "))
+            )
+            return CollectionFact(
+                node: refusal.node,
+                collector: .configFile,
+                status: .notAsked,
+                detail: "files and limits were not read: \(reason)"
+            )
+        }
+        system.refusals = []
+        system.stopped += platform.stopped.filter { new in !system.stopped.contains { $0.node == new.node } }
+        let logs = platform.logs.filter { !nodesWithLogs.contains($0.node) }
+        cachedFiles.logs += logs
+        cachedFiles.collections += logs.map(\.collection) + platform.refusals
+    }
+
+    /// Looks for the files of stopped nodes.
+    mutating func addStopped(_ nodes: [NodeSample], of cluster: [NodeSample], files: FileTree, known: KnownServers) {
+        let running = Set(system.processes.map(\.node))
+        let ports = Set(system.listeners.map(\.port))
+        let dead = nodes.filter { node in
+            // Without permission to see the process, assume that the listener may be the server, unless it speaks
+            // another protocol.
+            node.info == nil && !running.contains(node.name)
+                && (node.state == .notRedis || !ports.contains(node.endpoint.port))
+        }
+        guard !dead.isEmpty, let host = system.hosts.first?.host else { return }
+        var servers = StoppedServers(files: files, known: known, peers: cluster)
+        servers.hasSingleNode = nodes.count == 1
+        let stopped = servers.scan(for: dead, on: host)
+        system.add(stopped.system)
+        cachedFiles.add(stopped.files)
+    }
+
+    /// Writes the facts to a store, replacing passwords with ordinals.
+    package func write(to store: FactStore, numbers: inout SampleOrdinals) throws {
+        var all = files
+        all.add(cachedFiles)
+        try store.add { writer in
+            try tools?.write(to: writer)
+            try system.write(to: writer)
+            try all.write(to: writer, numbers: &numbers.passwords, ruleOrdinals: &numbers.aclRules)
+        }
+    }
+}

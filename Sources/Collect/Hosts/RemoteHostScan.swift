@@ -1,0 +1,78 @@
+import Facts
+import HostAccess
+import Nodes
+import Platform
+
+/// Examines one remote machine for the nodes on it.
+struct RemoteHostScan: Sendable {
+    /// The machine's host, as it appears in the nodes' addresses.
+    let name: String
+    var nodes: [NodeSample] = []
+    /// All nodes of the cluster.
+    private let peers: [NodeSample]
+    private let command: [String]
+    private let timeout: Duration
+
+    /// Each round follows one level of references between files, so a few are normally enough.
+    private static let maxRounds = 20
+
+    init(_ command: [String], name: String, peers: [NodeSample], timeout: Duration) {
+        self.command = command
+        self.name = name
+        self.peers = peers
+        self.timeout = timeout
+    }
+
+    /// Reruns the collectors until the machine has answered all their requests.
+    func run(_ known: KnownServers) async -> (String, HostSample) {
+        let files = RemoteFiles(name)
+        var seen = SystemSample()
+        do throws(ShellError) {
+            let session = try ShellSession(command, within: timeout * 4, silence: timeout)
+            defer { session.close() }
+            for round in 0..<Self.maxRounds {
+                let sample = await scan(FileTree(files), known: known)
+                seen = sample.system
+                let queries = files.drainPendingQueries()
+                if queries.isEmpty { return (name, sample) }
+                let (answers, failure) = await session.ask(queries, isFirst: round == 0)
+                if let failure { throw failure }
+                files.record(queries, answers: answers)
+            }
+            throw ShellError("too many levels of references between its files")
+        } catch {
+            var sample = HostSample()
+            // Unread files would look missing, so keep only network data and settings, which may explain the failure.
+            (sample.system.cards, sample.system.paths, sample.system.probes) = (seen.cards, seen.paths, seen.probes)
+            sample.system.settings = seen.settings
+            sample.system.refusals = nodes.map { .refused($0.name, failure: error) }
+            return (name, sample)
+        }
+    }
+
+    private func scan(_ files: FileTree, known: KnownServers) async -> HostSample {
+        var sample = HostSample()
+        sample.system = await SystemCollector(files: files, known: known).collect(nodes)
+        sample.addStopped(nodes, of: peers, files: files, known: known)
+        if let host = sample.system.hosts.first?.host {
+            sample.system.firewall = FirewallReader(files: files).facts(host)
+            sample.system.kernelErrors = KernelLog(files: files).errors(on: host)
+        }
+        sample.system.settings = HostSettingReader(files: files).facts(of: nodes, processes: sample.system.processes)
+        let view = PeerView(from: sample.system.processes, in: peers, files: files)
+        sample.system.probes = PeerProbe(files: files).facts(view)
+        (sample.system.cards, sample.system.paths) = NetworkReader(files: files).facts(view)
+        let running = nodes.filter { $0.info != nil }
+        sample.files = await RunningFiles(files: files).collect(running, host: sample.system)
+        sample.remoteNodes = Set(nodes.map(\.name))
+        return sample
+    }
+}
+
+extension CollectionFact {
+    /// A machine that could not be examined.
+    static func refused(_ node: String, failure: ShellError) -> CollectionFact {
+        let detail = "the host of \(node): \(failure)"
+        return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)
+    }
+}

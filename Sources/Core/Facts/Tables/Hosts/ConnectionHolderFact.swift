@@ -1,0 +1,16 @@
+/// The client with the most connections to a server at its limit, according to the kernel, because CLIENT LIST is
+/// unavailable.
+package struct ConnectionHolderFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Address of the node.
+    package var node: String
+    /// Host from which most connections come.
+    package var clientHost: String  // client_host
+    /// Name of the process that holds them; NULL if it runs on another host or is not visible.
+    package var executable: String?  // program
+    /// How many connections it holds.
+    package var connections: Int
+    /// Total connections.
+    package var total: Int
+}

@@ -1,0 +1,19 @@
+/// A process that was OOM-killed, according to the kernel log.
+package struct KernelKillFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Name of the host.
+    package var host: String  // machine
+    /// Process ID.
+    package var pid: Int
+    /// Name of the process.
+    package var executable: String  // program
+    /// Address of the killed node; NULL for another process, or if unknown.
+    package var node: String?
+    /// How long ago, if the line has a timestamp.
+    package var ageSeconds: Int?
+    /// Source of the line: dmesg or a file.
+    package var source: String
+    /// The kernel message.
+    package var text: String
+}

@@ -1,0 +1,19 @@
+/// Kernel errors on a host: one row for each kind and device.
+package struct KernelTroubleFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Name of the host.
+    package var host: String  // machine
+    /// disk, conntrack-full, neighbours-full, hung-task, denied, link-down, lockup, file-max or segfault.
+    package var kind: String
+    /// Disk that it refers to, such as sda1.
+    package var device: String?
+    /// How often it appears in the log.
+    package var count: Int
+    /// How long ago the last was, if the line has a timestamp.
+    package var ageSeconds: Int?
+    /// Source of the line: dmesg or a file.
+    package var source: String
+    /// The latest kernel message.
+    package var text: String
+}

@@ -1,0 +1,57 @@
+/// A node that is not running, on a host that could be examined.
+package struct StoppedServerFact: Fact {
+    static let filledBy: [CollectorName] = [.host]
+
+    /// Address of the node.
+    package var node: String
+    /// Name of the host.
+    package var host: String  // machine
+    /// Config file that it was started with, from --server-config, the last scan that saw it alive, or a search.
+    package var configFile: String?
+    /// Its log.
+    package var logFile: String?
+    /// Directory of its data.
+    package var directory: String?  // folder
+    /// Directory in which it is started; NULL if unknown, or if the config file is only a guess.
+    package var startDirectory: String?  // start_folder
+    /// User that it ran as, or that its unit names.
+    package var user: String?
+    /// Its executable, from the last scan that saw it alive or its unit.
+    package var executable: String?  // program
+    /// The version that it last ran, according to its log.
+    package var version: String?
+    /// 1 if its config file makes it daemonize.
+    package var daemonize: Bool?
+    /// 1 if AOF is enabled (appendonly), so that it restarts with all its data.
+    package var appendonly: Bool?
+    /// Its last process ID.
+    package var pid: Int?
+    /// Seconds since it last wrote to its log.
+    package var silentSeconds: Int?
+    /// The systemd unit that starts it.
+    package var unit: String?
+    /// active, inactive, failed and so on.
+    package var unitState: String?
+    /// Why the unit stopped: success, exit-code, signal, oom-kill, timeout and so on.
+    package var unitResult: String?
+    /// enabled: starts at boot; disabled, masked and so on.
+    package var unitEnabled: String?
+    /// Port on which its config file makes it listen now.
+    package var configPort: Int?
+    /// Drop-in that makes its unit start with a different config file.
+    package var dropIn: String?
+    /// Which of its two ports is in use by another process.
+    package var takenPort: Int?
+    /// Name of the process using it.
+    package var takenBy: String?
+    /// Its process ID.
+    package var takenPID: Int?
+    /// Remote address of that process's connection on the port; NULL if it is listening.
+    package var takenFor: String?
+    /// Settings that it had in the last scan that saw it alive, and that its config file lacked; separated by commas.
+    package var unsavedSettings: String?
+    /// 1 if its config file gives the default user a password, or names an aclfile.
+    package var hasPassword: Bool?
+    /// 1 if its config file or its nodes.conf no longer exists, or if that nodes.conf has another node ID now.
+    package var filesMissing: Bool?
+}

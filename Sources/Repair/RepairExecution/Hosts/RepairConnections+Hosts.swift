@@ -1,0 +1,128 @@
+import ClusterModel
+import Derivations
+import Facts
+import Foundation
+import HostAccess
+import Nodes
+import Platform
+import RESP
+import RepairPlanning
+
+/// Work on the hosts of nodes.
+extension RepairConnections {
+    /// How long to wait for a server; one that is still loading its data by then counts as started.
+    private static let startupTimeout: Duration = .seconds(60)
+    /// A server that still refuses connections this long after starting has exited.
+    private static let noReplyTimeout: Duration = .seconds(3)
+
+    func execute(_ work: HostOperation, at node: String) async throws(RepairError) {
+        let shell = try shell(at: node)
+        switch work {
+        case .edit(let step, let backup):
+            if let backup { try await shell.edit(step, backup: backup) }
+        case .restore(let step, let backup):
+            // Without a backup the file was not touched either.
+            guard let old = try await shell.contents(ofOptional: backup) else { return }
+            let (current, edited) = (try await shell.contents(of: step.file), try await shell.edited(old, by: step))
+            guard current == edited || current == old else {
+                throw RepairError(
+                    "\(step.file) has changed since the repair. Compare it with \(backup) and restore it manually"
+                )
+            }
+            try await shell.run(.restore(step.file, from: backup))
+        case .start(let server):
+            // Without systemd the binary is only our guess.
+            if server.unit == nil, let version = server.version {
+                try await shell.run(.require(version, of: server.executable, as: server.user))
+            }
+            let answer = try await shell.call([ShellCommand.start(server)])[0]
+            if await waitForStartup(of: node) { return }
+            let reason = await exitReason(of: server, output: answer.text, in: shell)
+            throw RepairError("the server failed to start: \(reason)")
+        case .stop(let server):
+            if let unit = server.unit {
+                try await shell.run(.stop(unit: unit))
+                return
+            }
+            let reply = try await send(RESPCommand("INFO", "server"), to: node)
+            guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
+                throw RepairError("\(node) does not report its process ID")
+            }
+            try await shell.run(.stop(process: process))
+        }
+    }
+
+    /// Copies the data files of a stopped node into a directory next to them.
+    func save(_ copy: DataCopy, as name: String, executable: String?) async throws(RepairError) -> SavedCopy {
+        let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
+        let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
+        guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
+            throw RepairError("the data files could not be located")
+        }
+        let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.directory(of: rdb.path))
+        let file = URL(fileURLWithPath: main.path).lastPathComponent
+        let config =
+            switch main.kind {
+            case "rdb": "dbfilename \"\(file)\"\n"
+            case "aof": "appendonly yes\nappendfilename \"\(file)\"\n"
+            default: "appendonly yes\nappenddirname aof\nappendfilename \"\(file.dropLast(".manifest".count))\"\n"
+            }
+        let bytes = copy.bytes ?? 0
+        let command = ShellCommand.save(files.map(\.path), bytes: bytes, prefix: prefix, config: config)
+        let directory = try await shell(at: copy.node).run(command)
+        return SavedCopy(
+            node: copy.node,
+            path: directory,
+            bytes: bytes,
+            keys: nil,
+            executable: executable ?? "redis-server"
+        )
+    }
+
+    private func shell(at node: String) throws(RepairError) -> RepairShell {
+        guard let hosts = nodesHere.contains(node) ? .here : access.hosts else {
+            throw RepairError("this step needs access to the host of \(node). Add --ssh or --via COMMAND")
+        }
+        guard let endpoint = endpoints[node] ?? Endpoint(node) else {
+            throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
+        }
+        return RepairShell(access: hosts, node: endpoint, routes: access.routes)
+    }
+
+    // MARK: - Starting
+
+    private func waitForStartup(of node: String) async -> Bool {
+        let deadline = ContinuousClock.now + Self.startupTimeout
+        var lastReplyTime = ContinuousClock.now
+        while ContinuousClock.now < deadline {
+            if let reply = try? await send(RESPCommand("PING"), to: node, within: .seconds(1)) {
+                if reply.error?.code != "LOADING" { return true }
+                lastReplyTime = .now
+            }
+            if ContinuousClock.now - lastReplyTime > Self.noReplyTimeout { return false }
+            // Unstructured, so that Ctrl-C does not end the wait.
+            await Task { try? await Task.sleep(for: .milliseconds(100)) }.value
+        }
+        return true
+    }
+
+    /// Why a server exited: from its startup output, its log, or its unit's journal.
+    private func exitReason(of server: ServerStart, output said: String, in shell: RepairShell) async -> String {
+        var queries: [ShellQuery] = []
+        if let log = server.log { queries.append(.end(of: log, count: 64 << 10)) }
+        if let unit = server.unit { queries.append(.journal(of: unit)) }
+        let answers = (try? await shell.call(queries)) ?? []
+        for text in [said] + answers.filter({ $0.status == 0 }).map(\.text) {
+            let summary = LogSummary(text, isTail: true)
+            let start = summary[.started]?.line ?? 0
+            let last = summary.events.last { $0.line >= start && Self.fatalEvents.contains($0.kind) }
+            if let last = last ?? summary[.fatalError] { return last.text }
+        }
+        return "no reason was reported" + (server.log.map { ". Check the log \($0)" } ?? "")
+    }
+
+    private static let fatalEvents: Set<LogEventKind> = [
+        .crash, .outOfMemory, .configFileError, .aclError, .moduleError, .portTooHigh, .portInUse, .listenFailed,
+        .nodesConfCorrupt, .nodesConfInUse, .nodesConfUnwritable, .rdbCorrupt, .aofCorrupt, .diskFull,
+    ]
+}

@@ -1,0 +1,39 @@
+import Diagnosis
+import Examination
+import Facts
+import Hosts
+import RuleFormat
+import Rules
+
+/// Corrects a line of a config file on the node's host, and starts the server that failed to start with it.
+struct CorrectFile: Procedure {
+    static let name = "correct-file"
+    static let stage = RepairStage.answers
+    static let columns: [[String]] = [["node", "file", "line", "text", "nearest"]]
+
+    func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
+        guard let node = finding.row["node"]?.text, examination.hosts.canAccessHost(of: node),
+            let edit = edits(finding).first
+        else { return ProcedureResult() }
+        var step = RepairStep(finding, on: node, title: edit.title, action: .onHost(.edit(edit, backup: nil)))
+        step.undo = .onHost(.restore(edit, backup: ""))
+        step.resolvedWithin = 10_000
+        // A file may have several such lines: the server starts when the last one is correct.
+        let last = examination.diagnosis.findings.last { other in
+            other.rule.id == finding.rule.id && other.row["node"]?.text == node
+        }
+        let start = last?.id == finding.id ? Recovery(examination, selected: [finding]).plan().steps : []
+        return ProcedureResult(steps: [step] + start)
+    }
+
+    func edits(_ finding: Finding) -> [FileStep] {
+        let row = finding.row
+        guard let line = row["line"]?.integer, let name = row["text"]?.text, let nearest = row["nearest"]?.text else {
+            return []
+        }
+        return finding.edit(
+            .rename(line: Int(line), from: name, to: nearest),
+            title: "correct a probable typo in the directive"
+        )
+    }
+}

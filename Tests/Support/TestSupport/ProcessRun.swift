@@ -1,0 +1,98 @@
+import Glibc
+
+/// A program that was run to its end: what it said and how it ended.
+package struct ProcessRun: Sendable {
+    /// The exit code; the negated signal number if a signal ended it.
+    package let exit: Int
+    package let output: String
+    package let errors: String
+    package let seconds: Double
+
+    /// - Parameter directory: has the files `output` and `errors`.
+    package init(exit: Int, outputsIn directory: TemporaryDirectory, started: ContinuousClock.Instant) {
+        self.exit = exit
+        output = directory.read("output") ?? ""
+        errors = directory.read("errors") ?? ""
+        seconds = started.duration(to: .now) / .seconds(1)
+    }
+
+    /// Both outputs.
+    package var text: String { output + errors }
+
+    /// A program that still runs.
+    package struct Running: Sendable {
+        package let process: SpawnedProcess
+        private let started = ContinuousClock.now
+        private let name: String
+        private let directory: TemporaryDirectory
+
+        init(_ executable: String, arguments: [String], environment: [String: String]?) throws {
+            name = executable.split(separator: "/").last.map(String.init) ?? executable
+            directory = try TemporaryDirectory("run")
+            process = try SpawnedProcess(
+                executable,
+                arguments: arguments,
+                output: directory.file("output"),
+                errors: directory.file("errors"),
+                environment: environment
+            )
+        }
+
+        /// What it has said so far.
+        package var output: String { directory.read("output") ?? "" }
+
+        /// As ``end(within:)``, and how much memory it had at most, in megabytes.
+        package func endMeasured(within limit: Duration = .seconds(300)) async throws -> (
+            run: ProcessRun, megabytes: Int
+        ) {
+            let watch = Task { [process] in
+                var peak = 0
+                while !Task.isCancelled, process.isRunning {
+                    peak = max(peak, process.peakKilobytes)
+                    try? await Task.sleep(for: .milliseconds(50))
+                }
+                return peak
+            }
+            do {
+                let run = try await end(within: limit)
+                watch.cancel()
+                return (run, await watch.value >> 10)
+            } catch {
+                watch.cancel()
+                throw error
+            }
+        }
+
+        /// Waits for its end; kills it and throws if it hangs, by a limit that leaves room for a busy machine.
+        package func end(within limit: Duration = .seconds(300)) async throws -> ProcessRun {
+            defer { directory.remove() }
+            guard let status = await process.waitForEnd(limit) else {
+                process.signal(SIGKILL)
+                _ = await process.waitForEnd(.seconds(2))
+                throw TestError("\(name) does not end within \(limit): \(output)")
+            }
+            let signal = Int(status & 0x7F)
+            return ProcessRun(
+                exit: signal == 0 ? Int(status >> 8 & 0xFF) : -signal,
+                outputsIn: directory,
+                started: started
+            )
+        }
+    }
+
+    /// Starts a program with both outputs kept apart.
+    package static func start(
+        _ executable: String,
+        arguments: [String],
+        environment: [String: String]? = nil
+    ) throws -> Running {
+        try Running(executable, arguments: arguments, environment: environment)
+    }
+}
+
+extension ProcessRun {
+    /// What follows `--only` in the commands that `fix` has printed for choices.
+    package var choices: [String] {
+        output.matches(of: /--only '?([^ ']+)/).map { String($0.1) }
+    }
+}
