@@ -26,8 +26,8 @@ impact: At the node's next restart, these users will disappear, reappear, or get
 explain: |
   ACL SETUSER and ACL DELUSER change the running node only. At startup a node loads its users from the aclfile, or from
   the user lines of its config file if it has no aclfile. ACL SAVE writes the aclfile, and CONFIG REWRITE writes the
-  config file. Neither runs automatically or affects other nodes. A replication user that is only in memory is the worst
-  case: after the restart the replica is refused.
+  config file. Neither runs automatically or affects other nodes. In the worst case, the replication user exists only in
+  memory, and replicas cannot authenticate after a restart.
 evidence:
   - { source: "{node:node} ACL LIST", text: "not in the file: {unsaved}" }
   - { source: "{node:node} ACL LIST", text: "different from the file: {changed}" }
@@ -35,9 +35,8 @@ evidence:
   - { source: "{place}", text: "loaded at the next restart" }
 falsepositives:
   - "The file was edited and ACL LOAD has not been run yet."
-  - >-
-    The order or the spelling of key and channel patterns is not a difference; command rules are compared by effect
-    before 7.2.
+  - "Differences in the order or notation of key and channel patterns are ignored. Command rules are compared by effect
+    before 7.2."
 references: ["redis/redis#9554", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - title: "persist the ACL users"

@@ -57,11 +57,11 @@ words:
       password rotation
     different: has different rules on {node:node} than on {nodes} of {asked} nodes
 explain: |
-  ACL users are not shared by the cluster. ACL SETUSER changes the node that it is sent to and no other: not the other
-  masters, not even the node's own replicas. An application that authenticates everywhere then works on most slots and
-  fails on some, or works until a failover. The rules are compared as the server stores them, passwords included (as
-  numbers: the passwords themselves are not kept).
-  To check manually: ACL LIST on each node, sorted, and diff.
+  ACL users are not propagated across the cluster. ACL SETUSER changes only the node that receives it, not the other
+  masters or even the node's own replicas. An application that authenticates to every node then works on most slots and
+  fails on some, or works until a failover. The rules are compared as the server stores them, including passwords.
+  rcdoctor represents each password by a number and does not store the password itself.
+  To check manually: run ACL LIST on each node and compare the sorted output.
 breaks: [commands]
 explains: [auth/acl-not-persisted, auth/logins-refused]
 evidence:
@@ -69,7 +69,7 @@ evidence:
   - { source: "{example:node} ACL LIST", text: "user {user}: identical on {nodes:plural(node)}" }
 falsepositives:
   - "The user is being rolled out node by node right now."
-  - "The default user differs by its password only: that is password-differs-between-nodes."
+  - "The default user differs by its password only (see password-differs-between-nodes)."
 references: ["redis/redis#6738", "redis/redis#7144", "redis/redis#9554"]
 fix:
   - advice:

@@ -23,7 +23,7 @@ impact: "Existing links keep working, but the other nodes will reject this node 
 explain: |
   A node that connects to another node presents its certificate as a client certificate, unless tls-client-cert-file
   names a separate one. Redis 8.8.0 loads a certificate that allows only serverAuth without an error, and keeps its open
-  links. So the outage begins long after the certificate was renewed.
+  links. The outage therefore begins long after the certificate was renewed.
 explains: [network/bus-tls-refused, auth/clients-fail-tls]
 breaks: [connections]
 evidence:

@@ -14,9 +14,10 @@ sql: |
 message: "Clients are redirected to {node:node} at {endpoint}, but its certificate is valid only for {addresses}"
 impact: "Clients that verify host names can connect to their seed node, but not to this node."
 explain: |
-  A cluster client uses its seed only to read the slot map. It then connects to each host in that map, and most
-  libraries check the certificate against that host. The map has IP addresses unless the nodes announce host names, so a
-  certificate with only the name of the seed fails. redis-cli and the nodes themselves do not verify host names.
+  A cluster client uses its seed node only to read the slot map. It then connects to each host in that map, and most
+  libraries check the certificate against that host. The map contains IP addresses unless the nodes announce host names,
+  so a certificate with only the name of the seed node fails verification. redis-cli and the nodes themselves do not
+  verify host names.
 breaks: [sessions]
 evidence:
   - { source: "{observer} {source}", text: "{endpoint}" }

@@ -42,16 +42,17 @@ words:
     server: the server rejects the client
 explain: |
   A scan may succeed while other clients fail, because they verify more strictly or have different certificates. The
-  side that rejects a certificate, a version or a cipher ends the handshake with an alert. TLS 1.3 usually encrypts it;
-  then a capture shows only its sender. The server logs the reason of each failure, and the last one is shown. A TLS
-  port closes a connection that starts in plain text; what was sent, maybe a password, crossed the network unencrypted.
-  A plain-text port treats a ClientHello as an inline command, and waits for its end.
+  side that rejects a certificate, a version or a cipher ends the handshake with an alert. TLS 1.3 usually encrypts the
+  alert, so a capture shows only which side sent it. The server logs the reason for each failure, and rcdoctor shows the
+  most recent reason. A TLS port closes a connection that starts in plain text. Any data already sent, possibly
+  including a password, crossed the network unencrypted. A plain-text port treats a ClientHello as an inline command,
+  and waits for the rest of the command.
 breaks: [sessions]
 explains: [traffic/idle-closed]
 evidence: [{ source: "{file}", text: "{text}" }]
 falsepositives:
   - "A scanner that tries versions and ciphers, or a health check that does not use TLS."
-  - "A capture that has the client's direction only."
+  - "A capture that contains only the packets sent by the client."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"
   - "https://www.rfc-editor.org/rfc/rfc8446#section-6"

@@ -28,14 +28,14 @@ words:
     user: ACL user
 explain: |
   The category @dangerous contains commands that applications rarely need: CONFIG, DEBUG, FLUSHALL, KEYS, MODULE,
-  SHUTDOWN and the like. enable-debug-command and enable-module-command open the two most dangerous of them to all
-  clients (from 7.0 on they are off unless somebody sets them), and a user with +@all has the rest. An application's
-  user should have only the commands that the application calls, and -@dangerous.
+  SHUTDOWN and the like. enable-debug-command and enable-module-command make DEBUG and MODULE, the two most dangerous
+  commands, available to all clients. Both settings are disabled by default since 7.0. A user with +@all can run the
+  other commands. An application's user should have only the commands that the application calls, and -@dangerous.
 breaks: [equal_settings]
 evidence: [{ source: "{node:node}", text: "{what} ({kind}): {value}" }]
 falsepositives:
   - "An operator or a tool is connected, with one or two connections."
-  - "A test environment in which DEBUG is wanted."
+  - "A test environment in which DEBUG is enabled intentionally."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:

@@ -16,18 +16,18 @@ impact: >-
   Anyone who can reach the address can read or delete all data, change the configuration, and write files as the
   server's OS user.
 explain: |
-  The default user has no password, and the node listens on an address that other hosts can reach. Attackers scan whole
-  networks for this: with CONFIG SET dir and SAVE, or a module, they get a shell on the host. protected-mode guards only
-  a server without a bind address and without a password. It is often switched off to get a replica or a container to
-  connect; with a password it has no effect, and can stay on. The order matters: masterauth on every node first, then
-  requirepass. Otherwise the replicas lose their masters.
+  The default user has no password, and the node listens on an address that other hosts can reach. Attackers scan entire
+  networks for such servers, and use CONFIG SET dir and SAVE, or a module, to get a shell on the host. protected-mode
+  guards only a server without a bind address and without a password. It is often disabled so that a replica or a
+  container can connect. Once a password is set, protected mode has no effect and can stay enabled. Set masterauth on
+  every node first, then requirepass. Otherwise the replicas cannot authenticate to their masters.
 evidence:
   - { source: "{node:node}", text: "the default user needs no password" }
   - { node: node, config: requirepass }
   - { node: node, config: bind }
 falsepositives:
-  - "A lab on loopback addresses."
-  - "A deliberately isolated network, such as that of a container: mute it with that reason."
+  - "A test environment on loopback addresses."
+  - "A deliberately isolated network, such as that of a container. Mute the finding with that reason."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:

@@ -56,8 +56,8 @@ words:
 explain: |
   Usually one instance of an application missed a password change, or its user exists on some nodes only, or was created
   with ACL SETUSER and never saved. If you do not recognize the host, someone may be guessing passwords. The error
-  counters also count clients that send no password. Only replicas send REPLCONF, so rejected calls of it reveal a
-  replica that INFO replication does not list. ACL LOG (6.0+) and a capture name the client.
+  counters also count clients that send no password. Only replicas send REPLCONF, so rejected REPLCONF calls reveal a
+  replica that INFO replication does not list. ACL LOG (6.0+) and a capture identify the client.
   To check manually: compare two readings of INFO errorstats and INFO commandstats, and read ACL LOG.
 breaks: [redundancy, sessions]
 evidence: [{ node: node, info: errorstat_NOAUTH }, { node: node, info: errorstat_WRONGPASS }]
@@ -65,7 +65,7 @@ falsepositives:
   - "A scanner that tries passwords on an exposed port."
   - "A few typos, or failures that are more than an hour old."
   - "A health check that only sends PING, or a client whose first command comes before its AUTH."
-  - "A listed replica with a wrong masterauth: that is replication/masterauth-wrong."
+  - "A listed replica with a wrong masterauth (see replication/masterauth-wrong)."
 references:
   - "https://redis.io/docs/latest/commands/auth/"
   - "https://redis.io/docs/latest/commands/acl-log/"

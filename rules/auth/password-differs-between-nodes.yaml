@@ -52,10 +52,11 @@ impact: >-
   the next reconnect.
 explain: |
   Every node keeps its own password: CONFIG SET requirepass changes one node, not the cluster. Clients of a cluster are
-  redirected from node to node and authenticate everywhere with the same password, so only requests for the slots of
+  redirected from node to node and authenticate to every node with the same password, so only requests for the slots of
   this node fail. Replicas authenticate to their master with one masterauth, which must work on every node.
-  The cluster bus uses no password, so the node is alive and CLUSTER NODES looks fine. Other tools report the node as
-  down or its slots as not covered. That is wrong, and a "fix" that assigns its slots to other masters loses its data.
+  The cluster bus uses no password, so the node stays in the cluster and appears healthy in CLUSTER NODES. Other tools
+  report the node as down or its slots as not covered. That diagnosis is wrong, and reassigning the slots to other
+  masters loses the node's data.
   To check manually: redis-cli with the usual password gets PONG on the other nodes. This node replies with WRONGPASS,
   "invalid password" or NOAUTH.
 breaks: [saved_passwords, replication_login]
@@ -67,8 +68,8 @@ evidence:
 falsepositives:
   - "All nodes have the same password, or none has one."
   - "No password was given to rcdoctor and every node requires one, so the passwords cannot be compared."
-  - "The node has no password at all while the others have one: that is password-not-on-every-node."
-  - "A node whose default user got its password by ACL shows an empty requirepass and still requires a password."
+  - "The node has no password at all while the others have one (see password-not-on-every-node)."
+  - "If the default user's password was set with ACL, requirepass is empty but the node still requires a password."
 references:
   - "redis/redis-doc docs/management/security"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"

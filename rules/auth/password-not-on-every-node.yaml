@@ -34,18 +34,18 @@ impact: >-
   The node is open to anyone, but returns an error to clients that send the password. Nodes that have masterauth set
   cannot replicate from it.
 explain: |
-  CONFIG SET requirepass changes one node, not the cluster. Where it was set on the masters only, the replicas stay
-  open: anybody who reaches them can read the data and run commands on them. It also breaks the next failover. A node
+  CONFIG SET requirepass changes one node, not the cluster. If the password was set only on the masters, anyone who can
+  reach the replicas can read the data and run commands. The missing password also breaks the next failover. A node
   without a password replies to AUTH with an error ("AUTH called without any password configured"), and a replica that
-  gets an error for its AUTH gives up. So when this node becomes a master, the nodes that have a masterauth cannot
-  replicate from it, and clients that authenticate everywhere fail on its slots.
+  receives this error aborts the handshake. When this node is promoted, the nodes that have a masterauth cannot
+  replicate from it, and clients that authenticate to every node fail on its slots.
   To check manually: redis-cli without a password gets PONG on this node and NOAUTH on the other nodes.
 breaks: [saved_passwords]
 evidence: [{ node: node, config: requirepass }, { node: node, config: masterauth }]
 falsepositives:
   - "No node has a password."
-  - "The default user has its password from ACL SETUSER: requirepass is empty, and a password is still required."
-  - "Most masters have no password and one node has one: that is password-differs-between-nodes, on that node."
+  - "The default user's password was set with ACL SETUSER, so requirepass is empty although a password is required."
+  - "Most masters have no password but one node does. That node is reported by password-differs-between-nodes."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

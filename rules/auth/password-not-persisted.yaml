@@ -21,17 +21,17 @@ impact: >-
   silently.
 explain: |
   CONFIG SET requirepass and masterauth apply only until the process exits. A node that restarts loads the passwords
-  from its config file, while the other nodes keep theirs. Then the passwords of the cluster no longer match.
-  To check manually: CONFIG GET on the running node versus the line in the file. rcdoctor compares the two without
-  storing them.
+  from its config file, while the other nodes keep their current passwords. The passwords then differ across the
+  cluster.
+  To check manually: compare CONFIG GET on the running node with the config file. rcdoctor compares the passwords
+  without storing them.
 symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
 evidence: [{ source: "{node:node} CONFIG GET {name}", text: "set" }, { source: "{place}", text: "{name} not set" }]
 falsepositives:
   - "A password change is under way and the files are written last, or by other means."
-  - >-
-    The password comes from an option on the command line or from an aclfile; with an aclfile requirepass is not
-    checked.
+  - "The password comes from an option on the command line or from an aclfile. With an aclfile, requirepass is not
+    checked."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - title: "persist the passwords"

@@ -29,10 +29,11 @@ sql: |
 message: "{node:node} runs in protected mode and refuses connections from other hosts"
 impact: Clients and replicas on other hosts cannot connect.{#cluster} The cluster bus is not affected.{/cluster}
 explain: |
-  protected-mode is on by default: as long as the server has no bind directive and no password for the default user, it
-  accepts only connections from its own host, with -DENIED for all others. The cluster bus is not protected, so CLUSTER
-  MEET works and CLUSTER NODES shows "connected" on both sides, which makes this hard to see.
-  The remedy is a password (and a bind address), not switching the protection off.
+  protected-mode is enabled by default. As long as the server has no bind directive and no password for the default
+  user, it accepts only connections from its own host and rejects all others with -DENIED. The cluster bus is not
+  protected, so CLUSTER MEET works and CLUSTER NODES shows "connected" on both sides, which makes the problem easy to
+  miss.
+  Set a password (and a bind address) instead of disabling protected mode.
 breaks: [replication, commands, sessions]
 evidence:
   - { source: "{refuses_us:node}", text: "DENIED: running in protected mode" }

@@ -16,15 +16,15 @@ message: "The command {what} is renamed or disabled on {node:node}"
 impact: >-
   Tools such as redis-cli --cluster and rcdoctor cannot inspect or repair the node. Some tools report it as missing.
 explain: |
-  rename-command in the config file gives a command another name or disables it. It was the way to protect dangerous
-  commands before users had permissions (ACL, 6.0+). A renamed CLUSTER or CONFIG breaks every tool that manages the
-  cluster: redis-cli --cluster check calls such a node "not available" and its slots "not covered".
-  With ACL the same protection needs no renaming: the application's user gets -@dangerous, and the tools keep a user
-  with the permissions that they need.
+  rename-command in the config file gives a command another name or disables it. It was used to restrict dangerous
+  commands before ACLs were introduced in 6.0. A renamed CLUSTER or CONFIG breaks every tool that manages the cluster.
+  For example, redis-cli --cluster check reports the node as "not available" and its slots as "not covered".
+  ACLs provide the same protection without renaming. Apply -@dangerous to the application's user, and give tools a
+  separate user with the permissions that they need.
 evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
 falsepositives:
-  - "A server older than the command, which never had it."
-  - "A user who lacks the permission: the refusal is then NOPERM."
+  - "The server version predates the command."
+  - "The user lacks permission to run the command. In that case, the error is NOPERM."
 references: ["redis/redis#14514", "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:

@@ -12,12 +12,13 @@ sql: |
 message: "{node:node} is configured to save its RDB file as {path}. An attacker is trying to compromise the host"
 impact: "The next successful save installs the attacker's cron job, SSH key, module or script."
 explain: |
-  Anyone who can run CONFIG SET can point dir and dbfilename at any file that the server may write, and choose its
-  content through keys. Worms do this to servers that are open to the internet.
+  Anyone who can run CONFIG SET can point dir and dbfilename at any file that the server may write, and control the
+  file's content by writing keys. Worms do this to servers that are open to the internet.
 breaks: [disk]
 explains: [host/disk-fails, topology/nodes-conf-stale]
 evidence: [{ node: node, config: dir }, { node: node, config: dbfilename }]
-falsepositives: ["A penetration test that you ordered."]
+falsepositives:
+  - An authorized penetration test.
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:

@@ -25,15 +25,15 @@ impact: >-
 explain: |
   A server reads its password once, at startup. When the Secret changes, running pods keep the old password, and each
   pod that starts later gets the new one. A chart that generates the password may change it in an upgrade.
-  Restarting the others one by one is not safe: a replica with the new password cannot sync from a master with the old
-  one.
+  Restarting the remaining pods one by one is not safe: a replica with the new password cannot sync from a master with
+  the old one.
 breaks: [saved_passwords]
 explains: [auth/password-differs-between-nodes, auth/logins-refused, sentinel/login-refused]
 evidence:
   - source: "the Secret {secret}, key {entry}"
     text: "accepted by {current:plural(pod)}, rejected by {outdated:plural(pod)}"
 falsepositives:
-  - "A change of the password is under way, and the remaining servers are about to get the new one."
+  - "A password rotation is in progress, and the remaining servers are about to get the new one."
 references: ["https://kubernetes.io/docs/concepts/configuration/secret/"]
 fix:
   - { title: set the same password on all nodes, risk: disruptive, procedure: align-passwords }

@@ -20,10 +20,10 @@ words:
     expired: has expired
     expiring: expires soon
 explain: |
-  The cluster gives no warning before a certificate expires. Links that are open stay open, so on the day itself little
-  happens: failures appear with each reconnect, restart and failover, node by node.
-  A new certificate needs no restart from 6.2 on: put the files in place and set the directive again, then new
-  connections use it.
+  The cluster gives no warning before a certificate expires. Established connections stay open, so the expiration has
+  little immediate effect. Failures appear node by node, with each reconnect, restart and failover.
+  Since 6.2, a certificate can be replaced without a restart. Install the new files and set the directive again. New
+  connections then use the new certificate.
 evidence:
   - { source: "TLS handshake with {node:node}", text: "valid until {valid_until}, {days_left:plural(day)} left" }
 falsepositives: ["The certificate is renewed automatically a few days before it expires."]

@@ -29,12 +29,12 @@ sql: |
 message: "{name} is set to {value} on {node:node}, but to {usual} on {nodes:plural(other node)}"
 impact: "The affected links between this node and the others will fail at the next reconnect, and will not recover."
 explain: |
-  tls-cluster decides whether the cluster bus uses TLS, tls-replication whether replicas use TLS to connect to their
-  masters.
+  tls-cluster controls whether the cluster bus uses TLS, and tls-replication controls whether replicas use TLS to
+  connect to their masters.
   There is no negotiation: a node that uses TLS and one that does not cannot communicate on that channel.
-  Links that were made before the change stay up, so the break shows up with the next restart or network hiccup. CLUSTER
-  SLOTS also gives clients the port that fits this setting: a node in the wrong mode announces port 0 or the plain port,
-  and clients with TLS can't connect.
+  Links established before the change stay up, so the failure appears after the next restart or network interruption.
+  CLUSTER SLOTS also gives clients the port that matches this setting. A node in the wrong mode announces port 0 or the
+  plain-text port, and clients with TLS can't connect.
 breaks: [connections]
 # Nodes that differ in tls-cluster mistake each other's plain-text port for the TLS port.
 explains: [auth/clients-fail-tls, traffic/bus-port-refused, traffic/foreign-bus-node, network/stale-ip-after-restart]

@@ -36,9 +36,9 @@ words:
     tls: the TLS handshake fails
   option: { with: with --tls, without: without --tls }
 explain: |
-  The same certificates and options work on the other nodes, so it is this node that differs: an expired certificate,
-  one that was renewed by another CA, or an old tls-ca-cert-file that lacks the new CA. Open connections stay up, so the
-  node drops out of the cluster link by link.
+  The same certificates and options work on the other nodes, so the problem is specific to this node. Possible causes
+  are an expired certificate, a certificate renewed by another CA, or an old tls-ca-cert-file that lacks the new CA.
+  Open connections stay up, so the node loses its cluster links gradually.
   To check manually: openssl s_client -connect HOST:PORT -CAfile CA shows the certificate and what is wrong with it.
 breaks: [connections]
 explains: [network/bus-tls-refused]

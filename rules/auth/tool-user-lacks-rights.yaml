@@ -13,10 +13,11 @@ message: "rcdoctor's ACL user is not allowed to run {what} on {nodes:plural(node
 impact: "The scan may have missed problems. The affected rules are listed as not evaluated."
 explain: |
   The user that rcdoctor authenticated as lacks a permission. That is not a fault of the cluster, but a clean report may
-  then be incomplete. The permissions that rcdoctor needs are all read-only; the end of the report prints the one ACL
-  line that grants them.
+  then be incomplete. The permissions that rcdoctor needs are all read-only. The ACL line that grants them is printed at
+  the end of the report.
 evidence: [{ source: "{node:node} {what}", text: "{detail}" }]
-falsepositives: ["The user is restricted on purpose, and the rest is examined with another user."]
+falsepositives:
+  - The user is restricted on purpose, and the remaining checks are run as another user.
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:

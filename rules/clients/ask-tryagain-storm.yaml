@@ -25,17 +25,17 @@ words:
   commands: { unnamed: unidentified commands }
 explain: |
   During a slot migration, the keys of the slot are split between two nodes. A request for a migrated key gets ASK, a
-  one-time redirect to the target. A multi-key command gets TRYAGAIN if only some of its keys have been migrated. In a
-  running reshard this lasts moments for each slot. If it lasts for minutes, the migration tool has exited and left the
-  slot open, or a huge key is being moved. To check manually, watch errorstat_ASK and errorstat_TRYAGAIN in INFO
-  errorstats. CLUSTER NODES shows the open slot in brackets.
+  one-time redirect to the target. A multi-key command gets TRYAGAIN if only some of its keys have been migrated. During
+  normal resharding, each slot is in this state only briefly. If it lasts for minutes, the migration tool has exited and
+  left the slot open, or a huge key is being moved. To check manually, watch errorstat_ASK and errorstat_TRYAGAIN in
+  INFO errorstats. CLUSTER NODES shows the open slot in brackets.
 symptom_of: [migration]
 evidence:
   - { node: node, info: errorstat_ASK }
   - { node: node, info: errorstat_TRYAGAIN }
 falsepositives:
   - "A reshard that is making progress and will finish soon."
-  - "Past errors: only what happens now counts."
+  - "Past errors are ignored. Only ongoing errors are reported."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

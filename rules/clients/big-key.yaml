@@ -15,11 +15,11 @@ words:
   unit: { items: elements, bytes: bytes }
   direction: { reply: reply, request: request }
 explain: |
-  A key lives in one slot of one node, however large it grows, and most commands touch all of it. DEL frees element by
-  element, MIGRATE sends it in one piece while both nodes are blocked, and a replica's output buffer must hold the
-  entire key. Redis 8.0+ counts keys by size (INFO keysizes), Valkey 8.1+ logs large requests and replies (COMMANDLOG).
-  On all versions a scan measures the keys of a master that has few but large ones. rcdoctor keys looks at all keys, and
-  shows their names.
+  A key is stored in one slot of one node, however large it grows, and most commands process the entire value. DEL frees
+  the key element by element, MIGRATE sends it in one piece while both nodes are blocked, and a replica's output buffer
+  must hold the entire key. Redis 8.0+ counts keys by size (INFO keysizes), and Valkey 8.1+ logs large requests and
+  replies (COMMANDLOG). On all versions, a scan measures key sizes on masters that hold a small number of large keys.
+  rcdoctor keys examines all keys and shows their names.
 breaks: [speed]
 explains: [slots/migrate-big-key-stall]
 evidence:

@@ -32,18 +32,18 @@ words:
 explain: |
   A cluster client caches the slot map and sends each request directly to the right node. MOVED means that the map is
   stale, and the client fetches it again. A few redirects are therefore normal after a reshard or failover. A steady
-  stream means a client without cluster support, one that follows redirections without updating its map, or one that
-  can't fetch the map (a proxy, a user without CLUSTER SLOTS). A load balancer in front of the cluster, or a client that
-  computes slots differently, has the same effect. To check manually, watch errorstat_MOVED in INFO errorstats, and
-  identify the client with CLIENT LIST.
+  stream of redirects indicates a client without cluster support, one that follows redirections without updating its
+  map, or one that can't fetch the map (a proxy, a user without CLUSTER SLOTS). A load balancer in front of the cluster,
+  or a client that computes slots differently, has the same effect. To check manually, watch errorstat_MOVED in INFO
+  errorstats, and identify the client with CLIENT LIST.
 symptom_of: [routing]
 explains: [clients/slot-map-storm]
 evidence:
   - { node: node, info: errorstat_MOVED }
   - { node: node, info: total_commands_processed }
 falsepositives:
-  - "Some seconds after a reshard or a failover: this rule checks twice."
-  - "Past errors: the counter runs from startup, and only what happens now counts."
+  - "Redirects in the first seconds after resharding or a failover. rcdoctor checks twice to rule this out."
+  - "Past errors, since the counter accumulates from startup. Only ongoing errors are reported."
 references:
   - "StackExchange/StackExchange.Redis#248"
   - "redis/go-redis#917"

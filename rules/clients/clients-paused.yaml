@@ -54,11 +54,10 @@ impact: >-
 words:
   effect: { writes: writes are blocked, all: all commands are blocked }
 explain: |
-  CLIENT PAUSE makes the server hold requests: all of them, or writes only (6.2+). Tools for failovers and migrations
-  use it and may exit without lifting it, so that the pause remains until its timeout. Valkey 8.1 reports a pause in
-  INFO clients. On other versions, clients are blocked in non-blocking commands, or the node responds only on the
-  cluster bus. To check manually, look for paused_reason in INFO clients, or for CLIENT LIST entries with flag b and
-  cmd=set.
+  CLIENT PAUSE suspends either all requests or only writes (6.2+). Tools for failovers and migrations use it and may
+  exit without lifting the pause, which then remains until its timeout. Valkey 8.1 reports a pause in INFO clients. On
+  other versions, clients are blocked in non-blocking commands, or the node responds only on the cluster bus. To check
+  manually, look for paused_reason in INFO clients, or for CLIENT LIST entries with flag b and cmd=set.
 explains: [topology/node-unresponsive, replication/replica-lagging]
 evidence:
   - { node: node, info: paused_reason }
@@ -67,7 +66,7 @@ evidence:
   - source: "{node:node} CLIENT LIST"
     text: "{waiting:plural(client)} blocked in a non-blocking command"
 falsepositives:
-  - "A manual failover pauses the master for some milliseconds."
+  - "A manual failover pauses the master for a few milliseconds."
   - "Blocking commands such as BLPOP, XREAD and WAIT."
   - "A frozen node, which does not respond on the cluster bus either."
 references:

@@ -24,10 +24,10 @@ impact: >-
   Requests fail. With cluster-require-full-coverage yes (the default), one unserved slot makes all requests fail.
 explain: |
   A node returns CLUSTERDOWN when it considers the cluster down: a slot has no owner, the owner of a slot is marked fail
-  and not replaced (with full coverage required), or it sees less than half of the masters. A node also returns it for
-  two seconds after startup. The counter proves that clients received the error. After a master fails, the errors
-  continue until a replica is promoted, or indefinitely if it has no replica. To check manually, read
-  errorstat_CLUSTERDOWN in INFO errorstats and cluster_state in CLUSTER INFO.
+  and not replaced (with full coverage required), or the node can reach fewer than half of the masters. A node also
+  returns the error for two seconds after startup. The counter proves that clients received the error. After a master
+  fails, the errors continue until a replica is promoted, or indefinitely if the master has no replica. To check
+  manually, read errorstat_CLUSTERDOWN in INFO errorstats and cluster_state in CLUSTER INFO.
 symptom_of: [service]
 evidence:
   - { node: node, info: errorstat_CLUSTERDOWN }

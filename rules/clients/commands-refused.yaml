@@ -155,10 +155,10 @@ words:
 explain: |
   The first word of an error reply is its code. Servers count errors by code (INFO errorstats) and by command (INFO
   commandstats). An increase during the scan means that the errors are ongoing. A capture also shows the client.
-  WRONGTYPE means that two parts or versions of an application use one key name for different things. An unknown command
-  is newer than the server, belongs to a module that is not loaded, or was renamed. Other errors usually come with a new
-  version of the application, or one that was written for another kind of server. Keys, values and words that are not
-  known commands are never shown.
+  WRONGTYPE means that two parts or versions of an application use one key name for different data types. An unknown
+  command is newer than the server, belongs to a module that is not loaded, or was renamed. Other errors usually come
+  with a new version of the application, or with an application that was written for another kind of server. Keys,
+  values and words that are not known commands are never shown.
 symptom_of: [commands]
 evidence:
   - source: "{node:node} INFO errorstats"

@@ -30,19 +30,19 @@ message: >-
 impact: >-
   Opening a connection costs more than running a command, and far more with TLS. Ports and file descriptors can run out.
 explain: |
-  Clients should reuse their connections. A new one for each request (scripts, PHP without pconnect, cloud functions, a
-  pool that is too small or closes too soon, health checks that are too frequent) makes the node spend its time
-  accepting, authenticating and closing connections. Each closed connection ties up a client port for a minute: above a
-  few hundred a second the client runs out of ports. To check manually, compare the growth of total_connections_received
-  and total_commands_processed in INFO stats.
+  Clients should reuse their connections. Opening a connection for each request (scripts, PHP without pconnect, cloud
+  functions, a pool that is too small or closes too soon, health checks that are too frequent) makes the node spend its
+  time accepting, authenticating and closing connections. Each closed connection ties up a client port for a minute.
+  Above a few hundred connections per second, the client runs out of ports. To check manually, compare the growth of
+  total_connections_received and total_commands_processed in INFO stats.
 symptom_of: [sessions]
 breaks: [balance]
 evidence:
   - { node: node, info: total_connections_received }
   - { node: node, info: total_commands_processed }
 falsepositives:
-  - "A burst when an application starts: this rule checks twice."
-  - "Health checks and this scan: a few connections a second."
+  - "A burst when an application starts. rcdoctor checks twice to rule this out."
+  - "Health checks and this scan, which open only a few connections per second."
 references:
   - "redis/redis#5699"
   - "https://redis.io/docs/latest/develop/reference/clients/"

@@ -43,7 +43,7 @@ words:
     leak: accumulates consumers that are never deleted
 explain: |
   A server only records what a group has read and acknowledged. Retries, dead letters and the cleanup after a dead
-  consumer are left to the application. A scan looks at up to ten streams among the first 20,000 keys of a master. Each
+  consumer are left to the application. A scan examines up to ten streams among the first 20,000 keys of a master. Each
   entry stays pending until its consumer sends XACK. An application that omits XACK works but leaks memory. On most
   versions, the loss of unread entries to trimming is no longer visible once the group reads again.
 explains: [memory/one-key-takes-most]
@@ -53,7 +53,7 @@ evidence:
   - source: "{node:node} XPENDING"
     text: "idle for up to {pending_seconds:duration}, delivered up to {deliveries:plural(time)}"
 falsepositives:
-  - "Jobs that take very long, or a group that is read in nightly batches."
+  - "Long-running jobs, or a group that is read in nightly batches."
   - "Consumers that read with NOACK, or find nothing to read."
 references:
   - "https://redis.io/docs/latest/develop/data-types/streams/"

@@ -48,8 +48,8 @@ words:
     client: "most of the load is from {command} commands sent by {client_host}"
 explain: |
   All commands run in one thread, on one CPU. Once that thread is saturated, additional clients only increase latency.
-  The load can come from a few expensive commands or from many cheap ones, which commands_per_second distinguishes. I/O
-  threads offload network reads and writes, but not command execution. To check manually, watch
+  The load can come from a few expensive commands or from many cheap ones. The commands_per_second value distinguishes
+  the two cases. I/O threads offload network reads and writes, but not command execution. To check manually, watch
   used_cpu_user_main_thread and used_cpu_sys_main_thread in INFO cpu (6.2+), or run top -H on the host.
 breaks: [speed, balance]
 evidence:
@@ -59,7 +59,7 @@ evidence:
   - { node: node, info: used_cpu_sys_main_thread }
   - { node: node, info: instantaneous_ops_per_sec }
 falsepositives:
-  - "A brief burst: this rule looks at two seconds."
+  - "A brief burst, since the rule measures only two seconds."
   - "Other threads and background saves are not counted."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"

@@ -21,13 +21,13 @@ impact: "These requests always fail. The bug is in the application, not in the c
 explain: |
   A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must be
   in one slot. In a key with braces only the part between the first pair is hashed (a hash tag), so keys with the same
-  tag are in the same slot. Applications that were written for one server hit this after the move to a cluster. To check
-  manually, read errorstat_CROSSSLOT in INFO errorstats and run CLUSTER KEYSLOT for each key.
+  tag are in the same slot. Applications that were written for a standalone server get this error after migrating to a
+  cluster. To check manually, read errorstat_CROSSSLOT in INFO errorstats and run CLUSTER KEYSLOT for each key.
 breaks: [commands]
 evidence:
   - { node: node, info: errorstat_CROSSSLOT }
 falsepositives:
-  - "A few during testing."
+  - "A few errors during testing."
 references:
   - "redis/redis#7154"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

@@ -38,10 +38,11 @@ words:
 explain: |
   One thread serves all clients and the cluster bus. While a command runs, the node can't even respond to pings. A node
   that does not respond for cluster-node-timeout is marked as FAIL by a majority, and its replica is promoted. When the
-  command finishes, the node rejoins as a replica, and its last writes are lost. Commands that can do that: KEYS,
-  FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, long scripts. The new master gets
-  the same command from the same client, and fails the same way. To check manually, look at SLOWLOG GET (the third
-  field, in microseconds), LATENCY LATEST, and "fail" in the logs of the other nodes at that time.
+  command finishes, the node rejoins as a replica, and its last writes are lost. Commands that can block a node for this
+  long include KEYS, FLUSHALL without ASYNC, DEL of a huge key, SORT, SUNION, LRANGE 0 -1 of long lists, and
+  long-running scripts. The new master gets the same command from the same client, and fails the same way. To check
+  manually, look at SLOWLOG GET (the third field, in microseconds), LATENCY LATEST, and "fail" in the logs of the other
+  nodes at that time.
 breaks: [speed, bus]
 explains: [config/node-timeout-too-low, clients/lazyfree-off]
 evidence:

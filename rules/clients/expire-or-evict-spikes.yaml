@@ -24,10 +24,10 @@ words:
   what: { expire_share: high CPU time in the expire cycle }
   how: { eviction: "the node has reached maxmemory and is evicting keys", expiry: many keys expire at the same time }
 explain: |
-  The server looks for expired keys ten times a second, as long as more than a tenth or a quarter of a sample has
-  expired. When very many keys get the same TTL at once (a mass import, a daily job) they expire together, and the
-  server spends a quarter of its time on them. Evictions at maxmemory happen within commands, and a large eviction
-  blocks all clients. To check manually, read LATENCY LATEST (with latency-monitor-threshold set),
+  The server looks for expired keys ten times a second, and keeps sampling while more than a tenth or a quarter of a
+  sample has expired. When very many keys get the same TTL at once (a mass import, a daily job) they expire together,
+  and the server spends a quarter of its time deleting them. Evictions at maxmemory happen within commands, and a large
+  eviction blocks all clients. To check manually, read LATENCY LATEST (with latency-monitor-threshold set),
   expire_cycle_cpu_milliseconds and expired_stale_perc in INFO stats.
 breaks: [speed]
 explains: [clients/lazyfree-off]

@@ -18,14 +18,14 @@ message: >-
   {max_clients:number})
 impact: "Connections from clients, replicas and other nodes can be refused before the configured maxclients is reached."
 explain: |
-  Every connection is an open file: clients, replicas, and two for each other node of the cluster. The server tries to
-  raise its limit at startup. If it can't, it lowers maxclients and only logs a warning.
+  Every connection uses a file descriptor: one per client, one per replica, and two for each other node in the cluster.
+  The server tries to raise its limit at startup. If it can't, it lowers maxclients and only logs a warning.
 evidence:
   - { source: "/proc/PID/limits of {node:node}", text: "Max open files {file_limit:number}" }
   - { node: node, config: maxclients }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "The server has lowered maxclients by itself, and that is enough."
+  - "The server has lowered maxclients automatically, and the lower value is sufficient."
 references:
   - "redis/redis#7401"
 fix:

@@ -48,7 +48,7 @@ evidence:
   - source: FUNCTION LIST
     text: "{library}: the same on {holders} of {masters} masters, missing on {lacking}, different on {different}"
 falsepositives:
-  - "A roll-out that is under way: this rule checks twice."
+  - "A rollout is in progress. rcdoctor checks twice to rule this out."
   - "Replicas get libraries from their master."
 references:
   - "redis/redis#9899"

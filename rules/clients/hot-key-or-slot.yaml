@@ -32,9 +32,10 @@ impact: >-
   split.
 explain: |
   Keys with the same hash tag, or a single popular key, are served by one thread of one node, while the other nodes are
-  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. To find the key behind it, capture
-  some traffic (rcdoctor pcap --include-user-data) or use rcdoctor keys with an LFU policy; never MONITOR on a busy
-  node. Scripts without #!lua are not attributed to a slot; rcdoctor keys shows how much time that is.
+  idle. CLUSTER SLOT-STATS (Valkey 8.0, Redis 8.2) counts the CPU time for each slot. To find the key responsible,
+  capture some traffic (rcdoctor pcap --include-user-data) or use rcdoctor keys with an LFU policy. Never run MONITOR on
+  a busy node. Scripts without #!lua are not attributed to a slot. rcdoctor keys shows how much CPU time is
+  unattributed.
 symptom_of: [balance]
 breaks: [balance]
 explains: [clients/cpu-saturated, slots/data-unbalanced]
@@ -44,8 +45,8 @@ evidence:
 falsepositives:
   - "A mostly idle node whose few commands use one slot."
   - "A node with a handful of slots."
-  - "A short capture of few requests."
-  - "Servers outside of clusters, where slots mean nothing."
+  - "A short capture with few requests."
+  - "Standalone servers, which do not use slots."
 references:
   - "https://valkey.io/commands/cluster-slot-stats/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

@@ -22,9 +22,8 @@ message: >-
   or hash tag
 impact: "The hot node limits the throughput of the cluster. Adding nodes will not help."
 explain: |
-  Keys spread evenly over slots, and so do requests, unless most of them ask for the same key or the same hash tag.
-  Commands without a key that all clients send to one seed node look the same. So does a node that has more slots than
-  the others.
+  Keys spread evenly over slots, and so do requests, unless most requests access the same key or the same hash tag. Load
+  is also uneven if all clients send keyless commands to one seed node, or if one node owns more slots than the others.
 symptom_of: [balance]
 evidence:
   - { source: "{node:node} INFO stats", text: "{rate:number} commands per second" }

@@ -24,17 +24,18 @@ message: >-
   {client_host}
 impact: "Each idle connection uses memory and a file descriptor. A connection leak will eventually reach maxclients."
 explain: |
-  Connections that nobody closes pile up: an application that opens a pool for each request, clients behind a firewall
-  that drops idle flows silently, instances that were killed. The server does not close them, because timeout is 0 by
-  default. tcp-keepalive (300 seconds) detects dead peers, but not leaked connections. To check manually, read the idle
-  field in CLIENT LIST.
+  Connections accumulate if they are never closed. Typical causes are an application that opens a pool for each request,
+  clients behind a firewall that drops idle flows silently, and application instances that were killed. The server does
+  not close idle connections, because timeout is 0 by default. tcp-keepalive (300 seconds) detects dead peers, but not
+  leaked connections. To check manually, read the idle field in CLIENT LIST.
 evidence:
   - source: "{node:node} CLIENT LIST"
     text: "{idle} of {clients} idle for an hour or more, the longest for {longest_seconds:duration}"
   - { node: node, config: timeout }
   - { node: node, info: maxclients }
 falsepositives:
-  - "Pools that are kept warm: fewer than 200 and under a quarter of maxclients, or most of them in use."
+  - "Warm connection pools, if they have fewer than 200 connections and use less than a quarter of maxclients, or if
+    most connections are in use."
   - "Subscribers and replicas are normally idle and are not counted."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"

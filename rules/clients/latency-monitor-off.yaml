@@ -16,8 +16,8 @@ message: >-
   {node:node} ran {times:plural(command)} slower than 100 ms in the last hour, and its latency monitor is disabled
 impact: "Latency spikes from fork, fsync, key expiration and eviction are not recorded."
 explain: |
-  The latency monitor records events that took longer than latency-monitor-threshold milliseconds, with their kind;
-  LATENCY DOCTOR explains them. It is off by default and costs nearly nothing.
+  The latency monitor records events that took longer than latency-monitor-threshold milliseconds, by event type.
+  LATENCY DOCTOR analyzes these events. The monitor is disabled by default and has negligible overhead.
 symptom_of: [speed]
 evidence:
   - { node: node, config: latency-monitor-threshold }

@@ -21,17 +21,17 @@ impact: >-
   After this node or its peers restart, clients, replicas and operators can be locked out of the node permanently.
 explain: |
   Since 6.0, maxclients counts the links of the cluster bus as well: two for each other node. Existing connections are
-  kept, so a value that is too small causes trouble only later: when connections are opened again, the bus links use up
-  the limit first. What is left for clients is maxclients minus 2 × (nodes - 1) minus the replicas. CONFIG SET cannot
-  help then, because nobody can connect. To check manually, compare CONFIG GET maxclients with cluster_connections in
-  INFO clients.
+  kept, so a value that is too small causes problems only later. When connections are reestablished, the bus links use
+  up the limit first. The number of connections available to clients is maxclients minus 2 × (nodes - 1) minus the
+  replicas. CONFIG SET cannot help then, because no client can connect. To check manually, compare CONFIG GET maxclients
+  with cluster_connections in INFO clients.
 explains: [clients/maxclients-reached]
 evidence:
   - { node: node, config: maxclients }
   - { node: node, info: cluster_connections }
   - { node: node, info: connected_clients }
 falsepositives:
-  - "The usual 10000, or any value with room for some clients."
+  - "The default of 10000, or any value with room for some clients."
 references:
   - "redis/redis#7401"
   - "src/networking.c (acceptCommonHandler)"

@@ -51,8 +51,7 @@ explain: |
   maxclients limits the total of client connections and, since 6.0, cluster bus links. Above the limit, a new connection
   gets "ERR max number of clients + cluster connections reached" and is closed. The node is healthy and remains in the
   cluster, so no failover occurs. Other tools report the node as unreachable or its slots as uncovered. To check
-  manually, read connected_clients, cluster_connections and rejected_connections in INFO, over a connection that is open
-  already.
+  manually, read connected_clients, cluster_connections and rejected_connections in INFO, over an existing connection.
 breaks: [sessions]
 explains: [clients/idle-connection-leak, topology/orphaned-master, topology/no-replica-can-take-over]
 evidence:

@@ -21,8 +21,8 @@ message: >-
   Workers on {host} are blocked on an empty database of {node:node}, while jobs are pushed to a different database
 impact: "Consumers receive no messages, and neither producers nor consumers get an error."
 explain: |
-  Lists belong to one database, and sharded channels are separate from plain ones of the same name. The rule compares
-  what the waiting clients last sent with the command statistics.
+  Lists belong to one database, and sharded channels are separate from regular channels of the same name. The rule
+  compares the last command of each waiting client with the command statistics.
 explains: [memory/one-key-takes-most]
 evidence:
   - { source: "{node:node} CLIENT LIST", text: "a waiting client from {host}" }

@@ -40,15 +40,15 @@ impact: >-
   module's data types.
 explain: |
   Modules add commands and data types. A replica without the module of its master can't read the replicated data. A
-  master without the module rejects its commands. After a failover or a reshard keys land on nodes that can't read them.
-  To check manually, run MODULE LIST on each node.
+  master without the module rejects the module's commands. After a failover or resharding, keys end up on nodes that
+  can't read them. To check manually, run MODULE LIST on each node.
 breaks: [replication, commands]
 evidence:
   - source: MODULE LIST
     text: "{module} {version} on {holders} of {nodes} nodes, missing on {lacking}, another version on {different}"
 falsepositives:
   - "A rolling upgrade: nodes that have not been restarted yet have the old version."
-  - "Redis 8 ships its own modules: only nodes of one version are compared."
+  - "Redis 8 ships its own modules, so only nodes of the same version are compared."
 references:
   - "https://redis.io/docs/latest/develop/reference/modules/"
 fix:

@@ -13,13 +13,13 @@ words:
     reverted: "the replica was promoted manually, and Sentinel demoted it again"
   why: { demoted: ". The node was demoted, but the client still uses its old connection or slot map" }
 explain: |
-  After a failover the old master comes back as a replica. Clients that have its address in their settings, instead of
-  asking a Sentinel or using a DNS name that points to the current master, keep writing to it and get READONLY. In a
+  After a failover the old master rejoins as a replica. Clients that are configured with its address, instead of
+  querying a Sentinel or using a DNS name that points to the current master, keep writing to it and get READONLY. In a
   cluster a replica returns MOVED instead, except on a connection that sent READONLY, where it rejects writes in scripts
   and transactions. To check manually, watch errorstat_READONLY in INFO errorstats. ROLE shows the current master.
 symptom_of: [routing]
 falsepositives:
-  - "A few during a failover."
+  - "A few errors during a failover."
 references:
   - "https://redis.io/docs/latest/commands/readonly/"
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"

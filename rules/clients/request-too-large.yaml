@@ -17,13 +17,14 @@ message: >-
 impact: "The oversized requests fail, and the client sees only a closed connection."
 explain: |
   A server buffers a request until it is complete. If a large value, a transaction or a pipeline behind a blocking
-  command needs more than client-query-buffer-limit (1 GB by default), it closes the connection without an error reply.
+  command needs more than client-query-buffer-limit (1 GB by default), the server closes the connection without an error
+  reply.
 breaks: [sessions, equal_settings]
 evidence:
   - { node: node, info: client_query_buffer_limit_disconnections }
   - { node: node, config: client-query-buffer-limit }
 falsepositives:
-  - "The client has been corrected since."
+  - "The client has since been fixed."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

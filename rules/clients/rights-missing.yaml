@@ -48,9 +48,9 @@ words:
   what: { channels: channels, keys: keys, commands: commands }
 explain: |
   The user exists and is authenticated, but its rules do not allow the command, the key or the channel. Since 7.0, new
-  users have no channels, unless acl-pubsub-default grants them. "+@all" covers commands only. Cluster clients need more
-  than the commands of the application: they request the slot map (CLUSTER SLOTS or SHARDS), send READONLY to replicas
-  and ASKING during a reshard. ACL LOG shows the command, user and client of each denied request.
+  users have no channel access unless acl-pubsub-default grants it. "+@all" covers commands only. Cluster clients need
+  more than the commands of the application: they request the slot map (CLUSTER SLOTS or SHARDS), and send READONLY to
+  replicas and ASKING during a reshard. ACL LOG shows the command, user and client of each denied request.
 breaks: [commands]
 explains: [auth/acl-users-drift, clients/client-not-cluster-aware]
 evidence:
@@ -59,7 +59,7 @@ evidence:
 falsepositives:
   - "The user that rcdoctor itself uses (see tool-user-lacks-rights)."
   - "A user that is denied on purpose, with a client that keeps retrying."
-  - "A replica whose user may not replicate: replica-no-permission covers it."
+  - "A replica whose user lacks replication permissions (see replica-no-permission)."
 references:
   - "https://redis.io/docs/latest/commands/acl-log/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"

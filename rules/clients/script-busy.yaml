@@ -28,10 +28,10 @@ words:
     failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE on the blocked node
     shutdown: SHUTDOWN NOSAVE, which loses all writes since the last save
 explain: |
-  Scripts and functions run in the one thread that serves all clients. After busy-reply-threshold (lua-time-limit before
-  7.0; 5 seconds) the server yields from the script periodically to respond to bus pings and to reject clients with
-  "BUSY Redis is busy running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script that
-  has already written data can't be killed (UNKILLABLE), since its writes would be only partly applied;
+  Scripts and functions run in the single thread that serves all clients. After busy-reply-threshold (lua-time-limit
+  before 7.0; 5 seconds) the server yields from the script periodically to respond to bus pings and to reject clients
+  with "BUSY Redis is busy running a script". Only SCRIPT KILL, FUNCTION KILL and SHUTDOWN NOSAVE still work. A script
+  that has already written data can't be killed (UNKILLABLE), since its writes would be only partly applied;
   errorstat_UNKILLABLE (6.2+) counts such attempts. Split long scripts into several short calls. To check manually,
   confirm that commands return BUSY and that other nodes show no fail flag.
 breaks: [speed, replication]
@@ -40,7 +40,7 @@ evidence:
   - { source: "{node:node}", text: "{detail}" }
 falsepositives:
   - "A node that does not reply at all is frozen, or in the first seconds of a script."
-  - "The script has been fixed since: CONFIG RESETSTAT clears the counter."
+  - "The script has since been fixed. CONFIG RESETSTAT clears the counter."
 references:
   - "https://redis.io/docs/latest/develop/programmability/"
   - "https://redis.io/docs/latest/commands/script-kill/"

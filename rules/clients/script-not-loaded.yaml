@@ -20,14 +20,14 @@ impact: "These calls keep failing until the script is loaded on the node."
 words:
   why: { evicted: ". The node evicts scripts because clients send more than 500 different scripts with EVAL" }
 explain: |
-  EVALSHA calls a script by its hash, which the server must have in its cache. The cache belongs to the node: it is
+  EVALSHA calls a script by its hash, which the server must have in its cache. Each node has its own cache. The cache is
   empty after a restart, and a replica that becomes master has only the scripts that it was sent. A client must handle
   NOSCRIPT with EVAL or SCRIPT LOAD. A client that loads its scripts only at startup fails after the next failover. To
   check manually, watch errorstat_NOSCRIPT in INFO errorstats.
 evidence:
   - { node: node, info: errorstat_NOSCRIPT }
 falsepositives:
-  - "A client that reaches a new node and then loads the script: the counter rises once for each script."
+  - "A client that reaches a new node and then loads the script. The counter increases once for each script."
 references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:

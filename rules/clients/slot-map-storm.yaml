@@ -31,7 +31,7 @@ sql: |
 message: "{node:node} has received {calls:number} requests for the slot map ({per_second} per second on average)"
 impact: "The node rebuilds the large reply each time, which leaves less CPU time for other requests."
 explain: |
-  A client needs the map at startup, and after a reshard or failover. Thousands of clients that refresh it at each
+  A client needs the slot map at startup, and after a reshard or failover. Thousands of clients that refresh it on every
   error, or open a new cluster client for each request, can saturate a node. The cost grows with the number of nodes
   multiplied by the number of clients. To check manually, watch cmdstat_cluster|slots, |shards and |nodes in INFO
   commandstats.

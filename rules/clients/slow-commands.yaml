@@ -40,9 +40,9 @@ words:
   who: { one: " from {client_host}" }
   why: { patterns: ". Each message is matched against thousands of PSUBSCRIBE patterns" }
 explain: |
-  Commands differ by a factor of a million in what they cost. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE
-  and scripts get slower as the data grows. The slow log keeps commands that ran longer than slowlog-log-slower-than,
-  without the time they waited. In a capture the time is measured from the last byte of the request to the first byte of
+  The cost of commands varies by a factor of a million. KEYS, SMEMBERS, HGETALL, LRANGE 0 -1, SORT, SUNIONSTORE and
+  scripts get slower as the data grows. The slow log keeps commands that ran longer than slowlog-log-slower-than,
+  excluding time spent waiting. In a capture the time is measured from the last byte of the request to the first byte of
   the reply. To check manually, run SLOWLOG GET 128.
 symptom_of: [speed]
 breaks: [speed]
@@ -52,11 +52,11 @@ evidence:
     text: "{command}: {times} calls, longest {longest_ms} ms, most recent {age_seconds:duration} ago"
   - { node: node, config: slowlog-log-slower-than }
 falsepositives:
-  - "A single slow call, or an administrator's work that is over."
+  - "A single slow call, or an administrative task that has finished."
   - "An overloaded host, on which all commands are slow."
-  - "Blocking commands (BLPOP, WAIT, XREAD BLOCK), and what is pipelined behind them."
-  - "A slow network: the handshake takes as long."
-  - "A request that only waited behind another client's slow one."
+  - "Blocking commands (BLPOP, WAIT, XREAD BLOCK), and commands pipelined behind them."
+  - "A slow network, on which the handshake is equally slow."
+  - "A request that only waited behind another client's slow command."
   - "A command whose request and reply are too small to explain the delay (see traffic/server-stall)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"

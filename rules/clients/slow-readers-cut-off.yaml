@@ -40,9 +40,9 @@ words:
   who: { replica: replica, client: client }
 explain: |
   The server buffers replies until the client reads them. If the buffer exceeds client-output-buffer-limit, the server
-  closes the connection: for subscribers above 32 MB at once, or above 8 MB for 60 seconds; for replicas above 256 MB,
-  or 64 MB for 60 seconds. To check manually, look for "overcoming of output buffer limits" in the log, or read
-  client_output_buffer_limit_disconnections in INFO stats (7.0+).
+  closes the connection. The limit for subscribers is 32 MB, or 8 MB sustained for 60 seconds. The limit for replicas is
+  256 MB, or 64 MB sustained for 60 seconds. To check manually, look for "overcoming of output buffer limits" in the
+  log, or read client_output_buffer_limit_disconnections in INFO stats (7.0+).
 breaks: [sessions]
 explains: [replication/full-sync-loop]
 evidence:

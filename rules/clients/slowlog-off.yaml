@@ -17,13 +17,13 @@ sql: |
 message: "The slow log is disabled on {node:node} ({name} is {value})"
 impact: "Latency problems can't be traced to the commands that caused them."
 explain: |
-  The slow log is a list in memory of the last commands that ran longer than slowlog-log-slower-than microseconds. It
-  costs next to nothing. A negative threshold switches it off, 0 logs everything, and slowlog-max-len 0 keeps nothing.
+  The slow log is an in-memory list of recent commands that ran longer than slowlog-log-slower-than microseconds. Its
+  overhead is negligible. A negative threshold disables the log, 0 logs everything, and slowlog-max-len 0 keeps nothing.
 evidence:
   - { node: node, config: slowlog-log-slower-than }
   - { node: node, config: slowlog-max-len }
 falsepositives:
-  - "The usual 10000 microseconds and 128 entries."
+  - "The defaults of 10000 microseconds and 128 entries."
 references:
   - "https://redis.io/docs/latest/commands/slowlog/"
 fix:

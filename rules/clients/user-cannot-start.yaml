@@ -20,14 +20,14 @@ words:
     unnamed: Without this permission, most cluster clients can't start
 explain: |
   A cluster client reads the slot map before it sends any command, and some libraries also send COMMAND or PING. None of
-  these is in the categories read and write. With --as-user NAME and --library NAME, rcdoctor checks each node with ACL
-  DRYRUN. It skips commands that the library can work without, such as CLIENT SETINFO.
+  these commands is in the ACL categories read or write. With --as-user NAME and --library NAME, rcdoctor checks each
+  node with ACL DRYRUN. It skips commands that the library can work without, such as CLIENT SETINFO.
 breaks: [commands]
 explains: [clients/rights-missing]
 evidence:
   - { source: "{node:node} ACL DRYRUN {user}", text: "refused: {commands}" }
 falsepositives:
-  - "Another version of the library, or one that is set up not to send the command."
+  - "Another version of the library, or one that is configured not to send the command."
 references:
   - "https://redis.io/docs/latest/commands/acl-dryrun/"
 fix:

@@ -18,17 +18,17 @@ message: >-
   has {replicas:plural(replica)}
 impact: "WAIT blocks the connection until its timeout, or indefinitely if the timeout is 0."
 explain: |
-  WAIT blocks a client until the given number of replicas have acknowledged its writes, or until its timeout. If it asks
-  for more replicas than are connected, it returns only at the timeout, and never if the timeout is 0. That often begins
-  when a replica fails, or where code written for two replicas runs on a cluster with one. At its timeout WAIT returns
-  the number of replicas, not an error, so applications often miss it. To check manually, look for cmd=wait and flag b
-  in CLIENT LIST.
+  WAIT blocks a client until the given number of replicas have acknowledged its writes, or until its timeout. If WAIT
+  specifies more replicas than are connected, it returns only at the timeout, and never if the timeout is 0. That often
+  begins when a replica fails, or when code written for two replicas runs on a cluster with one. On timeout, WAIT
+  returns the number of replicas, not an error, so applications often miss the problem. To check manually, look for
+  cmd=wait and flag b in CLIENT LIST.
 symptom_of: [redundancy]
 evidence:
   - { source: "{node:node} CLIENT LIST", text: "{clients} with cmd=wait, blocked" }
   - { node: node, info: connected_slaves }
 falsepositives:
-  - "A replica that is behind: the clients resume as soon as it has caught up."
+  - "A replica that is lagging. The clients resume as soon as it has caught up."
   - "The replicas are on another continent."
 references:
   - "https://redis.io/docs/latest/commands/wait/"

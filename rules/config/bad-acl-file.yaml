@@ -19,10 +19,10 @@ sql: |
 message: "{file}:{line}: {text}"
 impact: "The server will not start with this file, and ACL LOAD rejects the entire file."
 explain: |
-  An aclfile holds one user per line, "user NAME RULES", and nothing else: no comments. A server that finds any other
-  line at startup logs "Aborting startup because of ACL errors" and exits; ACL LOAD on a running one changes nothing at
-  all. The line is not quoted here, since it may hold a password. ACL SAVE of Valkey 9.1.0 adds alldbs to every user;
-  older servers refuse such a file, so you can't downgrade with it.
+  An aclfile holds one user per line, "user NAME RULES", and nothing else, not even comments. A server that finds any
+  other line at startup logs "Aborting startup because of ACL errors" and exits. On a running server, ACL LOAD fails and
+  changes nothing. The line is not quoted here, since it may hold a password. ACL SAVE in Valkey 9.1.0 adds alldbs to
+  every user; older servers refuse such a file, so you can't downgrade with it.
 breaks: [startup]
 explains: [auth/acl-users-drift]
 evidence: [{ source: "{file}:{line}", text: "{text}" }]

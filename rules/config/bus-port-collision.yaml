@@ -30,9 +30,10 @@ words:
 explain: |
   Each node of a cluster listens on two ports: the client port and the cluster bus port. The bus port does not appear in
   a typical config file: it is the client port + 10000 (with tls-cluster yes, the TLS port + 10000), or the value of
-  cluster-port, added in Redis 7.0. So 9001 takes 19001 as well, and a second node on port 19001 collides with it. The
-  highest port is 65535, so without cluster-port the highest client port is 55535. The server logs "Failed listening on
-  port 19001 (cluster), aborting" or "Redis port number too high", but a daemon without a logfile discards the message.
+  cluster-port, added in Redis 7.0. For example, a node on port 9001 also uses 19001, and a second node on port 19001
+  collides with it. The highest port is 65535, so without cluster-port the highest client port is 55535. The server logs
+  "Failed listening on port 19001 (cluster), aborting" or "Redis port number too high", but a daemon without a logfile
+  discards the message.
 explains: [network/bus-port-out-of-range]
 evidence:
   - { source: "{place}", text: "implies bus port {bus_port}" }

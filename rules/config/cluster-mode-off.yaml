@@ -21,14 +21,12 @@ explain: |
   Cluster mode is set at startup, and CONFIG SET can't change it. Without cluster-enabled yes the server has no node ID,
   no nodes.conf and no bus port, and rejects CLUSTER MEET with "ERR This instance has cluster support disabled".
   redis-cli --cluster create stops at this node.
-  The directive is often lost when a file is copied from a single server, is in a file that is not included, or appears
-  twice: the last one wins.
+  Often the file was copied from a standalone server, the directive is in a file that is not included, or a later
+  occurrence of the directive overrides it.
 evidence: [{ source: "{file}", text: "cluster-enabled yes is missing" }]
 falsepositives:
-  - >-
-    A single server or a cache that happens to be configured in the same directory: scan the files of the cluster by
-    name, with --conf.
-  - "A file with replicaof: that is replication without a cluster, and nothing is reported."
+  - "A standalone server or cache is configured in the same directory. Specify the cluster's files with --conf."
+  - "The file contains replicaof, which indicates replication without a cluster. Nothing is reported."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/", "src/server.c"]
 fix:
   - title: "enable cluster mode in the config file of the stopped node"

@@ -43,16 +43,16 @@ message: "{name} is {value} on {node:node}, but {usual} on {nodes_usual} of {nod
 impact: "The node behaves differently from the others under load or during a failure. A failover can change the behavior
   of its shard."
 explain: |
-  Settings are not shared by the cluster: each node has its own, from its own file and from CONFIG SET on that node
-  alone. A value that was changed on one node in an emergency, or a file that was copied before a change, stays
-  different until somebody notices. It matters because roles change. A replica with less memory, another eviction
-  policy, no persistence or smaller buffers keeps these settings when it is promoted. Settings that belong to one node
-  (ports, addresses, directories, names of files, passwords) are not compared here.
+  Settings are not propagated through the cluster. Each node uses its own config file, and CONFIG SET affects only one
+  node. A value that was changed on one node in an emergency, or a file that was copied before a change, stays different
+  until it is corrected. The difference matters because roles change. A replica with less memory, another eviction
+  policy, no persistence or smaller buffers keeps these settings when it is promoted. Node-specific settings (ports,
+  addresses, directories, file names, passwords) are not compared here.
 symptom_of: [equal_settings]
 breaks: [saved_settings]
 evidence: [{ node: node, config: "{name}" }]
 falsepositives:
-  - "Nodes of different size by design, or persistence on replicas only: mute it with the name of the setting."
+  - "The nodes intentionally differ in size, or only replicas use persistence. Mute the finding for that setting."
   - "The setting is being changed node by node right now."
   - "Half of the nodes have one value and half the other: there is no majority to show which is intended."
 references: ["valkey-io/valkey#1193", "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]

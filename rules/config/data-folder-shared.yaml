@@ -17,8 +17,9 @@ message: "{file} and {other_file} both use {folder} as their data directory"
 impact: "The nodes overwrite each other's nodes.conf, RDB and AOF files if the file names are the same."
 explain: |
   A node keeps nodes.conf, its RDB and its AOF in the directory set by dir, by default its working directory. Two nodes
-  in one directory can coexist only if every one of those names differs: cluster-config-file, dbfilename, appendfilename
-  and, since 7.0, appenddirname. Missing one causes data loss. A separate directory for each node avoids this risk.
+  in one directory can coexist only if all of these settings differ: cluster-config-file, dbfilename, appendfilename
+  and, since 7.0, appenddirname. Sharing any of these files causes data loss. A separate directory for each node avoids
+  this risk.
 breaks: [startup]
 explains: [topology/nodes-conf-shared]
 evidence: [{ source: "{file}", text: "{folder}" }, { source: "{other_file}", text: "{folder}" }]

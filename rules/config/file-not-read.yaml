@@ -12,9 +12,9 @@ sql: |
 message: "{place}: {path} is mounted into {workload}, but the server is not started with this file, so it has no effect"
 impact: "All settings in the file are ignored, including passwords, limits and persistence."
 explain: |
-  A server has no default path for its config file. It reads only the one that is its first argument, and the official
-  images pass none.
-  By hand: config_file in INFO server.
+  A server has no default path for its config file. It reads only the file passed as its first argument, and the
+  official images do not pass one.
+  To check manually: config_file in INFO server.
 evidence: [{ source: "{place}", text: "neither the command nor an include refers to {path}" }]
 falsepositives: ["The file is meant for another process in the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]

@@ -18,13 +18,15 @@ sql: |
 message: "{name} is {value} on {node:node}, so connections from dead hosts stay open forever"
 impact: "Dead connections accumulate until maxclients is reached."
 explain: |
-  tcp-keepalive lets the kernel probe idle connections from time to time; with 0 a client whose host lost power stays
-  connected forever and counts against maxclients. The default is 300 seconds.
-  timeout closes clients that are idle for that long. A value below a minute closes the idle connections of every pool:
-  the next command on them fails, and the pool keeps reconnecting. 0, the default, never closes them.
+  tcp-keepalive lets the kernel probe idle connections periodically. With a value of 0, a client whose host lost power
+  stays connected forever and counts against maxclients. The default is 300 seconds.
+  The timeout setting closes client connections that are idle for the specified time. A value below a minute closes the
+  idle connections of every pool: the next command on them fails, and the pool keeps reconnecting. The default, 0,
+  disables the timeout.
 breaks: [equal_settings]
 evidence: [{ node: node, config: "{name}" }]
-falsepositives: ["A load balancer in front closes idle connections anyway, and the value matches it by design."]
+falsepositives:
+  - "A load balancer already closes idle connections, and the value intentionally matches its timeout."
 references: ["https://redis.io/docs/latest/develop/reference/clients/"]
 fix:
   - title: "set {name} to {wanted} on {node}"

@@ -34,12 +34,12 @@ impact: >-
   becomes stale.
 explain: |
   requirepass is the password that a node requires from every client. masterauth is the password that it sends when it
-  connects to its master as a replica. In a cluster every node can be either: a failover turns a replica into the
-  master, and the old master comes back as its replica. So each file needs both, with the same password.
+  connects to its master as a replica. In a cluster every node can have either role: a failover turns a replica into the
+  master, and the old master comes back as its replica. So each file needs both settings, with the same password.
   With requirepass alone the node can't authenticate to any master that has the same password: its log repeats "NOAUTH
-  Authentication required". With masterauth alone it is open to everybody, and once it is a master itself, the other
-  nodes send it a password that it does not expect, get an error and abort the sync.
-  Nothing warns of this at start: CLUSTER NODES and cluster_state look healthy, as the bus uses no password.
+  Authentication required". With masterauth alone, the node accepts unauthenticated clients. When it becomes a master,
+  its replicas send an unexpected password, receive an error and abort the sync.
+  There is no warning at startup. CLUSTER NODES and cluster_state look healthy, as the bus uses no password.
 symptom_of: [saved_passwords]
 evidence: [{ source: "{place}", text: "{present} <set>" }, { source: "{file}", text: "no {absent}" }]
 falsepositives:

@@ -20,10 +20,12 @@ message: "{node:node} can't persist its settings: it was started without a confi
 impact: "Runtime changes and repairs, including passwords, are lost when the node restarts."
 explain: |
   CONFIG REWRITE writes the running settings into the file with which the server was started. Without such a file the
-  reply is "The server is running without a config file", and a file or directory that the server's user can't write to
-  gives a system error. A container that starts the server with options alone is the usual case.
+  reply is "The server is running without a config file". If the server's user can't write to the file or its directory,
+  the command returns a system error. The usual cause is a container that starts the server with command-line options
+  only.
 evidence: [{ source: "{node:node} INFO server", text: "config_file:" }, { source: "{log}", text: "{text}" }]
-falsepositives: ["All settings come as options from a unit file, a chart or an image. In that case, change them there."]
+falsepositives:
+  - "All settings are passed as options by a unit file, a chart or an image. In that case, change them there."
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice:

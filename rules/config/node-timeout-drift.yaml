@@ -18,10 +18,11 @@ impact: "The node marks healthy nodes PFAIL or is slow to report failed nodes, s
 explain: |
   cluster-node-timeout is how long a node may be unresponsive before other nodes mark it PFAIL. A master is marked FAIL
   when most masters report it within a window of twice that time, and a replica starts an election when its data is not
-  older than a multiple of it. All these windows are counted with each node's own value, so they are consistent only if
-  the value is the same everywhere. A node with a much smaller value marks other nodes PFAIL whenever they pause. A node
-  with a much larger one reports failures late, and a shard stays down longer than necessary. The value is not gossiped:
-  each node has its own, from its own file. By hand: CONFIG GET cluster-node-timeout on each.
+  older than a multiple of the timeout. All these windows are calculated from each node's own value, so they are
+  consistent only if the value is the same everywhere. A node with a much smaller value marks other nodes PFAIL whenever
+  they pause. A node with a much larger value reports failures late, and a shard stays down longer than necessary. The
+  value is not propagated by gossip. Each node reads it from its own config file.
+  To check manually: CONFIG GET cluster-node-timeout on each node.
 breaks: [saved_settings]
 evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives: ["The value is being changed node by node right now."]

@@ -19,9 +19,9 @@ message: "{nodes:plural(node waits|nodes wait)} {timeout_ms:number} ms (cluster-
 impact: "When a master fails, its slots stay down for at least the node timeout, and usually twice as long."
 explain: |
   A node is marked PFAIL after cluster-node-timeout without a reply, and marked FAIL when most masters agree; only then
-  may a replica start an election. With a timeout of minutes a dead master means minutes of errors for its slots.
-  Very long values are usually left over from a migration of big keys or a slow start, during which somebody raised
-  them.
+  may a replica start an election. With a timeout of several minutes, the slots of a failed master are unavailable for
+  that long. Very high values are usually left over from a temporary increase for a migration of big keys or a slow
+  startup.
 breaks: [saved_settings]
 evidence: [{ node: node, config: cluster-node-timeout }]
 falsepositives:

@@ -37,9 +37,9 @@ explain: |
   A server runs commands in one thread: while it runs one slow command, forks for a save or waits for the disk, it
   responds to neither clients nor the cluster bus. If the pause reaches cluster-node-timeout, the other nodes mark the
   node FAIL and a replica is promoted. The old master comes back a moment later, and writes that it accepted meanwhile
-  are lost. The timeout has to be at least twice the longest pause that is normal for this data. Alternatively, remove
-  the cause of the pause: a huge key that is deleted at once, KEYS or a long script, a fork of a large process with
-  transparent huge pages.
+  are lost. The timeout has to be at least twice the longest pause that is normal for this dataset. Alternatively,
+  remove the cause of the pause: a huge key that is deleted at once, KEYS or a long script, or a fork of a large process
+  with transparent huge pages.
 breaks: [saved_settings]
 evidence:
   - { source: "{node:node} {source}", text: "{what}: {pause_ms:number} ms" }

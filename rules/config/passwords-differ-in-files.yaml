@@ -46,10 +46,10 @@ message: >-
 impact: "The nodes can't replicate from each other with these files. Replicas stay empty or stale, and failover does not
   work."
 explain: |
-  masterauth is what a node sends to its master, requirepass what the master expects. In a cluster any node may become
-  the replica of another, so all files need the same two lines. The cluster bus uses no password: CLUSTER NODES and
-  cluster_state look healthy, and only the log repeats "Unable to AUTH to MASTER". The passwords themselves are compared
-  and never stored.
+  masterauth is the password that a node sends to its master, and requirepass is the password that the master requires.
+  In a cluster any node may become the replica of another, so all files need the same two lines. The cluster bus uses no
+  password: CLUSTER NODES and cluster_state look healthy, and only the log repeats "Unable to AUTH to MASTER". The
+  passwords themselves are compared and never stored.
 symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
 evidence: [{ source: "{place}", text: "{name} <set>, different from the other nodes" }]

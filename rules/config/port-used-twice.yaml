@@ -39,8 +39,8 @@ words:
 explain: |
   Only one process can listen on a port. The second server logs "Could not create server TCP listening socket: Address
   already in use" and exits. With daemonize yes and no logfile the message is discarded: the shell shows success, and
-  CLUSTER NODES shows one node too few. Copying a directory and forgetting to change the port is the usual cause. A file
-  without a port directive means 6379.
+  the node is missing from CLUSTER NODES. Copying a directory and forgetting to change the port is the usual cause. A
+  file without a port directive uses port 6379.
 explains: [config/bus-port-collision, config/data-folder-shared]
 evidence:
   - { source: "{place}", text: "port {port}" }

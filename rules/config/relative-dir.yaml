@@ -15,12 +15,12 @@ impact: >-
   the cluster, with a new node ID.
 explain: |
   A relative dir is resolved against the working directory of the shell or service that starts the server. After a
-  reboot that often differs from the one used at installation. Then nodes.conf is "missing", a new node ID is generated,
-  and the old one remains in the cluster as a stale entry. An absolute path avoids this.
+  reboot this directory often differs from the one used at installation. In that case, nodes.conf is not found, a new
+  node ID is generated, and the old ID remains in the cluster as a stale entry. An absolute path avoids this.
 evidence: [{ source: "{place}", text: "dir {value}" }]
 falsepositives:
-  - "A service always starts it in the same directory (WorkingDirectory)."
-  - "dir ./ or no dir at all, as in the shipped file: nothing is reported then."
+  - "A service always starts the server in the same directory (WorkingDirectory)."
+  - "dir is not set, or is ./ as in the default config file. In that case, nothing is reported."
 references: ["redis/redis#6391"]
 fix:
   - advice:

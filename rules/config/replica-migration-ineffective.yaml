@@ -23,10 +23,10 @@ sql: |
 message: "{master:node} has no replica while {donor:node} has {replicas}, but replica migration is disabled or blocked"
 impact: "No spare replica will move to {master:node}, so its slots will go down if it fails."
 explain: |
-  A cluster can move a replica automatically to a master that lost its last one. It does so only if
+  A cluster can move a replica automatically to a master that lost its last replica. It does so only if
   cluster-allow-replica-migration is yes (6.2+) and the donor master keeps at least cluster-migration-barrier replicas.
   Here migration is disabled or the barrier is very high, which is useful only while nodes are being removed. Replica
-  migration applies only to masters that once had a replica: for a master that never had one, move it by hand.
+  migration applies only to masters that once had a replica. For any other master, assign a replica manually.
 breaks: [saved_settings]
 evidence: [{ node: donor, config: cluster-migration-barrier }, { node: donor, config: cluster-allow-replica-migration }]
 falsepositives: ["Nodes are being removed right now, and replicas should stay where they are."]

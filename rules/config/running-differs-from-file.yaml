@@ -24,15 +24,15 @@ words:
     unsaved: changed at runtime and never saved
     unsaved_or_edited: changed at runtime, or the file was edited after startup
 explain: |
-  CONFIG SET changes a running server and nothing else. A restart, a crash or a supervisor restores the values in the
-  file. Conversely, an edit to the file takes effect only at the next start. The values are compared after units, old
-  names (slave-*) and the word order are normalized; a missing line stands for the default. An unplanned restart is a
-  bad time to find out which of the two was intended.
+  CONFIG SET changes only the running configuration. Any restart, including one after a crash or by a supervisor,
+  restores the values in the config file. Conversely, an edit to the file takes effect only at the next start. The
+  values are compared after units, old names (slave-*) and the word order are normalized; a missing line stands for the
+  default. Decide which value is intended before an unplanned restart occurs.
 symptom_of: [saved_settings]
 evidence: [{ source: "{node:node} CONFIG GET", text: "{running}" }, { source: "{file}", text: "{written}" }]
 falsepositives:
   - "The server is started with options on its command line, which override the file each time."
-  - "An operator changed a setting temporarily, intentionally."
+  - "An operator made an intentional, temporary change."
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - title: "persist the running values"

@@ -24,16 +24,17 @@ words:
     no_password: has no password and uses default settings
     defaults: uses default settings
 explain: |
-  A server that is started by hand as "redis-server --port 6379" reads no file, not even the one in /etc. It listens on
-  the right port, and everything else is the default.
-  By hand: config_file in INFO server is empty.
+  A server that is started manually as "redis-server --port 6379" reads no config file, not even the one in /etc. It
+  listens on the right port, but all other settings have their default values.
+  To check manually: config_file in INFO server is empty.
 breaks: [saved_passwords, replication, equal_settings]
 explains: [auth/password-differs-between-nodes, auth/default-user-open-and-exposed, auth/acl-users-drift,
   persistence/data-lost, replication/masterauth-wrong]
 evidence:
   - { source: "{node:node} INFO server", text: "config_file:" }
   - { source: "{other:node} INFO server", text: "config_file:{path}" }
-falsepositives: ["All settings come as options, and the other nodes have a file by chance."]
+falsepositives:
+  - "All settings are passed as command-line options, and the other nodes only happen to use a config file."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/config/"]
 fix:
   - advice:

@@ -21,9 +21,9 @@ words:
     standalone: ", without cluster mode"
     cluster: ""
 explain: |
-  When a package is upgraded and the question about changed config files is answered with "install the maintainer's
-  version", the node's file is overwritten; the same happens with a deployment that reapplies its template. The service
-  runs, and nothing looks wrong on the host.
+  If you upgrade a package and answer the prompt about modified config files with "install the maintainer's version",
+  the node's file is overwritten; the same happens with a deployment that reapplies its template. The service runs, and
+  nothing looks wrong on the host.
 breaks: [startup, saved_passwords, equal_settings]
 explains: [config/cluster-mode-off, network/bind-loopback-only, topology/failover-stuck]
 evidence:

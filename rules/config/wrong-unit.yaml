@@ -27,9 +27,9 @@ words:
     bytes: "bytes (less than 1 MB), so the unit is probably missing or wrong"
     seconds: "seconds, but was probably meant as milliseconds"
 explain: |
-  Each setting has its own unit: cluster-node-timeout is in milliseconds (15000), repl-timeout in seconds (60),
+  Each setting has its own unit: cluster-node-timeout is in milliseconds (15000), repl-timeout in seconds (60), and
   maxmemory in bytes unless it ends in kb, mb or gb.
-  By hand: CONFIG GET shows the plain number.
+  To check manually: CONFIG GET shows the plain number.
 breaks: [memory, bus, saved_settings, equal_settings]
 explains: [memory/overhead-eats-budget, memory/volatile-policy-without-ttl, replication/replica-maxmemory-smaller,
   topology/failover-stuck, network/partition, replication/link-flapping, config/node-timeout-too-low,

@@ -27,16 +27,16 @@ impact: >-
 words:
   permission: { read: read, write: write }
 explain: |
-  A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if it can't. Its RDB file
-  and AOF go into the same directory. Usually the server was started once as root, or the directory was restored from a
-  backup, and now belongs to another user.
+  A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if the write fails. Its
+  RDB file and AOF go into the same directory. Usually the server was started once as root, or the directory was
+  restored from a backup, and now belongs to another user.
 breaks: [startup, disk]
 explains: [topology/failover-stuck, config/no-config-file, persistence/dump-not-loaded]
 evidence:
   - { source: "{path}", text: "{user} has no {permission} permission" }
   - { source: "{path}", text: "owned by {owner}" }
 falsepositives:
-  - "File system ACLs may allow what owner, group and mode do not."
+  - "File system ACLs may grant access that the owner, group and mode do not."
 references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:

@@ -28,8 +28,8 @@ impact: >-
   The node can't save to that disk, and exits at the next cluster change if it can't write nodes.conf. A node that
   started in an empty directory has lost its data and node ID.
 explain: |
-  A file system with errors is made read-only by the kernel, so that it is not damaged further. A disk that is missing
-  in /etc/fstab, or fails there at boot, leaves an empty directory in which the server starts as a new node.
+  The kernel remounts a file system with errors as read-only to prevent further damage. A disk that is missing from
+  /etc/fstab, or fails to mount at boot, leaves an empty directory in which the server starts as a new node.
 breaks: [startup, disk]
 explains: [host/data-folder-unwritable, persistence/data-file-gone, persistence/disk-full, persistence/data-lost,
   topology/node-identity-lost]

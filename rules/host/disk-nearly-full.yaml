@@ -26,10 +26,10 @@ words:
     large_file: ". The largest file is {largest_file}"
     unknown: ""
 explain: |
-  A save writes a new file next to the old one and swaps them when it is complete; an AOF rewrite does the same. So the
-  disk needs room for about twice the data. When it fills up, saves fail, and from then on the server refuses writes
-  (MISCONF) or, with an AOF, stops altogether. A node that can't write is not failed over, because it still responds to
-  its peers.
+  A save writes a new file next to the old one and replaces the old file when the new one is complete; an AOF rewrite
+  does the same. So the disk needs room for about twice the data. When the disk fills up, saves fail, and from then on
+  the server refuses writes (MISCONF) or, with an AOF, stops altogether. A node that can't write is not failed over,
+  because it still responds to its peers.
 breaks: [disk]
 evidence:
   - { source: "statvfs {path}", text: "{free_bytes:bytes} of {total_bytes:bytes} free" }

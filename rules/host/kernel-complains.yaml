@@ -28,7 +28,7 @@ words:
 explain: |
   The kernel log records events that a server can't see: packets that were dropped, disks that don't respond, and file
   access that a security module denies.
-  By hand: dmesg -T, or journalctl -k.
+  To check manually: dmesg -T, or journalctl -k.
 breaks: [speed, network]
 explains: [persistence/aof-fsync-stall, persistence/rdb-save-failing, host/server-ends-at-start]
 evidence:

@@ -31,7 +31,7 @@ words:
 explain: |
   When memory runs out on the host or in the server's cgroup, the kernel kills a process, usually the largest, and often
   during a save. The server's log ends abruptly; only the kernel logs the reason. If a supervisor restarts the server at
-  once, all that remains is a short uptime. maxmemory must leave room below the limit for buffers, fragmentation and the
+  once, the only sign is a short uptime. maxmemory must leave room below the limit for buffers, fragmentation and the
   copy-on-write pages during a save.
 breaks: [process]
 explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop]
@@ -39,7 +39,7 @@ evidence:
   - { source: "{machine} {source}", text: "{text}" }
   - { node: node, config: maxmemory }
 falsepositives:
-  - "The server was started again since, and exited for another reason."
+  - "The server has since been restarted, and exited for another reason."
   - "If the server is running, the kernel may have killed another process in its cgroup or on its host."
 references:
   - "https://docs.kernel.org/admin-guide/mm/concepts.html"

@@ -44,8 +44,8 @@ words:
     ports: "ports for outgoing connections (ip_local_port_range), so it can't connect to other nodes"
 explain: |
   A server that exceeds a system limit gets an error, which it logs without explanation: "fork: Resource temporarily
-  unavailable" is a process limit, "File too large" a file size limit. Limits come from the service file,
-  /etc/security/limits.conf, the container and the kernel; those of a process are in /proc/PID/limits.
+  unavailable" indicates a process limit, and "File too large" indicates a file size limit. Limits come from the service
+  file, /etc/security/limits.conf, the container and the kernel. The limits of a process are in /proc/PID/limits.
 breaks: [speed, disk, network]
 explains: [clients/commands-refused, host/machine-differs, network/large-packets-lost]
 evidence:

@@ -18,9 +18,9 @@ message: >-
   of memory, and {available_bytes:bytes} is available
 impact: "BGSAVE, BGREWRITEAOF and full syncs may fail with \"Can't save in background: fork: Cannot allocate memory\"."
 explain: |
-  To save, a server forks. The child shares its parent's memory, so a fork needs little, but the kernel counts as if all
-  of it were needed again. With vm.overcommit_memory 0 or 2 it refuses the fork when that much is not available,
-  although it would never be used. With 1 it does not check.
+  To save, a server forks. The child shares its parent's memory, so a fork needs little additional memory, but the
+  kernel accounts for it as if all memory were duplicated. With vm.overcommit_memory set to 0 or 2, the fork fails if
+  that amount is not available, although it would never be used. With a value of 1, the kernel skips this check.
 evidence:
   - { source: "{machine} /proc/sys/vm/overcommit_memory", text: "{overcommit}" }
   - { source: "{machine} /proc/meminfo", text: "{available_bytes:bytes} available" }

@@ -13,8 +13,8 @@ message: "The server in {pod} was restarted {restarts:plural(time)}"
 cause: "the last termination reason was {reason}"
 impact: "Clients were disconnected, and the server lost any data that it had not saved to disk."
 explain: |
-  Kubernetes and Docker restart a container when it exits, and keep only the last reason. Error: the server exited by
-  itself or was killed, and the log of that run has the details.
+  Kubernetes and Docker restart a container when it exits, and keep only the last reason. The reason "Error" means that
+  the server exited or was killed. The log of that run has the details.
 symptom_of: [startup]
 breaks: [process]
 evidence:
@@ -22,7 +22,7 @@ evidence:
   - { source: "status of {pod}", text: "exit code {exit_code}" }
   - { source: "status of {pod}", text: "last exited {age_seconds:duration} ago" }
 falsepositives:
-  - "Somebody stopped the server intentionally, and it exited with a nonzero code."
+  - "The server was stopped intentionally and exited with a nonzero code."
 references:
   - "https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/"
 fix:

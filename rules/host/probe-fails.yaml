@@ -33,7 +33,7 @@ explains: [host/restart-loop, persistence/loading-long, topology/failover-stuck]
 evidence:
   - { source: "the {probe} probe of {pod}, {age_seconds:duration} ago", text: "{text}" }
 falsepositives:
-  - "The server did hang, and the probe has done its job."
+  - "The server was actually unresponsive, so the probe failed correctly."
 references:
   - "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/"
 fix:

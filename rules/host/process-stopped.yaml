@@ -42,15 +42,15 @@ words:
     fanotify: blocked by an unresponsive virus scanner (fanotify)
     remote_mount: blocked by an unresponsive network or FUSE file system
 explain: |
-  A process that receives SIGSTOP keeps its connections and its port and does nothing. Scripts that take snapshots of
-  disks or VMs do that intentionally, and leave it stopped when they fail before their SIGCONT. A debugger or gcore left
-  attached, and docker pause, have the same effect.
+  A process that receives SIGSTOP keeps its connections and its port open, but stops running. Scripts that take
+  snapshots of disks or VMs send SIGSTOP intentionally, and leave the process stopped if they fail before sending
+  SIGCONT. A debugger or gcore left attached, and docker pause, have the same effect.
 breaks: [speed, responses, slot_owners]
 explains: [topology/failover-stuck, topology/shard-down, network/bus-port-blocked, host/machine-differs]
 evidence:
   - { source: "{machine} /proc/{pid}/wchan", text: "{waits_in}" }
 falsepositives:
-  - "Somebody is taking a snapshot right now."
+  - "A disk or VM snapshot is in progress."
 references:
   - "https://man7.org/linux/man-pages/man7/signal.7.html"
 fix:

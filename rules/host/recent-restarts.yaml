@@ -24,7 +24,7 @@ explain: |
   A supervisor restarts a server within seconds after a crash, and the only signs are a short uptime and perhaps a
   failover. The log then lacks "User requested shutdown". It ends with a crash report, or abruptly if the kernel killed
   the server.
-  By hand: uptime_in_seconds in INFO server, the log of the node, journalctl -k for "Out of memory".
+  To check manually: uptime_in_seconds in INFO server, the log of the node, journalctl -k for "Out of memory".
 symptom_of: [process]
 evidence:
   - { node: node, info: uptime_in_seconds }

@@ -33,14 +33,14 @@ words:
   how: { shut_down: shut down, killed: killed }
   stage: { while_loading: ". The server is stopped before it finishes loading its data", when_ready: "" }
 explain: |
-  The server starts normally and does not crash, so something else stops it. A liveness probe without the password does
-  that, and so does a systemd unit whose Type does not match daemonize and supervised.
+  The server starts normally and does not crash, so something else stops it. Typical causes are a liveness probe that
+  lacks the password, and a systemd unit whose Type does not match daemonize and supervised.
 breaks: [process]
 explains: [network/bus-port-blocked, host/server-not-started, replication/full-sync-loop, persistence/loading-long]
 evidence:
   - { source: "{file}", text: "{times} starts" }
 falsepositives:
-  - "An operator who restarts it by hand."
+  - "An operator is restarting the server manually."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/signals/"
 fix:

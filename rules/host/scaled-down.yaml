@@ -20,8 +20,8 @@ message: "Cluster member {node:node} has no pod"
 cause: "the StatefulSet {workload} is scaled to {wanted:plural(pod)}, but the cluster has {members} members"
 impact: "Data that was stored only on the removed pods is unavailable. Their volumes still exist."
 explain: |
-  Kubernetes removes the pods with the highest numbers, whatever their roles are, and the cluster is not notified. Their
-  volume claims stay, so the same nodes return with their data when the StatefulSet is scaled up again.
+  Kubernetes removes the pods with the highest ordinals, regardless of their roles, and the cluster is not notified. The
+  volume claims are retained, so the same nodes return with their data when the StatefulSet is scaled up again.
 breaks: [process]
 explains: [topology/failover-stuck, topology/master-majority-lost]
 evidence:

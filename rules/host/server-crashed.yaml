@@ -32,8 +32,8 @@ impact: >-
 words:
   state: { answered: crashed, refused: is down after crashing }
 explain: |
-  A supervisor restarts a server within seconds, and all that is left is a crash report in its log: the check that
-  failed ("==> file:line … is not true") or the signal, and the command that ran.
+  A supervisor restarts a crashed server within seconds, so the only trace is a crash report in the log. The report
+  shows the assertion that failed ("==> file:line … is not true") or the signal, and the command that was running.
 breaks: [process]
 evidence:
   - { source: "{file}", text: "{text}" }

@@ -49,8 +49,8 @@ impact: "The server will fail on every start until the cause is fixed."
 words:
   machine: { not_known: its host }
 explain: |
-  A server that can't bind its port, open its files or allocate memory logs the reason and exits. If systemd starts it,
-  output from before it opened its log is in the journal of its unit.
+  A server that can't bind its port, open its files or allocate memory logs the reason and exits. Under systemd,
+  messages written before the log file is opened appear in the unit's journal.
 symptom_of: [startup]
 breaks: [process]
 explains: [host/server-not-started, topology/failover-stuck, host/server-crashed]

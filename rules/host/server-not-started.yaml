@@ -45,7 +45,7 @@ evidence:
   - { source: "{machine} {log_file}", text: "last written {silent_seconds:duration} ago" }
   - { source: "{machine} {log_file}", text: "{text}" }
 falsepositives:
-  - "Somebody is working on the host right now."
+  - "The host is under maintenance."
   - "A start was attempted, but the server exited before it opened its log. In that case, its config file shows the
     reason."
 references:

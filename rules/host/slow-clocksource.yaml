@@ -14,8 +14,8 @@ sql: |
 message: "{machine} uses clocksource {clocksource}, which costs a system call per clock read"
 impact: "Every command reads the clock several times, so throughput drops by 10% or more."
 explain: |
-  A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter that is a few
-  instructions; with xen, hpet and acpi_pm it is a call into the kernel or a slow device.
+  A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter, a read takes a
+  few instructions. With xen, hpet and acpi_pm, it requires a system call or access to a slow device.
 evidence:
   - { source: "{machine} current_clocksource", text: "{clocksource}, available: {clocksources}" }
 falsepositives:

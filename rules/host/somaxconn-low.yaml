@@ -20,7 +20,7 @@ evidence:
   - { source: "{machine} /proc/sys/net/core/somaxconn", text: "{somaxconn}" }
   - { node: node, config: tcp-backlog }
 falsepositives:
-  - "Few clients that stay connected."
+  - "There are few clients, and they use persistent connections."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/clients/"
 fix:

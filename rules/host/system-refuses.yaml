@@ -41,8 +41,8 @@ words:
     child_killed: its child process is being killed (usually by the OOM killer)
     quota: its disk quota is exceeded
 explain: |
-  A server logs the error that the system gave it. Most of these errors have only one or two causes. This rule names the
-  cause, but only while another finding shows that the node still fails.
+  A server logs the errors that the operating system returns. Most of these errors have only one or two causes. This
+  rule names the cause, but only while another finding shows that the node still fails.
 explains: [persistence/rdb-save-failing, persistence/aof-write-failing, persistence/aof-rewrite-failing,
   persistence/disk-full, topology/nodes-conf-unwritable, host/server-ends-at-start, replication/sync-breaks-off]
 evidence:

@@ -15,14 +15,14 @@ impact: >-
   After a fork, copy-on-write copies 2 MB per page instead of 4 kB. Saves use much more memory and cause latency spikes.
 explain: |
   When a server saves, it forks, and parent and child share all memory until one of them writes to a page. With
-  transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency jumps for
-  the length of each save, and memory use can double. Servers from 6.2 on switch huge pages off for themselves
-  (disable-thp yes), which this rule allows for: only memory that is actually in huge pages counts.
+  transparent huge pages a page is 2 MB, so the first write after the fork copies 512 times as much. Latency increases
+  during each save, and memory use can double. Since 6.2, the server disables huge pages for its own process
+  (disable-thp yes), so this rule counts only memory that is actually in huge pages.
 evidence:
   - { source: "{machine} /proc/PID/smaps_rollup",
       text: "AnonHugePages {huge_bytes:bytes} of {rss_bytes:bytes} resident" }
 falsepositives:
-  - "The kernel's setting is always, but the server has switched huge pages off for itself."
+  - "The kernel setting is \"always\", but the server has disabled huge pages for its own process."
 references:
   - "redis/redis#2844"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"

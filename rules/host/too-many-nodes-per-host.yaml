@@ -17,8 +17,8 @@ message: "{machine} runs {nodes} servers on {cpus:plural(CPU)}"
 impact: >-
   The servers compete for CPU under load, especially during saves. A stalled node may be considered down.
 explain: |
-  A server uses one CPU for commands and another one while it saves. With more servers than CPUs they wait for each
-  other, latency grows, and pauses can reach the node timeout.
+  A server uses one CPU for commands and another one while it saves. With more servers than CPUs, the servers compete
+  for CPU time, latency grows, and pauses can reach the node timeout.
 evidence:
   - { source: "{machine}", text: "{nodes} servers of this cluster, {cpus:plural(CPU)}" }
 falsepositives:

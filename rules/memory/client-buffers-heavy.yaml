@@ -47,10 +47,11 @@ words:
     "0": no single client was found to hold most of the buffer memory
     "1": the replication link from its master holds most of the buffer memory
 explain: |
-  Replies that a client does not read wait in the server's memory. Normal clients have no limit by default
+  Replies that a client has not read are buffered in the server's memory. Normal clients have no limit by default
   (client-output-buffer-limit normal 0 0 0), so one KEYS or LRANGE of a huge list over a slow link, a MONITOR, or a
-  subscriber that hangs can fill a node. Thousands of connections with a big query buffer each do the same.
-  To check manually: CLIENT LIST, fields omem, tot-mem and qbuf; mem_clients_normal in INFO memory.
+  subscriber that hangs can exhaust a node's memory. Thousands of connections with large query buffers have the same
+  effect.
+  To check manually: read omem, tot-mem and qbuf in CLIENT LIST, and mem_clients_normal in INFO memory.
 breaks: [memory]
 explains: [clients/monitor-attached, topology/node-slow, memory/overhead-eats-budget]
 evidence:
@@ -59,7 +60,7 @@ evidence:
   - { source: "{node:node} CLIENT LIST",
       text: "id={client_id}, a client from {client_host}, has {biggest_bytes:bytes} pending" }
 falsepositives:
-  - "Small buffers: less than 32 MB is ignored, or 8 MB where maxmemory is below 128 MB."
+  - "Buffer usage below 32 MB is ignored. The threshold is 8 MB if maxmemory is below 128 MB."
   - "The output buffers of replicas are not counted."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"

@@ -25,12 +25,12 @@ message: >-
   memory is free on {machine}
 impact: "The kernel may kill the server or its child process during the next save."
 explain: |
-  A save is made by a child process that shares the memory with its parent. Each page that the parent writes to
-  meanwhile is copied (copy on write): with many writes up to the whole dataset, with transparent huge pages even
-  faster. The server reports how much the last save copied. If that is more than what is free now, the next save hits
-  the limit.
-  To check manually: rdb_last_cow_size and aof_last_cow_size in INFO persistence versus MemAvailable, or the limit of
-  the container.
+  A save runs in a child process that shares memory with its parent. Each page that the parent modifies during the save
+  is copied (copy-on-write). Under a heavy write load, the entire dataset may be copied, and transparent huge pages
+  accelerate this. The server reports how much memory the last save copied. If that amount exceeds the available memory,
+  the next save runs out of memory.
+  To check manually: compare rdb_last_cow_size and aof_last_cow_size in INFO persistence with MemAvailable or the
+  container's memory limit.
 explains: [persistence/rdb-save-failing, persistence/aof-rewrite-failing]
 evidence:
   - { node: node, info: rdb_last_cow_size }

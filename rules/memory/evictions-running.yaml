@@ -40,7 +40,7 @@ words:
 explain: |
   At maxmemory the server evicts keys before it runs a command. That is normal for a cache. With a volatile policy only
   keys with a TTL are evicted, such as sessions and locks. They disappear early, with no error.
-  To check manually: evicted_keys in INFO stats twice, keyspace_hits versus keyspace_misses.
+  To check manually: read evicted_keys in INFO stats twice, and compare keyspace_hits with keyspace_misses.
 symptom_of: [memory]
 breaks: [commands, equal_settings]
 explains: [clients/expire-or-evict-spikes, memory/maxmemory-near]
@@ -51,8 +51,8 @@ evidence:
   - { node: node, info: keyspace_hits }
   - { node: node, info: keyspace_misses }
 falsepositives:
-  - "An intentional cache (an allkeys policy) where most reads hit."
-  - "Past evictions: the counter runs from startup."
+  - "An intentional cache (an allkeys policy) in which most reads are hits."
+  - "Past evictions, since the counter accumulates from startup."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:

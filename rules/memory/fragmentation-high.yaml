@@ -16,7 +16,7 @@ impact: "Fragmentation wastes {wasted_bytes:bytes}. The host may run out of memo
 explain: |
   Memory is allocated in pages. When keys of many sizes are created and deleted, unusable gaps remain, and pages that
   are nearly empty can't be released. jemalloc can compact the data while the server runs (activedefrag, 4.0+).
-  To check manually: mem_fragmentation_ratio and allocator_frag_ratio in INFO memory; MEMORY DOCTOR.
+  To check manually: read mem_fragmentation_ratio and allocator_frag_ratio in INFO memory, or run MEMORY DOCTOR.
 evidence:
   - { node: node, info: mem_fragmentation_ratio }
   - { node: node, info: allocator_frag_ratio }
@@ -24,8 +24,8 @@ evidence:
   - { node: node, config: activedefrag }
 falsepositives:
   - "Small nodes, where the binary itself accounts for most of the RSS."
-  - "Just after a mass delete: the peak is far above what is used now."
-  - "Defragmentation is running already."
+  - "Many keys were just deleted, so peak memory usage is far above current usage."
+  - "Defragmentation is already running."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"
 fix:

@@ -14,8 +14,9 @@ message: >-
   {place}: {workload} has a memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of {maxmemory:bytes}
 impact: "The kernel will kill the server before it starts to evict keys or reject writes."
 explain: |
-  maxmemory bounds the data. The process needs more: for fragmentation, replication buffers, and the pages that change
-  while a child process saves. A container that reaches its limit is killed, with exit code 137.
+  maxmemory limits the size of the dataset. The process needs additional memory for fragmentation, replication buffers,
+  and the pages that change while a child process saves. A container that reaches its limit is killed, with exit code
+  137.
 evidence:
   - { source: "{place}", text: "memory limit {limit_bytes:bytes}" }
   - { node: node, config: maxmemory }

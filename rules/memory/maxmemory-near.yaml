@@ -31,9 +31,9 @@ message: "{node:node} uses {percent}% of its maxmemory ({used_bytes:bytes} of {l
 impact: "At the limit, the node rejects writes with OOM or evicts keys that have a TTL."
 explain: |
   maxmemory limits the data plus all overhead and client buffers. What happens at the limit depends on the policy:
-  noeviction refuses writes, volatile policies evict keys that would expire anyway, allkeys policies evict any key. In a
-  cluster one shard is often full long before the others; moving some of its slots helps at once.
-  To check manually: used_memory and maxmemory in INFO memory of each master.
+  noeviction refuses writes, volatile policies evict keys that would expire anyway, and allkeys policies evict any key.
+  In a cluster one shard is often full long before the others. Migrating some of its slots frees memory immediately.
+  To check manually: compare used_memory and maxmemory in INFO memory of each master.
 symptom_of: [memory]
 evidence:
   - { node: node, info: used_memory }

@@ -22,14 +22,14 @@ message: >-
   of RAM
 impact: "As the datasets grow, the kernel will swap or kill a server before maxmemory takes effect."
 explain: |
-  Each server enforces its own maxmemory, regardless of other servers or its cgroup. It also needs more than that:
-  fragmentation, replication buffers, and copy-on-write during a save. Unless the host and the container have clearly
-  more memory, their limit is hit first.
+  Each server enforces its own maxmemory, regardless of other servers or its cgroup. A server also needs memory beyond
+  maxmemory for fragmentation, replication buffers, and copy-on-write during a save. Unless the host and the container
+  have significantly more memory, they run out before maxmemory is reached.
 evidence:
   - { source: "{machine} /proc/meminfo", text: "MemTotal {memory_bytes:bytes}" }
   - { source: "INFO memory of {nodes:plural(server)}", text: "maxmemory {sum_bytes:bytes} in total" }
 falsepositives:
-  - "Servers without maxmemory: that is memory/maxmemory-unset."
+  - "Servers without maxmemory (see memory/maxmemory-unset)."
 references:
   - "redis/redis#11902"
 fix:

@@ -30,15 +30,15 @@ message: >-
   {memory_bytes:bytes} available
 impact: "When memory runs out, the kernel swaps or kills the largest process, which is usually a server."
 explain: |
-  Without maxmemory a server allocates memory until the system runs out. With a limit it evicts keys or refuses writes,
-  which clients can handle, unlike a killed server. The limit must leave room for copy-on-write during saves, for
-  fragmentation and for buffers: 70 to 75 percent of the memory, shared by the nodes of a host.
+  Without maxmemory a server allocates memory until the system runs out. With a limit it evicts keys or refuses writes
+  instead. Clients can handle that more easily than a killed server. The limit must leave room for copy-on-write during
+  saves, for fragmentation and for buffers. Use 70% to 75% of the host's memory, divided among its nodes.
 evidence:
   - { node: node, config: maxmemory }
   - { node: node, info: used_memory }
   - { node: node, info: total_system_memory }
 falsepositives:
-  - "The data is small relative to the memory: this rule waits until a quarter is used."
+  - "The dataset is small. Nothing is reported until a quarter of the memory is used."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:

@@ -43,9 +43,10 @@ words:
     no_xack: ". Its consumers never send XACK, and trimming does not free pending entries"
     unknown: ""
 explain: |
-  Most often it is a list, stream or set that is written to and never trimmed: a queue whose consumer has stopped, a
-  log, all sessions in one hash. It fills its master however many shards the cluster has, and can't be moved without a
-  long stall. rcdoctor looks for such a key where a master is nearly full or has a lot of data in few keys.
+  Such a key is usually a list, stream or set that is written to and never trimmed: a queue whose consumer has stopped,
+  a log, or all sessions in one hash. The key fills one master regardless of the number of shards, and cannot be
+  migrated without a long stall. rcdoctor looks for such a key when a master is nearly full or has a lot of data in few
+  keys.
 breaks: [memory]
 explains: [memory/volatile-policy-without-ttl, clients/big-key, slots/data-unbalanced]
 evidence:

@@ -63,8 +63,9 @@ words:
 explain: |
   Above maxmemory the server first evicts keys. With the policy noeviction, or a volatile policy and no key with a TTL,
   there is nothing to evict, and the server replies "OOM command not allowed when used memory > 'maxmemory'" to every
-  command that could need memory. Reads and DEL still work. Replica buffers do not count; client buffers do.
-  To check manually: used_memory and maxmemory in INFO memory, errorstat_OOM in INFO errorstats (6.2+).
+  command that could need memory. Reads and DEL still work. Replica buffers do not count toward the limit, but client
+  buffers do.
+  To check manually: compare used_memory and maxmemory in INFO memory, and read errorstat_OOM in INFO errorstats (6.2+).
 symptom_of: [memory]
 breaks: [commands]
 explains: [memory/maxmemory-near]
@@ -74,7 +75,7 @@ evidence:
   - { node: node, config: maxmemory-policy }
   - { node: node, info: errorstat_OOM }
 falsepositives:
-  - "A cache with an allkeys policy: being full is its normal state."
+  - "A cache with an allkeys policy, which is normally full."
   - "A replica, which ignores the limit until it is promoted."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"

@@ -42,9 +42,10 @@ words:
     channels: pub/sub channel subscriptions
 explain: |
   used_memory is data plus overhead: the tables that hold the keys (about 60 to 100 bytes for each key), buffers of
-  clients and replicas, the replication backlog, the links of the cluster bus. Many tiny keys, or a backlog that was
-  made large on a small node, make the overhead as big as the data.
-  To check manually: used_memory_overhead versus used_memory_dataset in INFO memory, and MEMORY STATS for the parts.
+  clients and replicas, the replication backlog, and cluster bus links. Many tiny keys, or a large backlog on a small
+  node, make the overhead as big as the data.
+  To check manually: compare used_memory_overhead with used_memory_dataset in INFO memory, and run MEMORY STATS for a
+  breakdown.
 breaks: [memory]
 explains: [clients/commands-refused]
 evidence:
@@ -54,7 +55,7 @@ evidence:
       text: "backlog {backlog_bytes:bytes}, clients {clients_bytes:bytes}, bus links {links_bytes:bytes}" }
   - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}" }
 falsepositives:
-  - "Nodes with less than 64 MB, where the backlog alone is a large part."
+  - "Nodes with less than 64 MB, where the backlog alone uses a large share of the memory."
 references:
   - "valkey-io/valkey#1792"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/memory-optimization/"

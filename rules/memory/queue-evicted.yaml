@@ -35,9 +35,10 @@ message: >-
   are lost
 impact: "The node has evicted {evicted:plural(key)} since startup. Evicted jobs never run, and no error is reported."
 explain: |
-  An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams can't. With noeviction a
-  full server refuses new jobs with OOM, which the producer notices.
-  To check manually: evicted_keys in INFO stats, commands like BRPOP and RPOPLPUSH in INFO commandstats.
+  An allkeys policy suits a cache, whose data can be rebuilt. Jobs in lists, hashes and streams cannot be rebuilt. With
+  noeviction a full server refuses new jobs with OOM, which the producer notices.
+  To check manually: read evicted_keys in INFO stats, and look for commands such as BRPOP and RPOPLPUSH in INFO
+  commandstats.
 breaks: [memory]
 explains: [clients/expire-or-evict-spikes]
 evidence:

@@ -15,10 +15,10 @@ message: "{node:node} has cached {scripts:plural(script)} ({bytes:bytes})"
 impact: >-
   Memory use grows with every new script. Before Redis 7.4 and Valkey 8, the script cache never shrinks automatically.
 explain: |
-  EVAL keeps each distinct script for EVALSHA. A client that pastes values into the text instead of passing them as KEYS
-  and ARGV makes a new script with each call. From 7.4 on the server keeps no more than 500 scripts sent by EVAL; SCRIPT
-  LOAD is unbounded everywhere.
-  To check manually: number_of_cached_scripts and used_memory_scripts in INFO memory.
+  EVAL caches each distinct script for EVALSHA. A client that embeds values in the script body instead of passing them
+  as KEYS and ARGV creates a new script with each call. Since 7.4, the server keeps no more than 500 scripts sent by
+  EVAL. Scripts loaded with SCRIPT LOAD are not limited in any version.
+  To check manually: read number_of_cached_scripts and used_memory_scripts in INFO memory.
 breaks: [memory]
 evidence:
   - { node: node, info: number_of_cached_scripts }

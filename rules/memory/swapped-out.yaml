@@ -13,9 +13,9 @@ impact: >-
   Each access to swapped memory stalls the server for milliseconds. A save reads all of it, and may stall the node until
   it is flagged FAIL.
 explain: |
-  A server accesses its memory at random and in one thread. When a part of it is on disk, each such access blocks
-  everything until the disk responds. During a save or a full sync all memory is read, and a node can stall for longer
-  than the node timeout.
+  A server accesses its memory randomly, from a single thread. Each access to a swapped-out page blocks the entire
+  server until the disk responds. During a save or a full sync all memory is read, and a node can stall for longer than
+  the node timeout.
 breaks: [speed]
 evidence:
   - { source: "{machine} /proc/PID/status", text: "VmSwap {swap_bytes:bytes}, VmRSS {rss_bytes:bytes}" }

@@ -19,16 +19,16 @@ message: >-
 impact: >-
   The node is at {percent}% of maxmemory. At the limit, it will run out of keys to evict and reject writes with OOM.
 explain: |
-  Volatile policies evict keys with a TTL only. Where clients write without one (a SET that omits EX, or that drops the
-  TTL of a key by overwriting it) there is nothing to evict.
-  To check manually: expires versus keys in INFO keyspace.
+  Volatile policies evict only keys that have a TTL. If clients write keys without a TTL, there is nothing to evict. A
+  SET without EX creates such a key, and also removes the TTL of a key that it overwrites.
+  To check manually: compare expires with keys in INFO keyspace.
 breaks: [memory]
 explains: [clients/commands-refused]
 evidence:
   - { node: node, config: maxmemory-policy }
   - { source: "{node:node} INFO keyspace", text: "{keys} keys, {expires} with a TTL" }
 falsepositives:
-  - "Enough room: less than half of maxmemory is used."
+  - "Less than half of maxmemory is used."
 references:
   - "https://redis.io/docs/latest/develop/reference/eviction/"
 fix:

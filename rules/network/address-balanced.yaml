@@ -17,9 +17,9 @@ message: >-
   A load balancer, Kubernetes Service or DNS distributes connections to {node:node} across a master and its replicas
 impact: "Writes fail with READONLY on connections that reach a replica."
 explain: |
-  Every server process has its own run_id, and new connections to this address showed different ones. Servers do not
-  share data unless one replicates from the other, and only the master accepts writes.
-  By hand: run redis-cli INFO server several times, and compare run_id.
+  Every server process has its own run_id, and new connections to this address returned different run_id values. Servers
+  do not share data unless one replicates from the other, and only the master accepts writes.
+  To check manually: run redis-cli INFO server several times, and compare run_id.
 breaks: [routing]
 evidence:
   - { source: "INFO server on new connections to {node:node}", text: "run_id differs" }

@@ -44,9 +44,9 @@ words:
     unknown_address: "another node's address"
 explain: |
   A node announces its address in every cluster bus message, and the other nodes pass it on to clients. A wrong
-  cluster-announce-ip, a copied config file or a changed container address misdirects all of them. The node itself keeps
-  its links to the other nodes, so it is not marked FAIL.
-  By hand: CLUSTER NODES on the other nodes shows it without an address (noaddr), or disconnected.
+  cluster-announce-ip, a copied config file or a changed container address misdirects both nodes and clients. The node
+  itself keeps its links to the other nodes, so it is not marked FAIL.
+  To check manually: CLUSTER NODES on the other nodes shows this node without an address (noaddr), or disconnected.
 breaks: [address, migration]
 explains: [topology/ghost-node, topology/shard-down, topology/replica-follows-dead-or-replica,
   replication/cross-shard-stale-history]

@@ -28,10 +28,10 @@ sql: |
 message: "{node:node} announces bus port {announced}, but listens on {listening}"
 impact: "The node stays in the cluster only through its outgoing connections. New nodes can't join through it."
 explain: |
-  cluster-announce-bus-port tells the other nodes at which port to reach this one's cluster bus. It is meant for
-  containers and NAT, where the port outside differs. Here nothing listens on the announced port. As its own pings still
-  go out, the other nodes do not mark it FAIL, and cluster_state stays ok.
-  By hand: in CLUSTER NODES of the other nodes the number after the @ is the wrong one, and the link state is
+  cluster-announce-bus-port sets the port that other nodes use to connect to this node's cluster bus. It is meant for
+  containers and NAT, where the external port differs. Here nothing listens on the announced port. Because the node can
+  still send pings, the other nodes do not mark it FAIL, and cluster_state stays ok.
+  To check manually: in CLUSTER NODES of the other nodes the number after the @ is the wrong port, and the link state is
   disconnected.
 breaks: [bus, saved_settings]
 explains: [network/bus-port-blocked]

@@ -22,10 +22,10 @@ impact: "Redirected clients and replicas can't connect to the node, although clu
 explain: |
   cluster-announce-ip and cluster-announce-port set the address that a node announces to other nodes and, through them,
   to clients. They are meant for containers and NAT. A value copied from another host, or left from an old network or
-  port mapping, leads to an address where nothing, or another node, responds.
+  port mapping, points to an address that is unreachable or belongs to another node.
   Existing bus connections stay up, so no node is marked FAIL; only clients and replicas are affected. In a capture the
   node's own messages show its true address.
-  By hand: CLUSTER MYID at the announced address fails or returns a different node ID.
+  To check manually: CLUSTER MYID at the announced address fails or returns a different node ID.
 breaks: [address, saved_settings]
 explains: [topology/machine-unreachable, traffic/bus-port-refused]
 replaces: [network/announce-port-wrong, traffic/announced-address-wrong]

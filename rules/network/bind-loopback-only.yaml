@@ -44,9 +44,9 @@ words:
     sockets: "sockets of {machine}"
 explain: |
   bind sets the addresses on which a server listens, and since 3.2 the default redis.conf sets it to 127.0.0.1. A node
-  also makes its bus connections from the first of these addresses, so they can't leave the host; the log repeats
+  also makes its bus connections from the first of these addresses, so it can't connect to other hosts. The log repeats
   "creating socket: Invalid argument".
-  By hand: CONFIG GET bind, and the log of the node.
+  To check manually: CONFIG GET bind, and the log of the node.
 breaks: [connections]
 explains: [sentinel/quorum-unreachable, replication/master-down, topology/cluster-not-formed, topology/isolated-node,
   network/address-lost, topology/shard-down]

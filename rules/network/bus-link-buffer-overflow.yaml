@@ -10,9 +10,10 @@ message: >-
   cause is large PUBLISH messages
 impact: "Each dropped link disconnects two nodes, which may cause an unnecessary failover."
 explain: |
-  cluster-link-sendbuf-limit (7.0+) limits the data queued for one other node. A link that exceeds it is closed and
-  reopened. The cause is nearly always PUBLISH: without sharded channels every message goes to every node.
-  By hand: CLUSTER INFO shows total_cluster_links_buffer_limit_exceeded, CLUSTER LINKS the buffers.
+  cluster-link-sendbuf-limit (7.0+) limits the data queued for each peer. A link that exceeds it is closed and reopened.
+  The cause is nearly always PUBLISH: without sharded channels every message goes to every node.
+  To check manually: CLUSTER INFO shows total_cluster_links_buffer_limit_exceeded, and CLUSTER LINKS shows the buffer
+  sizes.
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "total_cluster_links_buffer_limit_exceeded:{dropped}" }
   - { node: node, config: cluster-link-sendbuf-limit }

@@ -50,16 +50,16 @@ words:
     sending: "The node is still sending packets"
     silent: "The capture shows no later bus messages from the node"
 explain: |
-  Every node has two ports: one for clients, and one on which the nodes talk to each other, the cluster bus. Unless
-  configured otherwise the bus port is the client port plus 10000, a rule that appears in no config file and is
-  forgotten in many firewalls.
+  Every node has two ports: one for clients and one for the cluster bus, which carries node-to-node traffic. By default,
+  the bus port is the client port plus 10000. Because this port does not appear in the config file, it is often missing
+  from firewall rules.
   Each node opens bus connections to all others and pings them. A node that does not reply within cluster-node-timeout
   is marked PFAIL. When only one direction is blocked, the node's own pings still get through and the other nodes
   consider it alive. So cluster_state stays ok everywhere until something else breaks as well.
   A wrong announced bus port (cluster-announce-bus-port) has the same effect: the other nodes use the wrong port.
   In a capture, SYNs to the bus port are neither answered nor refused.
-  By hand: CLUSTER NODES on the other nodes shows an old ping-sent time for it (fifth field), and nc -vz HOST BUSPORT
-  from their hosts fails. The link state column alternates between values, so do not trust it alone.
+  To check manually: CLUSTER NODES on the other nodes shows an old ping-sent time for this node (fifth field), and nc
+  -vz HOST BUSPORT from their hosts fails. The link state column alternates between values, so do not trust it alone.
 symptom_of: [connections]
 breaks: [replication, bus, election, commands]
 explains: [slots/slot-uncovered]
@@ -71,7 +71,7 @@ evidence:
       text: "{waiting:plural(node)} waiting for a ping reply, the longest for {ping_age_seconds:duration}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{votes} of {observers} nodes mark the node PFAIL or FAIL" }
 falsepositives:
-  - "rcdoctor runs outside the firewall: the bus port is closed for it, and the nodes reach each other fine."
+  - "rcdoctor runs outside the firewall and can't reach the bus port, but the nodes can reach each other."
   - "The node is frozen or down. In that case, its client port does not respond either."
   - "The observing node is itself isolated, and gets no replies from most nodes."
   - "A FAIL flag remains after the node has recovered, although its bus port is open and it replies to pings."

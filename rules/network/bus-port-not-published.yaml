@@ -11,8 +11,8 @@ message: "{place}: {node:node} publishes port {port}, but not its bus port {bus_
 impact: "If the announced address belongs to the host, the nodes can't reach each other and the cluster does not form."
 explain: |
   Nodes connect to each other at the address that they announce, on the bus port: the client port + 10000, or
-  cluster-port. If only the client port is published there, redis-cli --cluster create waits for the cluster to join
-  forever.
+  cluster-port. If only the client port is published there, redis-cli --cluster create waits indefinitely for the nodes
+  to join.
 evidence: [{ source: "{place}", text: "port {port} is published, {bus_port} is not" }]
 falsepositives: ["The announced address leads straight to the container."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]

@@ -15,14 +15,14 @@ cause: "its cluster bus port (client port + 10000) is above 65535"
 impact: "The cluster has one node fewer than planned. A daemonized server reports this error only in its log."
 explain: |
   The cluster bus listens on the client port + 10000, and the highest port is 65535. So without cluster-port (7.0+) a
-  client port above 55535 can't work: "port number too high. Cluster communication port is 10,000 port numbers higher".
-  config/bus-port-collision reports it for config files, before the first start.
+  client port above 55535 fails with "port number too high. Cluster communication port is 10,000 port numbers higher".
+  config/bus-port-collision detects this problem in config files, before the first start.
 breaks: [startup]
 evidence:
   - { source: "{log}", text: "{text}" }
   - { source: "bus port", text: "{bus_port}" }
 falsepositives:
-  - "The port was changed since, and the server has not been started again."
+  - "The port has since been changed, but the server has not been started again."
 references: ["src/cluster.c"]
 fix:
   - advice:

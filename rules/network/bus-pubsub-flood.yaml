@@ -19,7 +19,7 @@ explain: |
   Plain PUBLISH in a cluster is sent to every node, subscribed or not, with a header of 2.2 kB each time (16 bytes since
   Valkey 8). A cluster of 50 nodes turns 1000 messages a second into 49,000, on a bus that is designed for pings and
   votes.
-  By hand: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
+  To check manually: cluster_stats_messages_publish_sent in CLUSTER INFO versus cluster_stats_messages_sent.
 breaks: [speed, bus]
 explains: [network/packet-loss, traffic/big-request]
 replaces: [traffic/bus-pubsub-flood]
@@ -27,7 +27,7 @@ evidence:
   - { source: "{node:node} CLUSTER INFO", text: "{publish_sent} of {messages_sent} messages sent" }
 falsepositives:
   - "The counters are cumulative since startup, so a past burst remains visible for a while."
-  - "A quiet cluster with a few messages: few bytes in total."
+  - "The cluster is mostly idle, so the total volume of messages is small."
 references:
   - "redis/redis#2672"
   - "redis/redis#12196"

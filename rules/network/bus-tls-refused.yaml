@@ -32,7 +32,7 @@ explain: |
   With tls-cluster every cluster bus connection uses mutual TLS. Here the port accepts connections but pings get no
   reply, and only this node is affected. Either one side does not trust the CA of the other, or the node's certificate
   has expired. This often happens when one host is missed during certificate renewal.
-  By hand: at log level verbose both sides log "certificate verify failed" repeatedly.
+  To check manually: at log level verbose both sides log "certificate verify failed" repeatedly.
 breaks: [connections]
 explains: [auth/clients-fail-tls]
 evidence:

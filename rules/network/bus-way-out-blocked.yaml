@@ -23,7 +23,7 @@ explain: |
   Each node opens a bus connection to every other node. The incoming connections of this node work, so all nodes appear
   healthy, but its outgoing connections get no response. They are blocked by an egress filter or a security group
   without a rule for the bus ports.
-  By hand: CLUSTER NODES on this node shows old ping-sent times for all others.
+  To check manually: CLUSTER NODES on this node shows old ping-sent times for all others.
 symptom_of: [connections]
 breaks: [replication, bus]
 evidence:

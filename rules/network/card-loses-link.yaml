@@ -29,14 +29,15 @@ impact: "{node:node} is unreachable for clients and other nodes while the link i
   failover."
 explain: |
   With a loose cable, a bad switch port, or trouble with the driver or the virtual switch, an interface goes down for
-  seconds and comes back. TCP connections survive a short loss; a longer one makes the other nodes mark the node PFAIL.
-  By hand: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
+  seconds and comes back. TCP connections survive a short outage, but a longer outage causes the other nodes to mark the
+  node PFAIL.
+  To check manually: ip -s link, carrier_changes in /sys/class/net, "Link is Down" in the kernel's log.
 breaks: [network]
 explains: [slots/slot-uncovered]
 evidence:
   - { source: "{machine} {source}", text: "{text}" }
 falsepositives:
-  - "Somebody is working on the cables or the switch right now."
+  - "The cabling or the switch is under maintenance."
 references: ["https://docs.kernel.org/admin-guide/abi-testing.html"]
 fix:
   - advice:

@@ -29,7 +29,7 @@ explain: |
   TTLs are stored as timestamps and compared with the clock of the node that holds the key. After a failover or a
   migration to a node whose clock is ahead, keys expire early. Elections and pings use intervals on one clock and are
   unaffected, but a clock that jumps makes pings look old.
-  By hand: redis-cli TIME on two nodes; timedatectl on the hosts.
+  To check manually: redis-cli TIME on two nodes; timedatectl on the hosts.
 evidence:
   - { source: "{node:node} TIME", text: "{difference_ms} ms {direction} the median of {nodes} nodes" }
 falsepositives:

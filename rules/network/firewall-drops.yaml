@@ -48,7 +48,7 @@ words:
     rule_counter: "packets matched by the rule"
 explain: |
   Each node opens connections to the client ports and to the bus ports (client port + 10000) of all others, so every
-  host must allow both ports in both directions. Existing connections usually survive for a while, so the effect shows
+  host must allow both ports in both directions. Existing connections usually survive for a while, so the effect appears
   hours after the rule was added.
 breaks: [network]
 explains: [topology/master-majority-lost, slots/slot-uncovered]

@@ -31,8 +31,8 @@ impact: >-
 explain: |
   TCP measures the round-trip time of each connection. Here it is high for every peer, so the cause is this host's
   network path: a saturated or throttled link, a host in another region, or an artificial delay left over from a test.
-  In a capture, the time from SYN to SYN-ACK is the latency, because the kernel responds at once. In one data centre it
-  is below a millisecond. It shows only in a capture taken at the client's end.
+  In a capture, the time from SYN to SYN-ACK is the latency, because the kernel responds at once. Within a data center,
+  this time is below a millisecond. It can be measured only in a capture taken on the client side.
 symptom_of: [network]
 breaks: [speed, bus]
 explains: [network/packet-loss, replication/link-flapping]
@@ -42,7 +42,7 @@ evidence:
   - { source: "queueing discipline of {device}", text: "{queue}, which can be configured to delay packets" }
 falsepositives:
   - "A node or client intentionally runs in another region. Mute the finding."
-  - "An accept queue that is full: only some handshakes are slow then."
+  - "The accept queue is full. In that case, only some handshakes are slow."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - advice:

@@ -21,16 +21,16 @@ words:
     other_node: "a different node responds at that name"
     no_answer: "nothing responds at that name"
 explain: |
-  Since 7.0, nodes announce host names, and clients resolve them. The servers use the addresses and do not notice a name
-  that is wrong, out of date in the DNS, or resolves differently on other hosts.
-  By hand: getent hosts NAME, and CLUSTER MYID at the resulting address.
+  Since 7.0, nodes announce host names, and clients resolve them. The servers use IP addresses, so they do not detect a
+  name that is wrong, has a stale DNS record, or resolves differently on other hosts.
+  To check manually: getent hosts NAME, and CLUSTER MYID at the resulting address.
 breaks: [address]
 explains: [network/announce-ip-wrong]
 evidence:
   - { source: "connect to {target}", text: "{result}" }
   - { source: "{node:node} CONFIG GET cluster-announce-hostname", text: "{name}" }
 falsepositives:
-  - "Names that resolve differently where the clients are."
+  - "The names resolve differently on the client hosts."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:

@@ -18,14 +18,14 @@ sql: |
 message: "{node:node} does not announce a host name, but {named:plural(other node does|other nodes do)}"
 impact: "Clients that need host names, for example to verify TLS certificates, can't use this node."
 explain: |
-  cluster-announce-hostname is given to clients along with the address (7.0+). It is useful only if every node has one.
-  By hand: CLUSTER NODES shows the name after the bus port for some nodes and not for others.
+  cluster-announce-hostname is sent to clients along with the address (7.0+). It is useful only if every node has one.
+  To check manually: CLUSTER NODES shows the name after the bus port for some nodes and not for others.
 breaks: [saved_settings]
 evidence:
   - { node: node, config: cluster-announce-hostname }
   - { node: other, config: cluster-announce-hostname }
 falsepositives:
-  - "Names are being introduced node by node right now."
+  - "Host names are currently being configured one node at a time."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:

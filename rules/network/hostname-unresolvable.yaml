@@ -20,16 +20,16 @@ impact: >-
   Clients that get this name from a redirect or CLUSTER SLOTS can't connect. If the name is in cluster-announce-ip,
   other nodes can't connect either.
 explain: |
-  With cluster-preferred-endpoint-type hostname nodes send clients to each other's cluster-announce-hostname. The
-  servers do not check that this name exists. It may also resolve for clients elsewhere, and not on this host.
-  By hand: CLUSTER SLOTS shows the name; getent hosts NAME shows whether it resolves.
+  With cluster-preferred-endpoint-type hostname, redirections contain the cluster-announce-hostname of the target node.
+  The servers do not check that this name exists. The name may also resolve on the client hosts but not on this host.
+  To check manually: CLUSTER SLOTS shows the name; getent hosts NAME shows whether it resolves.
 breaks: [address]
 explains: [network/announce-ip-wrong, network/hostname-missing-or-stale]
 evidence:
   - { source: "{source}", text: "{text}" }
   - { node: node, config: "{setting}" }
 falsepositives:
-  - "The name resolves where the clients are: run rcdoctor there."
+  - "The name resolves on the client hosts. Run rcdoctor on one of them."
 references: ["https://redis.io/docs/latest/commands/cluster-slots/"]
 fix:
   - advice:

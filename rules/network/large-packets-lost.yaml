@@ -31,12 +31,12 @@ words:
     interfaces: "their network interfaces have a larger MTU than those of the other hosts"
     path: "the MTU of the network path is too small"
 explain: |
-  An interface sends packets up to its MTU. If a switch, a tunnel or the other host accepts only smaller ones, larger
-  ones are dropped silently. Small ones still get through, so connecting works, and so does PING. Jumbo frames (MTU
-  9000) that were set on some hosts only are the usual reason; a VPN or an overlay network that needs room for its own
-  headers is another.
+  An interface sends packets up to its MTU. If a switch, a tunnel or the other host accepts only smaller packets, larger
+  packets are dropped silently. Small packets still get through, so connecting works, and so does PING. Jumbo frames
+  (MTU 9000) that were set on some hosts only are the usual cause. Another cause is the header overhead of a VPN or an
+  overlay network.
   In a capture the handshake succeeds, and then a full-size segment is retransmitted without an acknowledgement.
-  By hand: ping -M do -s 1472 fails where ping -s 100 works.
+  To check manually: ping -M do -s 1472 fails where ping -s 100 works.
 breaks: [network]
 explains: [replication/replica-sync-frozen, replication/sync-breaks-off, replication/full-sync-loop,
   traffic/server-not-reading]

@@ -35,16 +35,17 @@ words:
     from: "from"
     to: "to"
 explain: |
-  A bus link lasts as long as both processes. If most of a node's links are new, something breaks them: a firewall that
-  drops idle or long connections, full buffers, or pauses of the node longer than half of cluster-node-timeout, after
-  which the other nodes reopen the link. If only the links to a node are new, the problem is the path to its bus port.
-  By hand: CLUSTER LINKS shows the time at which each link was made.
+  A bus link normally stays open as long as both servers are running. If most of a node's links are new, they are being
+  closed by a firewall that drops idle or long-lived connections, full buffers, or pauses of the node longer than half
+  of cluster-node-timeout, after which the other nodes reopen the link. If only the links to a node are new, the problem
+  is the path to its bus port.
+  To check manually: CLUSTER LINKS shows the time at which each link was created.
 symptom_of: [bus]
 evidence:
   - { source: "{node:node} CLUSTER LINKS", text: "{young} of {links} links are new; the newest is
       {youngest_seconds:duration} old" }
 falsepositives:
-  - "The process, or the one at the other end, was started a moment ago."
+  - "The node or its peer has just started."
   - "A network interruption that has just ended."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:

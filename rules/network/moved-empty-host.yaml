@@ -13,16 +13,16 @@ message: "{node:node} sends redirects with an empty host, because cluster-prefer
 impact: "Clients that do not support this redirect format try to connect to an empty host."
 explain: |
   With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client must use
-  the one by which it reached this node. That suits one load balancer in front of each port, and nothing else. Many
-  client libraries added support late.
-  A capture shows such redirects to a client that then connects nowhere else.
-  By hand: request a key that another node owns and read the reply.
+  the address that it used to reach this node. This works only with one load balancer in front of each port. Many client
+  libraries added support late.
+  In a capture, a client receives such redirections but does not connect to another node.
+  To check manually: request a key that another node owns and read the reply.
 breaks: [routing, saved_settings]
 replaces: [traffic/moved-empty-host]
 evidence:
   - { node: node, config: cluster-preferred-endpoint-type }
 falsepositives:
-  - "All clients are known to support it, and a proxy is in front: mute this finding."
+  - "The nodes are behind a proxy, and all clients support an empty host. Mute this finding."
 references:
   - "redis/redis#12273"
   - "phpredis/phpredis#2646"

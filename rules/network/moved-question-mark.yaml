@@ -25,9 +25,9 @@ message: >-
 impact: "Requests for keys on nodes without a host name get a MOVED redirect to \"?\" and fail."
 explain: |
   cluster-preferred-endpoint-type hostname makes a node identify other nodes by their cluster-announce-hostname in
-  redirections and in CLUSTER SLOTS. A node that has announced none appears as "?". There are no other symptoms, because
-  the nodes use IP addresses among themselves.
-  By hand: CLUSTER SLOTS on this node shows "?" for others.
+  redirections and in CLUSTER SLOTS. A node that has not announced a host name appears as "?". There are no other
+  symptoms, because the nodes use IP addresses among themselves.
+  To check manually: CLUSTER SLOTS on this node shows "?" for other nodes.
 breaks: [saved_settings]
 explains: [network/hostname-unresolvable]
 replaces: [network/nameless-node]
@@ -36,7 +36,7 @@ evidence:
   - { node: other, config: cluster-announce-hostname }
 falsepositives:
   - "Host names are set on all nodes, or the endpoint type is ip."
-  - "A node that is being set up, and gets its name in a moment."
+  - "The node is being set up, and its host name is about to be configured."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"

@@ -15,13 +15,13 @@ message: "{node:node} does not know its own address, and gives clients a slot ma
 impact: "Client libraries that use the empty host literally, such as phpredis, can't connect."
 explain: |
   A node learns its address from the first message that another node sends it. A node that owns all slots and has never
-  had a peer has no address, so CLUSTER SLOTS shows an empty host. Some libraries then use the host of their seed, and
-  others try to resolve the empty name. redis-cli works, which hides the fault.
+  had a peer has no address, so CLUSTER SLOTS shows an empty host. Some libraries then use the host of their seed node,
+  and others try to resolve the empty name. redis-cli works, which hides the fault.
 breaks: [routing]
 evidence:
   - { source: "{node:node} CLUSTER SLOTS", text: "host \"\", port {port}" }
 falsepositives:
-  - "A cluster of one node whose clients all use the seed's host in place of an empty one."
+  - "The cluster has a single node, and all clients fall back to the seed node's host."
 references:
   - "https://redis.io/docs/latest/commands/cluster-slots/"
 fix:

@@ -38,11 +38,10 @@ message: "The network path to or from {node:node} is losing packets"
 impact: "Each lost packet adds a delay of 200 ms or more. Requests time out, and the node may be considered down."
 explain: |
   A host accepts a connection at once, even if its server is frozen. Here some attempts get a response and others do
-  not, so the network path is at fault: a bad cable or port, a saturated link, a limit of the cloud instance, a firewall
-  that drops at random.
-  In a capture the same bytes appear twice on a connection, with time in between. One percent is a lot for a local
-  network.
-  By hand: ping -i 0.2 -c 50, and "retransmitted" in nstat on both hosts.
+  not, so the network path is at fault: a bad cable or port, a saturated link, a limit of the cloud instance, or a
+  firewall that drops packets at random.
+  In a capture, packet loss appears as retransmissions. A rate of 1% is high for a local network.
+  To check manually: ping -i 0.2 -c 50, and "retransmitted" in nstat on both hosts.
 symptom_of: [network]
 breaks: [connections]
 explains: [topology/node-slow]

@@ -25,7 +25,7 @@ explain: |
   meanwhile.
   If no partition has a majority, no election can succeed and the whole cluster stops.
   In a capture two masters each report the other as failed, while both keep sending.
-  By hand: CLUSTER NODES on both sides, and compare which nodes have the flag fail or fail?.
+  To check manually: run CLUSTER NODES on both sides, and compare which nodes are flagged "fail" or "fail?".
 symptom_of: [connections]
 breaks: [bus, election]
 explains: [network/bus-port-blocked, topology/node-down, topology/machine-unreachable, traffic/keys-missing]

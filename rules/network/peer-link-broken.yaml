@@ -41,7 +41,7 @@ explain: |
   marked PFAIL, and the only sign is the age of the unanswered ping. If the connection can't be opened, a firewall or a
   route blocks traffic between these two hosts. If it opens but pings get no reply, packets above some size are dropped
   (MTU): a ping is larger than 2,000 bytes.
-  By hand: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
+  To check manually: the fifth field of CLUSTER NODES on the first node is the time of the unanswered ping.
 symptom_of: [bus]
 breaks: [replication]
 replaces: [network/half-open-bus-connection, traffic/half-open-link]

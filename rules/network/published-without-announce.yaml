@@ -15,7 +15,7 @@ explain: |
   A cluster client asks one node for the addresses of all nodes, and then connects to them. A node in a container knows
   only its address in the container network, and its internal port. Publishing a port does not change what the node
   reports.
-  By hand: CLUSTER SLOTS through the published port.
+  To check manually: CLUSTER SLOTS through the published port.
 evidence: [{ source: "{place}", text: "port {inside} is published as {outside}" }]
 falsepositives:
   - "All clients run in the container network, or on a Linux host that has a route to it."

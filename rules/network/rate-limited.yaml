@@ -11,8 +11,8 @@ message: "A traffic shaper (tc) on interface {device} delays or drops packets fr
 impact: "Replies, replication and pings share the limited bandwidth, so requests are slow and replicas lag."
 explain: |
   A queueing discipline such as tbf, htb or netem limits what an interface sends. It may be left over from a test, or
-  come from the bandwidth limit of a container. It is reported only if packets are waiting in it, or if it has dropped
-  more than 1% of them.
+  come from the bandwidth limit of a container. The limit is reported only if packets are queued, or if more than 1% of
+  packets were dropped.
 breaks: [speed, network]
 explains: [memory/client-buffers-heavy, host/machine-differs, network/large-packets-lost]
 evidence:

@@ -42,10 +42,11 @@ words:
     router: "a route sends the packets to a gateway, although the hosts are on the same network"
     mac: "the ARP table has the wrong MAC address"
 explain: |
-  A VPN client, a container engine or a virtual switch adds its own networks. If one of them overlaps with that of the
-  cluster, its route is more specific and wins: packets for some nodes are sent into a tunnel or a bridge, while all
-  others are reached. A stale entry in the neighbour table, or two hosts with one address, have the same effect.
-  By hand, on that host: ip route get ADDRESS, ip neigh.
+  A VPN client, a container engine or a virtual switch adds its own networks. If one of them overlaps with the cluster's
+  network, its route is more specific and wins: packets for some nodes are sent into a tunnel or a bridge, while the
+  other nodes remain reachable. A stale entry in the neighbour table, or two hosts with one address, have the same
+  effect.
+  To check manually: run ip route get ADDRESS and ip neigh on the affected host.
 breaks: [address, network]
 explains: [network/firewall-drops, network/large-packets-lost]
 evidence:

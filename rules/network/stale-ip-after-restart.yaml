@@ -32,9 +32,10 @@ message: "{observers:plural(node still uses|nodes still use)} the old address {c
 impact: "The other nodes can't reach the node and will soon mark it FAIL. Clients are redirected to the old address."
 explain: |
   A node that restarts with a new address (a new container, DHCP lease or host) announces it over its outgoing cluster
-  bus connections. If it knows the other nodes only by addresses that have changed too, as after a restart of a whole
-  cluster of containers, no node finds another.
-  By hand: compare the address of the node in CLUSTER NODES of the other nodes with the one at which it responds.
+  bus connections. If the addresses of the other nodes have also changed, for example after all containers were
+  restarted, the nodes can't find each other.
+  To check manually: compare the address of the node in CLUSTER NODES of the other nodes with the one at which it
+  responds.
 symptom_of: [address]
 breaks: [connections]
 explains: [replication/replica-wrong-master-address, topology/shard-down, topology/master-majority-lost]

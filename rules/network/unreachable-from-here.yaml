@@ -34,13 +34,14 @@ words:
     refused: "the connection is refused, so the node is bound to a different address or announces the wrong one"
     no_answer: "there is no response, which suggests a firewall or a missing route"
 explain: |
-  The other nodes receive messages from this node, so it is not down: the path from here is broken. rcdoctor tries two
-  ports. If the bus port responds and the client port does not, a filter blocks the client port. If neither responds,
-  packets are dropped in transit, or the address is internal, as in containers and behind NAT. If both refuse, the host
-  is up and the server listens on another address (bind), or announces one that is not its own.
+  The other nodes receive messages from this node, so it is not down. The network path from rcdoctor to the node is
+  broken. rcdoctor tries two ports. If the bus port responds and the client port does not, a filter blocks the client
+  port. If neither responds, packets are dropped in transit, or the address is internal, as in containers and behind
+  NAT. If both ports refuse connections, the host is up and the server listens on another address (bind), or announces
+  one that is not its own.
   In a capture a client is sent to an address (MOVED, ASK, a slot map) and fails to connect there. If the capture lacks
   the cluster bus, the node may also be down, with no failover yet.
-  By hand: connect to both ports from here and from the host of another node, and compare.
+  To check manually: connect to both ports from this host and from the host of another node, and compare.
 symptom_of: [connections]
 breaks: [replication, saved_settings, sessions]
 explains: [traffic/connect-refused, traffic/connect-unanswered]
@@ -50,8 +51,8 @@ evidence:
   - { source: "probe of its bus port from here", text: "{bus}" }
   - { source: "CLUSTER NODES of {observers:plural(other node)}", text: "the node is marked neither PFAIL nor FAIL" }
 falsepositives:
-  - >-
-    rcdoctor does not run where the clients are: map the addresses with --map INSIDE=OUTSIDE, or run it where they are.
+  - "rcdoctor runs outside the clients' network. Map the addresses with --map INSIDE=OUTSIDE, or run rcdoctor on a
+    client host."
   - "A node that crashed a moment ago. In that case, its links break at once, or its pings go unanswered."
   - "A target that is being restarted: the next attempt succeeds."
   - "The capture was taken at a point that the target's replies do not pass through."

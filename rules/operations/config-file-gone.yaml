@@ -25,7 +25,8 @@ explain: |
   To check manually: config_file in INFO server, and ls on that path.
 breaks: [saved_settings]
 evidence: [{ node: node, info: config_file }]
-falsepositives: ["The server runs in a container, where the path means another file."]
+falsepositives:
+  - "The server runs in a container, where the path refers to a different file."
 references: ["https://redis.io/docs/latest/commands/config-rewrite/"]
 fix:
   - advice:

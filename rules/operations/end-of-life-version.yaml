@@ -28,12 +28,12 @@ message: "Redis {version} has reached end of life and runs on {nodes:plural(node
 impact: "Bugs and vulnerabilities are no longer fixed in this release series."
 explain: |
   The project maintains only its newest release series. Distributions may backport fixes to an old version without
-  changing its number: what counts then is the package's version. Valkey is a separate project with its own version
-  numbers: its 7.2 is maintained.
+  changing the version number, so check the package version. Valkey is a separate project with its own version numbers,
+  and Valkey 7.2 is maintained.
 evidence: [{ node: node, info: redis_version }]
 falsepositives:
   - "A distribution that backports fixes (Debian, Ubuntu, RHEL): see its security tracker."
-  - "Valkey, also where it reports redis_version 7.2.4 for the sake of old clients."
+  - "The server is Valkey, which reports redis_version 7.2.4 for compatibility with old clients."
 references:
   - "https://redis.io/docs/latest/operate/rs/installing-upgrading/product-lifecycle/"
   - "https://github.com/valkey-io/valkey/blob/unstable/SECURITY.md"

@@ -28,10 +28,11 @@ words:
     slot_map: an incorrect slot map on one node is never corrected automatically
     shard_ids: a replica and its master may get different shard IDs, which makes the next restart fail
 explain: |
-  Some bugs in the cluster code appear only in rare situations. They are listed here by version, so that somebody who
-  has to plan an upgrade anyway knows what it fixes, and what to look out for until then.
+  Some bugs in the cluster code appear only in rare situations. This rule lists them by version to show what an upgrade
+  would fix and what to watch for until then.
 evidence: [{ node: node, info: redis_version }, { node: node, info: valkey_version }]
-falsepositives: ["A distribution that backports fixes without changing the number."]
+falsepositives:
+  - "The distribution backports fixes without changing the version number."
 references: ["redis/redis#3776", "redis/redis#13877", "valkey-io/valkey#2174"]
 fix:
   - advice:

@@ -18,9 +18,9 @@ words:
     bits_32: is a 32-bit build
     libc: uses the libc allocator instead of jemalloc
 explain: |
-  The server is written for jemalloc: it releases memory, reports how much is lost to fragmentation, and lets the server
-  compact data. Builds with MALLOC=libc (many packages for Python and Alpine) lack that. A 32-bit process has 4 GB of
-  address space, partly used by the system.
+  The server is designed for jemalloc, which releases memory, reports how much is lost to fragmentation, and supports
+  active defragmentation. Builds with MALLOC=libc (many packages for Python and Alpine) lack these features. A 32-bit
+  process has 4 GB of address space, partly used by the system.
 explains: [memory/fragmentation-high]
 evidence:
   - { node: node, info: mem_allocator }

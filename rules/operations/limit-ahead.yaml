@@ -21,8 +21,9 @@ message: "{node:node} will reach maxmemory in {seconds_left:duration}: its memor
   per minute"
 impact: "At the limit, the node will reject writes with an OOM error."
 explain: |
-  A watch compares the memory and the connections of each node over the last three minutes. It reports a steady rise,
-  with the time until the limit at that rate. A rise that slows down, or stays below an earlier peak, is left out.
+  In watch mode, rcdoctor tracks the memory usage and connection count of each node over the last three minutes. It
+  reports steady growth and estimates when the limit will be reached. Growth that slows down or stays below an earlier
+  peak is not reported.
 symptom_of: [memory]
 evidence:
   - { source: "{node:node} INFO, over {seconds:duration}", text: "{amount:number} of {maximum:number}" }

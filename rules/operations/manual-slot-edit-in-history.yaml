@@ -24,12 +24,14 @@ message: "The cluster configuration was changed manually with {commands} on {nod
 impact: "These commands may have caused the inconsistency, and the person or script that ran them may do so again."
 explain: |
   The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
-  configuration of one node only, and gossip does not reliably propagate the change. Each must be sent to all affected
-  nodes, in one go. redis-cli --cluster and rcdoctor use them too, which is why this is a hint, not a verdict.
+  configuration of one node only, and gossip does not reliably propagate the change. Each command must be sent to all
+  affected nodes at the same time. redis-cli --cluster and rcdoctor also use these commands, so this finding is only a
+  hint.
   To check manually: INFO commandstats.
 symptom_of: [agreement]
 evidence: [{ source: "INFO commandstats", text: "{commands}, {calls:plural(call)} since startup" }]
-falsepositives: ["A repair that went well: then nothing is inconsistent, and this rule is silent."]
+falsepositives:
+  - "The commands were part of a successful repair. The cluster is then consistent, and nothing is reported."
 references: ["https://redis.io/docs/latest/commands/cluster-delslots/"]
 fix:
   - advice:

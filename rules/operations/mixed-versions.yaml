@@ -32,11 +32,11 @@ message: "{old_nodes:plural(node runs|nodes run)} {old_version} (for example {ol
 impact: "An older replica may be unable to sync with a newer master. Older nodes may also lack commands and cluster bus
   features."
 explain: |
-  A cluster of two versions is meant to exist during a rolling upgrade only. The RDB format is unreadable to older
-  versions: after a failover to a new node its old replicas can't sync. Between 7.0 and 7.2 shard IDs get lost, and new
-  commands and functions fail where the old version serves. Bus extensions (hostname, shard ID) came with 7.0. Redis
-  7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to every node, and one before 7.0 can't read these messages. Newer
-  releases and Valkey first check that the peer supports them.
+  A cluster should run two versions only during a rolling upgrade. Older versions can't read a newer RDB format, so
+  after a failover to an upgraded node, replicas that run the old version can't sync. Between 7.0 and 7.2 shard IDs get
+  lost, and new commands and functions fail on nodes that run the old version. Bus extensions (hostname, shard ID) were
+  added in 7.0. Redis 7.2.0 to 7.2.6 and 7.4.0 to 7.4.1 send them to every node, and nodes older than 7.0 can't read
+  these messages. Newer releases and Valkey first check that the peer supports them.
   To check manually: redis_version in INFO server of each node.
 explains: [traffic/pfail]
 evidence:
@@ -44,8 +44,8 @@ evidence:
   - { node: new_node, info: redis_version }
   - { source: "INFO server", text: "{versions} versions, the last start was {last_start_seconds:duration} ago" }
 falsepositives:
-  - "A rolling upgrade: a node was restarted within the last day. A capture can't show that."
-  - "A node of 7.0 without a hostname sends no extensions."
+  - "A rolling upgrade is in progress (a node was restarted within the last day). This can't be detected in a capture."
+  - "A 7.0 node without a hostname sends no extensions."
 references: ["redis/redis#13128", "redis/redis#12761", "redis/redis#13401"]
 fix:
   - advice:

@@ -12,11 +12,12 @@ impact: "Writes on the old master may have been lost, because TAKEOVER bypasses 
   it may claim the same config epoch."
 explain: |
   TAKEOVER makes a replica the owner of its master's slots unilaterally: it takes a new config epoch without an
-  election. It is meant for when the majority of masters is down. This finding shows when it happened, so that later
-  anomalies (epochs, lost writes) can be traced to it.
+  election. TAKEOVER is intended for use when the majority of masters is down. This finding shows when it was used, so
+  that later anomalies (epochs, lost writes) can be traced to it.
 explains: [topology/config-epoch-collision, topology/epoch-view-disagreement]
 evidence: [{ source: "{log}", text: "{text}" }]
-falsepositives: ["A drill, or the switch to another data centre as planned."]
+falsepositives:
+  - "The takeover was part of a drill or a planned switch to another data center."
 references: ["https://redis.io/docs/latest/commands/cluster-failover/"]
 fix:
   - advice:

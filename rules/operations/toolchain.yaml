@@ -70,12 +70,12 @@ words:
       7.4 or later
     only_trib: it supports neither passwords nor Redis 5.0 or later
 explain: |
-  Servers before 5.0 are managed by redis-trib.rb, a Ruby script that came with their source: it needs Ruby 2.2.2 or
-  later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem. The redis gem 4.0 removed a call that
-  redis-trib makes: create works with it, while reshard and fix stop with a slot half moved. From 5.0 on redis-cli
-  --cluster does the same without Ruby. A newer redis-cli or valkey-cli works with older servers, an older one with
-  newer servers only as far as it knows their commands. rcdoctor checks the versions of the binaries in PATH, and never
-  runs a binary from a scanned directory.
+  Servers before 5.0 are managed by redis-trib.rb, a Ruby script included in the Redis source. The script requires Ruby
+  2.2.2 or later and the redis gem, and Ruby needs OpenSSL and zlib to fetch a gem. The redis gem 4.0 removed a call
+  that redis-trib uses. With that gem, create works, but reshard and fix abort and leave a slot partially migrated.
+  Since 5.0, redis-cli --cluster does the same without Ruby. A newer redis-cli or valkey-cli works with older servers.
+  An older client works with newer servers only for the commands that it supports. rcdoctor checks the versions of the
+  binaries in PATH, and never runs a binary from a scanned directory.
 evidence: [{ source: "{machine}", text: "{problem}" }]
 falsepositives:
   - "The cluster is managed from another host, or by a Kubernetes operator."

@@ -34,11 +34,12 @@ words:
     often: "{count:plural(time)} between {first_at:time} and {last_at:time}"
 explain: |
   Rules cover known faults. Anything unusual that none of them covers is listed here: a status that isn't ok, errors
-  that clients get right now or to the end of a capture, a warning in a log that is not known to be harmless.
+  that clients are still receiving during the scan or at the end of a capture, or a warning in a log that is not known
+  to be harmless.
 fallback: true
 evidence: [{ source: "{source}", text: "{text}" }]
 falsepositives:
-  - "Another finding is about it: then it is not repeated here."
+  - "Another finding already covers the symptom, so it is not repeated here."
   - "Errors of a failover or a reshard that ended right after the capture."
 references:
   - "https://redis.io/docs/latest/commands/info/"

@@ -50,17 +50,17 @@ words:
     }
 explain: |
   The AOF is a list of commands. After a crash its last command may be truncated: with aof-load-truncated yes, the
-  default, the server drops that one and starts. Anything else (zero bytes after a power loss, a full file system, an
-  editor) gives "Bad file format reading the append only file" and the server exits. Since 7.0, the AOF is a directory,
-  and every file listed in its manifest must exist. Only the head and the tail of each file are checked; only
-  redis-check-aof finds corruption in the middle.
+  default, the server discards that command and starts. Any other corruption (zero bytes after a power loss, a full file
+  system, an editor) causes the error "Bad file format reading the append only file" and the server exits. Since 7.0,
+  the AOF is a directory, and every file listed in its manifest must exist. rcdoctor checks only the beginning and end
+  of each file. Use redis-check-aof to find corruption in the middle.
 breaks: [startup]
 explains: [topology/failover-stuck]
 evidence:
   - { source: "{path}", text: "{problem}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "A command that is being written right now: on a running node a truncated tail is not a finding."
+  - "The last command is still being written. A truncated tail is not reported for a running node."
 references:
   - "redis/redis#4931"
   - "redis/redis#14058"

@@ -17,12 +17,12 @@ message: >-
 impact: "Each stall blocks all clients for up to two seconds. During a long stall, other nodes may consider the node
   down."
 explain: |
-  With appendfsync everysec another thread calls fsync once a second. If the last fsync is not done after two seconds,
-  the main thread waits for it with the next write: everything stops, pings of the cluster bus included. The counter
-  aof_delayed_fsync rises each time. Usual reasons: a slow or shared disk, a rewrite or an RDB save that fills the
-  disk's queue, cloud volumes that have used up their burst credits.
-  By hand: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log, iostat -x 1 on
-  the host.
+  With appendfsync everysec, a background thread calls fsync once a second. If the last fsync is not done after two
+  seconds, the main thread blocks on the next write. This stalls all processing, including cluster bus pings. The
+  counter aof_delayed_fsync rises each time. Common causes are a slow or shared disk, a rewrite or an RDB save that
+  fills the disk's queue, and cloud volumes that have used up their burst credits.
+  To check manually: aof_delayed_fsync in INFO persistence, "Asynchronous AOF fsync is taking too long" in the log,
+  iostat -x 1 on the host.
 breaks: [speed]
 evidence:
   - { node: node, info: aof_delayed_fsync }

@@ -16,9 +16,10 @@ message: >-
   because auto-aof-rewrite-percentage is {percentage}
 impact: "The AOF fills the disk, and loading it after a restart can take minutes instead of seconds."
 explain: |
-  The append-only file grows with each write. A rewrite makes a new one from the current data; the server starts it when
-  the file has grown by auto-aof-rewrite-percentage since the last one. With 0 it never does.
-  By hand: aof_current_size in INFO persistence versus used_memory_dataset.
+  The append-only file grows with each write. A rewrite creates a new file from the current dataset. The server starts a
+  rewrite when the file has grown by auto-aof-rewrite-percentage since the last rewrite. A value of 0 disables automatic
+  rewrites.
+  To check manually: aof_current_size in INFO persistence versus used_memory_dataset.
 explains: [persistence/loading-long, persistence/disk-full]
 evidence:
   - { node: node, info: aof_current_size }

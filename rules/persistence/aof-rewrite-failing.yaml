@@ -12,11 +12,12 @@ sql: |
 message: "The last AOF rewrite on {node:node} failed"
 impact: "The AOF grows until the disk is full, and restarts take longer as it grows."
 explain: |
-  The AOF holds every write since the last rewrite. A rewrite forks the server and writes the data as it is now into a
-  new file. It fails for lack of space (both files exist at once), of memory for the fork, or of write permission in the
-  directory. The server tries again when the file has grown by auto-aof-rewrite-percentage, with growing pauses after
-  failures.
-  By hand: aof_last_bgrewrite_status in INFO persistence is err; aof_current_size versus aof_base_size.
+  The AOF holds every write since the last rewrite. A rewrite forks the server and writes the current dataset to a new
+  file. The rewrite fails if the disk has no space for both files, there is not enough memory to fork, or the directory
+  is not writable. The server tries again when the file has grown by auto-aof-rewrite-percentage, with increasing delays
+  after failures.
+  To check manually: aof_last_bgrewrite_status in INFO persistence is err. Also compare aof_current_size with
+  aof_base_size.
 symptom_of: [disk]
 evidence:
   - { node: node, info: aof_last_bgrewrite_status }

@@ -16,12 +16,12 @@ impact: "The node refuses writes. There is no failover, because the process is s
 words:
   effect: { refuses: refuses every write with MISCONF, not_persisted: cannot persist the writes from its master }
 explain: |
-  Each write is appended to the AOF before it is acknowledged. If the system refuses (no space, a quota, a file size
+  Each write is appended to the AOF before it is acknowledged. If the append fails (no space, a quota, a file size
   limit, a read-only or broken file system), the server keeps trying and rejects writes with "MISCONF Errors writing to
-  the AOF file". With appendfsync always it exits rather than break its guarantee. It recovers by itself with the first
-  append that succeeds.
-  By hand: aof_last_write_status in INFO persistence is err; the log says "Error writing to the AOF file: No space left
-  on device".
+  the AOF file". With appendfsync always it exits rather than break its guarantee. Otherwise the server recovers
+  automatically as soon as an append succeeds.
+  To check manually: aof_last_write_status in INFO persistence is err, and the log shows "Error writing to the AOF file:
+  No space left on device".
 symptom_of: [disk]
 breaks: [commands]
 explains: [persistence/aof-rewrite-failing, persistence/aof-fsync-stall]

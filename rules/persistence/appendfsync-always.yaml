@@ -21,7 +21,7 @@ evidence:
   - { node: node, config: appendfsync }
   - { node: node, info: aof_delayed_fsync }
 falsepositives:
-  - "Chosen deliberately, on a disk with a battery-backed cache."
+  - "The setting is intentional, and the disk has a battery-backed cache."
   - "The AOF is off. In that case, the setting has no effect."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"

@@ -19,7 +19,7 @@ explain: |
   A deleted file remains writable as long as a process has it open, so the server keeps writing, reports
   aof_last_write_status:ok, and detects no error. The data is lost as soon as the process exits.
   Clean-up scripts and a mount over the data directory are the usual causes.
-  By hand: ls -l /proc/PID/fd shows "(deleted)" after the file.
+  To check manually: ls -l /proc/PID/fd shows "(deleted)" after the file.
 evidence:
   - { source: "files of {node:node}", text: "{path} is missing" }
   - { node: node, config: appendonly }

@@ -57,10 +57,12 @@ words:
     no_persistence: it restarted without persistence, and its replicas synced the empty dataset
     no_files: it was restarted without its data files
 explain: |
-  A master loses its data by FLUSHALL, or by a restart without persistence. If systemd or a container platform restarts
-  it before a failover, it is empty and still the master, and its replicas sync the empty dataset. In a cluster, keys
-  are spread over the slots by a hash, so a master with far less than its share stands out.
-  By hand: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds of the master and its replicas.
+  A master loses its data after FLUSHALL or a restart without persistence. If systemd or a container platform restarts
+  the server before a failover occurs, the node returns as an empty master, and its replicas sync the empty dataset. In
+  a cluster, keys are spread over the slots by a hash, so a master with far fewer keys than expected for its slots may
+  have lost data.
+  To check manually: DBSIZE on each master; flushall in INFO commandstats; uptime_in_seconds of the master and its
+  replicas.
 explains: [clients/lazyfree-off, slots/data-unbalanced, replication/master-restart-wipes-replicas,
   persistence/no-persistence-in-shard]
 evidence:
@@ -70,7 +72,7 @@ evidence:
       text: "started {uptime_seconds:duration} ago, FLUSHALL and FLUSHDB: {flushes:plural(call)}" }
 falsepositives:
   - "All keys share one hash tag and are on one master, so the other masters are empty."
-  - "A cache that may start empty, or a new master for replicas that were started before it."
+  - "The node is a cache that may start empty, or a new master that was started after its replicas."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -45,10 +45,10 @@ words:
     large_file: ". The largest file is {largest_file}"
     unknown: ""
 explain: |
-  A save writes a new file next to the old one, so there must be room for both. When it fails, the new one is removed:
-  df then shows free space again, though less than is needed. A disk can also run out of inodes, one for each file,
-  while df still shows plenty of room.
-  By hand: "No space left on device" in the server's log.
+  A save writes a new file next to the old one, so there must be room for both. If the save fails, the new file is
+  removed, so df shows free space again, although not enough for a save. A disk can also run out of inodes (each file
+  uses one) while df still shows plenty of room.
+  To check manually: "No space left on device" in the server's log.
 breaks: [startup, disk]
 explains: [host/disk-nearly-full, clients/commands-refused, persistence/aof-corrupt]
 evidence:

@@ -50,16 +50,16 @@ words:
 explain: |
   A server reads one file when it starts: the AOF with appendonly yes, otherwise the RDB file set by dir and dbfilename.
   If that file is missing, the server starts empty without a warning. With appendonly yes it never reads the RDB file.
-  Anyone who restores a backup by copying dump.rdb into the directory gets an empty server, and after the first save an
-  empty dump.rdb as well. Anyone who enables the AOF with CONFIG SET and does not write that into the configuration file
-  gets the old dump after the next start.
-  By hand: compare DBSIZE with the size of the file; the startup log does not contain "DB loaded from disk".
+  If you then restore a backup by copying dump.rdb into the directory, the server starts empty, and the first save
+  overwrites dump.rdb with an empty dataset. If you enable the AOF with CONFIG SET but not in the config file, the
+  server loads the old RDB file at the next start.
+  To check manually: compare DBSIZE with the size of the file; the startup log does not contain "DB loaded from disk".
 evidence:
   - { source: "{path}", text: "{bytes:bytes}, older than the process" }
   - { source: "{node:node} INFO persistence", text: "aof_base_size:{aof_bytes}" }
   - { source: "{node:node} INFO keyspace", text: "{keys:plural(key)}" }
 falsepositives:
-  - "An old dump.rdb that nobody needs any more."
+  - "The dump.rdb file is old and no longer needed."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:

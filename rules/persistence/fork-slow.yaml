@@ -19,17 +19,17 @@ impact: >-
   All clients are blocked during a fork.{#cluster} If the fork time approaches cluster-node-timeout
   ({node_timeout_ms:number} ms), every save can get the node marked PFAIL.{/cluster}
 explain: |
-  To save, to rewrite the AOF and to give a replica a full sync, the server forks. The system must copy the page tables,
-  about 2 MB for each GB, and the process is blocked meanwhile. Physical hosts need about 10 ms per GB; old Xen
-  instances need many times as long. Transparent huge pages make the fork faster and everything after it slower.
-  By hand: latest_fork_usec in INFO stats.
+  The server forks for background saves, AOF rewrites and full syncs. The system must copy the page tables, about 2 MB
+  for each GB, and the process is blocked meanwhile. Physical hosts need about 10 ms per GB; old Xen instances need many
+  times as long. Transparent huge pages make the fork faster, but increase latency afterwards.
+  To check manually: latest_fork_usec in INFO stats.
 breaks: [speed]
 evidence:
   - { node: node, info: latest_fork_usec }
   - { node: node, info: used_memory_rss }
   - { node: node, config: cluster-node-timeout }
 falsepositives:
-  - "The host was overloaded at that moment: look again after the next save."
+  - "The host was temporarily overloaded. Check again after the next save."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

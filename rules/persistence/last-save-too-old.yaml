@@ -20,17 +20,17 @@ message: >-
   save is due after {seconds:duration}
 impact: "Without an AOF, the unsaved changes may be lost in a restart."
 explain: |
-  Each save point (directive save: seconds and changes) starts a background save once both numbers are reached. When one
-  is long overdue and none runs, something is blocking it: an AOF rewrite that never ends, a module's fork, or a clock
-  that jumped.
-  By hand: rdb_last_save_time and rdb_changes_since_last_save in INFO persistence, CONFIG GET save.
+  Each save point (save SECONDS CHANGES) starts a background save once both thresholds are reached. If a save is long
+  overdue and has not started, it may be blocked by an AOF rewrite that never ends, a module's fork, or a clock that
+  jumped.
+  To check manually: rdb_last_save_time and rdb_changes_since_last_save in INFO persistence, CONFIG GET save.
 symptom_of: [disk]
 evidence:
   - { node: node, info: rdb_last_save_time }
   - { node: node, info: rdb_changes_since_last_save }
   - { node: node, config: save }
 falsepositives:
-  - "save is empty, or too few changes for a save."
+  - "The save setting is empty, or there were too few changes to trigger a save."
   - "A save that takes hours is running."
   - "The save failed. See persistence/rdb-save-failing."
 references:

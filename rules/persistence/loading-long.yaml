@@ -26,7 +26,7 @@ explain: |
   A server loads its RDB file or AOF at startup, and a replica loads an RDB file after a full sync. This takes a few
   seconds per GB. Meanwhile the server accepts only a few commands, and rarely responds on the cluster bus. If loading
   takes longer than cluster-node-timeout, the other nodes mark the node FAIL and its replica is promoted, as intended.
-  By hand: loading_loaded_perc and loading_eta_seconds in INFO persistence.
+  To check manually: loading_loaded_perc and loading_eta_seconds in INFO persistence.
 breaks: [replication]
 explains: [topology/node-slow]
 evidence:
@@ -34,7 +34,7 @@ evidence:
   - { node: node, info: loading_eta_seconds }
   - { node: node, info: loading_total_bytes }
 falsepositives:
-  - "A start that is done within two seconds is not reported."
+  - "Loading that completes within two seconds is not reported."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:

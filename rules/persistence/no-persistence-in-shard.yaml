@@ -43,10 +43,10 @@ message: "RDB and AOF persistence are disabled on every node in the shard of {ma
   only)"
 impact: "The shard will lose its data if all its nodes stop at the same time, for example in a power outage."
 explain: |
-  Replicas protect against the loss of one node, not against the loss of all: a rack without power, or a rolling restart
-  that is too quick. If the data can't be restored from elsewhere, at least one node per shard should save. A cache does
-  not need persistence. Here either other shards of the same cluster do save, or the keys look like permanent data: no
-  eviction, many keys, most of them without a TTL.
+  Replicas protect against the loss of one node, not against the loss of all nodes, as in a rack power failure or a
+  rolling restart that is too fast. If the data can't be restored from elsewhere, at least one node per shard should
+  save. A cache does not need persistence. Here either other shards of the same cluster do save, or the keys look like
+  permanent data: no eviction, many keys, most of them without a TTL.
 breaks: [equal_settings]
 evidence:
   - { node: master, config: save }

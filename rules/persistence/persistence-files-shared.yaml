@@ -32,9 +32,9 @@ message: "{node:node} and {other:node} write their data to the same file, {real_
 impact: "The nodes overwrite each other's data. After a restart, a node loads the wrong keys or fails to start."
 explain: |
   dir, dbfilename, appendfilename and appenddirname set where a node keeps its data. Two nodes with the same values
-  overwrite each other: unlike nodes.conf, these files are not locked. Each replica that syncs writes its dump there
-  too, so it happens even with persistence disabled. A cluster node that loads keys for slots that it does not own
-  reports an error at startup or claims the slots of other nodes.
+  overwrite each other's files. Unlike nodes.conf, these files are not locked. Each replica that syncs writes an RDB
+  file there too, so the conflict occurs even with persistence disabled. A cluster node that loads keys for slots that
+  it does not own reports an error at startup or claims the slots of other nodes.
 evidence:
   - { source: "{node:node}", text: "{kind} {path}" }
   - { source: "{other:node}", text: "{kind} {other_path}" }

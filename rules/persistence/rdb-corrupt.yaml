@@ -34,17 +34,17 @@ words:
   effect: { no_start: The server can't start with this file, no_restart: The server will fail to restart with this file
     }
 explain: |
-  An RDB is written next to the old one and renamed when it is complete, so a server does not leave a partial file.
-  Corruption comes from an interrupted copy, a disk that lost blocks, or a file written by another tool. The server logs
-  "Short read or OOM loading DB" or "Wrong signature trying to load DB from file" and exits. Only the head and the tail
-  are checked; redis-check-rdb reads all of it.
+  A new RDB file is written next to the old one and renamed when it is complete, so a server does not leave a partial
+  file. Corruption comes from an interrupted copy, a disk that lost blocks, or a file written by another tool. The
+  server logs "Short read or OOM loading DB" or "Wrong signature trying to load DB from file" and exits. rcdoctor checks
+  only the beginning and end of the file. Use redis-check-rdb to check the entire file.
 breaks: [startup]
 explains: [topology/failover-stuck]
 evidence:
   - { source: "{path}", text: "{problem}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "The node keeps an AOF. In that case, the RDB is not loaded, and nothing is reported."
+  - "The AOF is enabled. In that case, the RDB file is not loaded, and nothing is reported."
 references:
   - "redis/redis#3733"
 fix:

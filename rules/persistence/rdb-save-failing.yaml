@@ -58,14 +58,14 @@ words:
     refuses: The node refuses every write with MISCONF until a save succeeds
     memory_only: Changes are kept only in memory
 explain: |
-  A background save is a fork of the server that writes all data into a temporary file in dir and renames it. It fails
-  when the disk is full, the directory is not writable, or the fork gets no memory. With stop-writes-on-bgsave-error
-  yes, the default, the server then rejects writes with "MISCONF Redis is configured to save RDB snapshots, but it's
-  currently unable to persist to disk", so that the failure is noticed. The failure is not reported on the cluster bus,
-  so there is no failover. Switching stop-writes-on-bgsave-error off hides the error but leaves the data at risk; it is
-  a stop-gap at best.
-  By hand: rdb_last_bgsave_status in INFO persistence is err, and the log shows the reason ("Failed opening the temp RDB
-  file", "Can't save in background: fork: Cannot allocate memory").
+  A background save is a fork of the server that writes all data into a temporary file in dir and renames it. The save
+  fails when the disk is full, the directory is not writable, or there is not enough memory to fork. With
+  stop-writes-on-bgsave-error yes, the default, the server then rejects writes with "MISCONF Redis is configured to save
+  RDB snapshots, but it's currently unable to persist to disk", so that the failure is noticed. The failure is not
+  reported on the cluster bus, so there is no failover. Switching stop-writes-on-bgsave-error off hides the error but
+  leaves the data at risk, so use it only as a temporary workaround.
+  To check manually: rdb_last_bgsave_status in INFO persistence is err, and the log shows the reason ("Failed opening
+  the temp RDB file", "Can't save in background: fork: Cannot allocate memory").
 symptom_of: [disk]
 breaks: [commands]
 explains: [config/refused-by-server, sentinel/failover-failing, persistence/last-save-too-old]
@@ -78,7 +78,7 @@ evidence:
   - { node: node, config: stop-writes-on-bgsave-error }
   - { source: "{data_dir}", text: "{free_bytes:bytes} free" }
 falsepositives:
-  - "save is empty: nothing is to be saved, and the status is stale."
+  - "The save setting is empty, so no saves are scheduled and the status is stale."
 references:
   - "redis/redis#584"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"

@@ -20,9 +20,9 @@ impact: "No other save, rewrite or full sync can start, and memory grows with ev
 words:
   work: { rdb: RDB save, aof: AOF rewrite }
 explain: |
-  A server has one child process at a time. It may be stopped, wait for a disk or network file system, or send its RDB
-  to a replica that reads very slowly. By hand: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO
-  persistence.
+  A server runs only one child process at a time. A child that hangs may be stopped, waiting for a disk or network file
+  system, or sending an RDB file to a replica that reads very slowly.
+  To check manually: rdb_current_bgsave_time_sec and current_save_keys_processed in INFO persistence.
 breaks: [full_sync]
 explains: [persistence/last-save-too-old]
 evidence:

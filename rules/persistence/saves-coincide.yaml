@@ -30,9 +30,9 @@ message: >-
 impact: >-
   Copy-on-write memory and disk load peak on all these nodes at once, which can trigger the OOM killer.
 explain: |
-  While a save runs, each page that is written to is copied: in the worst case the data exists twice. Save points count
-  from startup, so nodes that were started together with the same settings save together forever. On one host their
-  peaks add up.
+  While a save runs, each page that is written to is copied: in the worst case memory usage doubles. Save points count
+  from startup, so nodes that were started together with the same settings keep saving at the same time. If the nodes
+  share a host, their memory peaks add up.
 evidence:
   - { node: node, info: rdb_last_save_time }
   - { node: node, config: save }

@@ -25,9 +25,9 @@ impact: >-
   Each fork blocks clients, copy-on-write uses extra memory, and the disk is constantly busy.
 explain: |
   A save point "save SECONDS CHANGES" starts a background save when that many writes have occurred within that time.
-  Each save writes everything, not only what has changed. If you can't lose more than a second, use the append-only
-  file, which writes only the changes.
-  By hand: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
+  Each save writes the entire dataset, not only what has changed. If you can't afford to lose more than a second of
+  writes, use the append-only file, which writes only the changes.
+  To check manually: CONFIG GET save; rdb_saves in INFO persistence (7.0+).
 explains: [persistence/fork-slow, persistence/saves-coincide]
 evidence:
   - { source: "{node:node} CONFIG GET save", text: "{value}" }

@@ -35,9 +35,10 @@ words:
     other: a replicated command had no effect on the replica
 explain: |
   A replica runs the commands that its master sends. The datasets diverge if a command is unknown on the replica
-  (rename-command on the replicas only) or not permitted there, or if clients write to the replica. Nothing repairs that
-  until the next full sync.
-  To check manually: DBSIZE on both; "This replica is sending an error to its master" in the replica's log.
+  (rename-command on the replicas only) or not permitted there, or if clients write to the replica. The difference
+  remains until the next full sync.
+  To check manually: compare DBSIZE on both servers, and look for "This replica is sending an error to its master" in
+  the replica's log.
 breaks: [commands]
 explains: [replication/replica-writable, replication/replica-maxmemory-smaller, auth/renamed-commands]
 evidence:

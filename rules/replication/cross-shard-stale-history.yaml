@@ -23,7 +23,7 @@ impact: "If {master:node} fails before the first sync, the replica may be promot
 explain: |
   Every master's data has a replication ID, which its replicas share. This replica has a different ID, and its link has
   not come up since it was assigned to this master. Except in recent versions, such a replica can still win an election.
-  To check manually: master_replid in INFO replication on both servers.
+  To check manually: compare master_replid in INFO replication on both servers.
 evidence:
   - { node: replica, info: master_replid }
   - { node: master, info: master_replid }

@@ -55,7 +55,7 @@ explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
   client-output-buffer-limit for replicas, the master disconnects the replica, and the sync starts over. Under a heavy
   write load, the sync never completes. A backlog that is too small has the same effect after the sync. A sync is also
-  repeated if repl-timeout ends it, if the replica can't load the file, or if the master restarts.
+  repeated if repl-timeout expires, if the replica can't load the file, or if the master restarts.
   To check manually: sync_full in INFO stats of the master rises, and its log mentions "overcoming of output buffer
   limits".
 symptom_of: [full_sync]
@@ -69,7 +69,7 @@ evidence:
   - { node: replica, info: master_link_status }
 falsepositives:
   - "One long first sync that makes progress."
-  - "Replicas that were added one after the other: then the links are up."
+  - "Several replicas were added in succession, and their links are up."
 references:
   - "redis/redis#11534"
   - "redis/redis#2315"

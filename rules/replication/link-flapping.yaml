@@ -26,11 +26,11 @@ words:
       repl-ping-replica-period
     network: the connection is interrupted
 explain: |
-  A replication link normally stays up for months. If it reconnects every minute, something breaks it: a timeout in a
+  A replication link normally stays up for months. If it reconnects every minute, possible causes are a timeout in a
   firewall or a load balancer, repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT
   KILL. A single large value can exceed the buffer limit. An idle master pings every repl-ping-replica-period seconds
-  (10); a replica with a shorter repl-timeout mistakes the pause for a dead link.
-  To check manually: sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
+  (10 by default). A replica with a shorter repl-timeout mistakes the pause for a dead link.
+  To check manually: read sync_partial_ok and sync_full in INFO stats, and the logs of both sides.
 symptom_of: [replication]
 breaks: [redundancy]
 explains: [replication/repl-backlog-too-small]
@@ -38,7 +38,7 @@ evidence:
   - { source: "{node:node} INFO stats", text: "sync_full + sync_partial_ok = {times}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "Tests that restart replicas all the time."
+  - "Tests that restart replicas repeatedly."
   - "A link that broke once or twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -44,10 +44,10 @@ words:
     silent: "does not respond: its host is down or unreachable, or its address has changed"
 explain: |
   Outside a cluster, replicas do not promote themselves. Sentinels promote one of them after down-after-milliseconds, if
-  enough Sentinels agree and a replica is eligible. Without Sentinels that is a manual task. "Connection refused" is
-  proof that no process listens on the port. A timeout counts only if most replicas and Sentinels cannot reach the
-  master either.
-  To check manually: master_link_status:down in INFO replication of its replicas.
+  enough Sentinels agree and a replica is eligible. Without Sentinels, failover is a manual task. "Connection refused"
+  proves that no process listens on the port. A timeout is treated as a failure only if most replicas and Sentinels
+  cannot reach the master either.
+  To check manually: look for master_link_status:down in INFO replication on the replicas.
 symptom_of: [sentinel_failover, startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]

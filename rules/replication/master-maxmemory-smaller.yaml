@@ -23,10 +23,10 @@ message: >-
   {replica_limit_bytes:limit}
 impact: "The master rejects writes with OOM or evicts keys, although the data would fit within the replica's limit."
 explain: |
-  Replicas ignore maxmemory (5.0+), so a limit that is too small shows only after a failover, when the replica has
-  become the master. It is rarely intended: the setting was raised on one server only, or not written into the
-  configuration file.
-  To check manually: CONFIG GET maxmemory on both, and used_memory in INFO memory.
+  Replicas ignore maxmemory (5.0+), so a limit that is too small takes effect only after a failover, when the replica
+  has become the master. The difference is rarely intended. Usually the setting was raised on one server only, or not
+  written into the configuration file.
+  To check manually: compare CONFIG GET maxmemory on both servers with used_memory in INFO memory.
 breaks: [memory, equal_settings]
 explains: [clients/commands-refused]
 evidence:

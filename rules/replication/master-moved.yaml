@@ -27,16 +27,16 @@ message: >-
   still use the old address
 impact: "The master has no replicas, so writes to it do not reach the other servers."
 explain: |
-  Replicas and Sentinels know a server only by its address. A container that is recreated gets a new address, and they
-  are not notified. This server started after all others, has the port of a missing server, and has no replicas or
-  Sentinels.
+  Replicas and Sentinels know a server only by its address. A container that is recreated gets a new address, and the
+  replicas and Sentinels are not notified. This server started after all others, has the port of a missing server, and
+  has no replicas or Sentinels.
 breaks: [address]
 explains: [replication/master-down, topology/replica-node-down]
 evidence:
   - { source: "{node:node} INFO", text: "role:master, no replicas, started {uptime_seconds:duration} ago" }
   - { source: "connect to {old}", text: "fails" }
 falsepositives:
-  - "An unrelated server that was named in the same scan."
+  - "An unrelated server that was included in the same scan."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/#ip-addresses-and-dns-names"
 fix:

@@ -21,10 +21,10 @@ impact: >-
   If the master restarts before a failover happens, it comes back empty. Its replicas then sync and lose all data,
   including their RDB and AOF files.
 explain: |
-  Replicas always copy their master's dataset, even an empty one. A master without RDB and AOF that a supervisor
-  restarts within cluster-node-timeout is still the master, without data. The replicas sync with it and overwrite their
-  files, so the persisted data is lost. Either enable persistence on the master too, or restart the master only after
-  the failover completes.
+  Replicas always copy their master's dataset, even an empty one. If a supervisor restarts a master without RDB or AOF
+  persistence within cluster-node-timeout, the node keeps the master role but has no data. The replicas sync with it and
+  overwrite their files, so the persisted data is lost. Either enable persistence on the master too, or restart the
+  master only after the failover completes.
 breaks: [saved_settings, equal_settings]
 evidence:
   - { node: master, config: save }

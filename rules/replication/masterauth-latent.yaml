@@ -47,12 +47,12 @@ message: >-
   not match
 impact: "Nothing is failing yet. The node will stop replicating after the next failover or restart."
 explain: |
-  masterauth is the password that a node sends when it connects to its master. It is used only at that moment: a
-  replication link that is already open stays open whatever happens to the passwords. So a wrong or missing masterauth
-  stays hidden until a link breaks, a replica restarts or a failover makes another node the master. In a cluster any
-  node may become a replica, masters included: an old master that comes back after a failover becomes a replica of the
-  node that replaced it. A node therefore needs a masterauth that works on every other node. A node without a password
-  refuses AUTH, so masterauth is harmful where the others have no requirepass.
+  masterauth is the password that a node sends when it connects to its master. An established replication link is not
+  affected by password changes. A wrong or missing masterauth therefore goes unnoticed until a link breaks, a replica
+  restarts or a failover makes another node the master. In a cluster any node may become a replica, masters included: an
+  old master that rejoins after a failover becomes a replica of the node that replaced it. Each node needs a masterauth
+  that works on every other node. A node without a password rejects AUTH, so masterauth breaks replication if the other
+  nodes have no requirepass.
   To check manually: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
 symptom_of: [saved_passwords]
 explains: [auth/password-not-persisted]
@@ -60,9 +60,9 @@ evidence:
   - { node: node, config: masterauth }
   - { node: target, config: requirepass }
 falsepositives:
-  - "A node with a masteruser authenticates as that ACL user, and requirepass does not matter to it."
+  - "A node with a masteruser authenticates as that ACL user, so requirepass does not apply."
   - "The link to the current master is already down. See masterauth-missing and masterauth-wrong."
-  - "The default user has its password from ACL SETUSER, so requirepass is empty although a password is required."
+  - "The default user's password was set with ACL SETUSER, so requirepass is empty although a password is required."
 references:
   - "bitnami/bitnami-docker-redis-sentinel#24"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -23,13 +23,13 @@ impact: >-
 explain: |
   A replica fetches its data over an ordinary client connection to its master. requirepass is the password that a node
   requires from clients; masterauth is the password that it sends when it connects to a master itself. Setting only
-  requirepass locks the replicas out. Replication links that are already open stay open, so nothing happens at first:
-  the fault shows when a link breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy throughout,
-  because the cluster bus between the nodes uses no password. The replica keeps reconnecting: 7.0.15 without any pause
-  (3,500 connections a second), older versions once a second.
+  requirepass locks the replicas out. Established replication links stay open, so the problem appears only when a link
+  breaks or a replica restarts. CLUSTER NODES and cluster_state look healthy throughout, because the cluster bus between
+  the nodes uses no password. The replica keeps reconnecting. Version 7.0.15 retries without a delay (3,500 connections
+  per second), and older versions retry once per second.
   To check manually: INFO replication on the replica shows master_link_status:down, CONFIG GET masterauth there is
   empty, and its log repeats "NOAUTH Authentication required". Roles change in a cluster, so every node needs both
-  settings, with one password.
+  settings, with the same password.
 breaks: [saved_passwords, replication_login, sessions]
 explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
@@ -40,8 +40,8 @@ evidence:
   - { node: master, config: requirepass }
   - { node: master, info: errorstat_NOAUTH }
 falsepositives:
-  - "The link is still up: nothing has failed yet, and masterauth-latent reports it."
-  - "The default user of the master is open (ACL nopass) although requirepass has a value."
+  - "The link is still up, so nothing has failed yet (see masterauth-latent)."
+  - "The default user of the master requires no password (ACL nopass) although requirepass has a value."
 references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -26,15 +26,15 @@ words:
     master_is_open: has no requirepass, so it rejects the password that the replica sends
     wrong_password: "rejects the replica because masterauth is wrong or the user is disabled"
 explain: |
-  When a replica connects, it first sends AUTH with its masterauth, and gives up if the master replies with an error.
-  The master rejects a password that differs from its own requirepass. It also rejects any password when it has none
-  itself: AUTH on an open node is an error, and the replica does not continue without it. This happens when a password
-  was changed on some nodes only, or mistyped in one file. The cluster bus uses no password, so CLUSTER NODES and
-  cluster_state still look healthy. In a capture each attempt ends with a RST, since the replica closes while replies
+  When a replica connects, it first sends AUTH with its masterauth, and aborts the handshake if the master replies with
+  an error. The master rejects a password that differs from its own requirepass. A master without a password also
+  replies to AUTH with an error, and the replica does not continue unauthenticated. This happens when a password was
+  changed on some nodes only, or mistyped in one file. The cluster bus uses no password, so CLUSTER NODES and
+  cluster_state still look healthy. In a capture each attempt ends with an RST, since the replica closes while replies
   are pending.
   To check manually: INFO replication on the replica shows master_link_status:down, and its log repeats "Unable to AUTH
-  to MASTER" (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". From Redis 6.0
-  on the master keeps the refused attempts in ACL LOG.
+  to MASTER" (PRIMARY in Valkey 8 and later) with WRONGPASS, "invalid password" or "no password is set". Since Redis
+  6.0, the master records the rejected attempts in ACL LOG.
 breaks: [saved_passwords, replication_login, sessions]
 explains: [auth/password-not-on-every-node, replication/cross-shard-stale-history, auth/logins-refused]
 evidence:
@@ -47,7 +47,7 @@ evidence:
 falsepositives:
   - "A replica with a masteruser authenticates as that user, so comparing its password with requirepass proves nothing."
   - "The link is down for another reason, and the master accepted the password in a test."
-  - "The link is still up: masterauth-latent reports it."
+  - "The link is still up (see masterauth-latent)."
 references:
   - "redis/redis#4667"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -22,7 +22,7 @@ impact: "All writes fail with READONLY."
 explain: |
   REPLICAOF does not check whether the new master is itself a replica of this server. A loop forms when a manual
   failover is done in the wrong order, or when two scripts each make the other server the master.
-  To check manually: role and master_host in INFO replication on both.
+  To check manually: read role and master_host in INFO replication on both servers.
 breaks: [replication, routing]
 evidence:
   - { node: one, info: role }

@@ -29,9 +29,9 @@ words:
     replica_left: ". A replica disconnected and has not reconnected"
 explain: |
   min-replicas-to-write makes a master refuse writes unless that many replicas have acknowledged within
-  min-replicas-max-lag seconds. It limits what can be lost in a failover, but writes fail when too many replicas are
+  min-replicas-max-lag seconds. The setting limits data loss in a failover, but writes fail when too many replicas are
   down.
-  To check manually: min_slaves_good_slaves in INFO replication.
+  To check manually: read min_slaves_good_slaves in INFO replication.
 symptom_of: [redundancy]
 breaks: [commands, saved_settings]
 evidence:
@@ -40,7 +40,7 @@ evidence:
   - { node: node, config: min-replicas-to-write }
   - { node: node, config: min-replicas-max-lag }
 falsepositives:
-  - "A replica of the shard is in its first sync and will count in a moment."
+  - "A replica of the shard is performing its initial sync and will be counted shortly."
 references:
   - "helm/charts#11565"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

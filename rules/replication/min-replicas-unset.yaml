@@ -21,9 +21,9 @@ message: >-
 impact: "During a network partition, the master keeps accepting writes. They are lost if its replica is promoted."
 explain: |
   With min-replicas-to-write N a master refuses writes while fewer than N replicas are connected and no more than
-  min-replicas-max-lag seconds behind. It limits the writes lost in a partition, at the price of availability. It is a
-  policy of the whole cluster: a shard without it, usually after a failover to a replica with another config, breaks the
-  guarantee for its keys.
+  min-replicas-max-lag seconds behind. The setting limits the writes lost in a partition, at the price of availability.
+  It should be the same across the cluster. A shard without the setting does not provide this guarantee for its keys.
+  This usually happens after a failover to a replica with a different configuration.
 evidence:
   - { node: node, config: min-replicas-to-write }
 falsepositives:

@@ -15,7 +15,7 @@ message: "{replica:node} cannot write the RDB file to disk during a full sync fr
 impact: "The replica has no data and retries immediately. Each retry costs the master another full sync."
 explain: |
   A full sync is first written to a file in the replica's data directory, and loaded from there. If the disk is full, or
-  the directory is not writable, the replica gives up, and requests another full sync.
+  the directory is not writable, the replica aborts the sync and requests a new one.
   To check manually: the replica's log mentions the "DB dump file needed for MASTER <-> REPLICA synchronization".
 symptom_of: [disk]
 breaks: [full_sync]
@@ -24,7 +24,7 @@ evidence:
   - { source: "{source}", text: "{text}" }
   - { source: "disk of {folder}", text: "{free_bytes:bytes} free" }
 falsepositives:
-  - "The master disconnects the replica at its buffer limit: that is full-sync-loop."
+  - "The master disconnects the replica at its buffer limit (see full-sync-loop)."
 references:
   - "src/replication.c"
 fix:

@@ -34,19 +34,20 @@ words:
     only_copy: holds the only copy of data that is missing from
     diverged: "has diverged, and holds data that is missing from"
 explain: |
-  A replica that reconnects becomes an exact copy of its master, whatever either of them holds. A master that restarts
-  empty, or from an older RDB file, cannot continue from the replica's replication ID and offset. So repairing the
-  password, the address or the firewall deletes the newest data, or all of it.
+  A replica that reconnects becomes an exact copy of its master, regardless of which server has the newer data. A master
+  that restarts empty, or from an older RDB file, cannot continue from the replica's replication ID and offset.
+  Correcting the password, the address or the firewall therefore deletes the replica's most recent data, or its entire
+  dataset.
   To check manually: compare master_replid, master_replid2, second_repl_offset and master_repl_offset in INFO
-  replication of both.
-  Key counts prove nothing, as keys are deleted and expire.
+  replication on both servers.
+  Key counts are not a reliable indicator, because keys are deleted and expire.
 explains: [replication/cross-shard-stale-history, persistence/data-lost]
 evidence:
   - { source: "{replica:node} INFO replication", text: "replication ID {replid}, offset {offset}" }
   - { source: "{master:node} INFO replication", text: "replication ID {master_replid}, offset {master_offset}" }
   - { source: "{master:node} INFO persistence", text: "loaded at startup: {loaded}" }
 falsepositives:
-  - "A cache whose old contents nobody needs."
+  - "A cache whose old contents are no longer needed."
   - "A master that was restored from a backup on purpose."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

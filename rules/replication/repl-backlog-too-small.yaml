@@ -38,7 +38,7 @@ evidence:
   - { source: "average write rate since startup", text: "{rate:bytes} per second" }
 falsepositives:
   - "A partial resync is rejected when a replica connects for the first time."
-  - "A small backlog on a master that nobody writes to."
+  - "A small backlog on a master that receives no writes."
   - "The master was restarted, so its replication ID changed."
 references:
   - "redis/redis#13404"

@@ -15,8 +15,8 @@ message: >-
   {ping_seconds:duration} (repl-ping-replica-period)
 impact: "An idle replication link repeatedly times out and reconnects."
 explain: |
-  A master without writes sends a ping every repl-ping-replica-period seconds. If repl-timeout is not longer, an idle
-  link is considered dead. The timeout should be several times the ping period.
+  An idle master sends a ping every repl-ping-replica-period seconds. If repl-timeout is not longer than this period, an
+  idle link is considered dead. The timeout should be several times the ping period.
 breaks: [replication, saved_settings, equal_settings]
 evidence:
   - { node: node, config: repl-timeout }

@@ -21,14 +21,15 @@ message: "{name} on {node:node} is \"{value}\", but {cluster_name} is \"{cluster
 impact: >-
   INFO replication and CLUSTER NODES show different addresses for the replica, which can confuse tools and operators.
 explain: |
-  In a cluster a node announces itself by cluster-announce-ip and -port. replica-announce-ip and -port are for
-  replication without a cluster; here they change only what the master shows in INFO replication.
+  In a cluster a node announces its address with cluster-announce-ip and -port. replica-announce-ip and -port are for
+  replication without a cluster. In cluster mode, they change only the address that the master reports in INFO
+  replication.
 breaks: [saved_settings]
 evidence:
   - { node: node, config: "replica-announce-ip" }
   - { node: node, config: "replica-announce-port" }
 falsepositives:
-  - "Only one of the two is set, to the address that the node really has."
+  - "Only one of the two is set, and it matches the node's actual address."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

@@ -21,7 +21,7 @@ explain: |
   client-output-buffer-limit for replicas limits the data queued for each replica. A replica that reconnects may receive
   the entire backlog at once. If that exceeds the limit, the replica is disconnected and requests a full sync, which
   fills the buffer even more.
-  To check manually: CONFIG GET client-output-buffer-limit and repl-backlog-size.
+  To check manually: compare client-output-buffer-limit with repl-backlog-size, using CONFIG GET.
 breaks: [full_sync, saved_settings, equal_settings]
 evidence:
   - { node: node, config: client-output-buffer-limit }

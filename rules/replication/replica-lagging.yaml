@@ -17,20 +17,20 @@ message: "{replica:node} is {lag_bytes:bytes} behind its master {master:node} (l
 impact: "If the replica is promoted now, the writes that it has not received will be lost."
 explain: |
   A replica reports its replication offset to its master once a second. This replica has stopped reporting or is far
-  behind. It is paused (a slow command, a fork, swap), its host is overloaded, or the network is too slow for the
-  writes.
-  In a capture the lag is known only for a link whose start was seen.
-  To check manually: slave0: … offset= and lag= in INFO replication of the master.
+  behind. Either the replica is stalled (a slow command, a fork, swap), its host is overloaded, or the network is too
+  slow for the writes.
+  A capture shows the lag only if it includes the start of the replication connection.
+  To check manually: read offset and lag in the slave0… lines of INFO replication on the master.
 symptom_of: [redundancy]
 evidence:
   - source: "{master:node} INFO replication"
     text: "{replica}: {lag_bytes} bytes behind, {lag_seconds} s since its last ACK"
 falsepositives:
   - "A full sync is running."
-  - "One acknowledgement that came late."
+  - "A single delayed acknowledgement."
   - "A replica that is loading its first sync sends empty lines instead of ACKs."
-  - "A capture with one direction of the link."
-  - "A second's worth of heavy writing."
+  - "A capture that contains only one direction of the link."
+  - "The lag amounts to one second of writes under heavy load."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

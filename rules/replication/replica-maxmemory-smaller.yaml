@@ -18,9 +18,9 @@ impact: >-
   Once promoted, the replica may immediately evict keys or reject writes. Before 5.0, or with replica-ignore-maxmemory
   no, it evicts keys even as a replica.
 explain: |
-  A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as it
-  becomes the master. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
-  To check manually: CONFIG GET maxmemory on both.
+  A replica ignores maxmemory (5.0+) so that it holds the same keys as its master. The limit applies as soon as the
+  replica is promoted. If its limit is smaller than the data, the failover is followed by evictions, or by OOM errors.
+  To check manually: compare CONFIG GET maxmemory on both servers.
 breaks: [saved_settings]
 evidence:
   - { node: replica, config: maxmemory }

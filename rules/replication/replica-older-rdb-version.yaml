@@ -46,12 +46,13 @@ words:
     next_sync: the link is up, but the next full sync will fail
 explain: |
   A full sync transfers an RDB file, which has a format version: 8 with Redis 4.0, 9 with 5 and 6, 10 with 7.0, 11 with
-  7.2 and Valkey to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older formats, but
-  not newer ones: "Can't handle RDB format version". Valkey cannot read versions 12 to 79. Valkey 9.1 writes version 11
-  for older replicas, until one hash field has a TTL. A link that is up proves little: after a failover it needs no full
-  sync, and a replica that does not know a command or an option skips it and still advances its offset. To check
-  manually: unexpected_error_replies in INFO stats of the replica. During an upgrade, the problem results from upgrading
-  the masters first, or from a failover to a new node while old replicas remain.
+  7.2 and Valkey up to 8, 12 with 7.4 to 8.4, 13 with 8.6, 14 with 8.8, 80 with Valkey 9. A server reads older formats,
+  but not newer ones: "Can't handle RDB format version". Valkey cannot read versions 12 to 79. Valkey 9.1 writes version
+  11 for older replicas, as long as no hash field has a TTL. A working link does not prove compatibility, because no
+  full sync is needed after a failover. A replica also skips commands with an unknown name or option, and still advances
+  its offset. During an upgrade, the problem results from upgrading the masters first, or from a failover to an upgraded
+  node while old replicas remain.
+  To check manually: read unexpected_error_replies in INFO stats on the replica.
 breaks: [full_sync, commands]
 explains: [replication/copy-differs]
 evidence:
@@ -62,8 +63,8 @@ evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:
   - "The link is down for another reason in the middle of a rolling upgrade that upgrades the replicas first."
-  - >-
-    A full sync has replaced the replica's data since it rejected the writes: the counter stays until CONFIG RESETSTAT.
+  - "A full sync has replaced the replica's data since it rejected the writes. The counter keeps its value until CONFIG
+    RESETSTAT."
 references:
   - "redis/redis#994"
   - "src/rdb.h"

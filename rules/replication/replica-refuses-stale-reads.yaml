@@ -23,8 +23,8 @@ evidence:
   - { node: replica, info: master_link_status }
   - { node: replica, config: replica-serve-stale-data }
 falsepositives:
-  - "Nobody reads from replicas."
-  - "The first sync of a new replica, where the capture shows it."
+  - "No client reads from replicas."
+  - "The capture shows the initial sync of a new replica."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

@@ -14,8 +14,8 @@ sql: |
 message: "The full sync from {master:node} to {replica:node} has made no progress for {silent_seconds:duration}"
 impact: "The replica has no data until the sync completes. The sync starts over after repl-timeout."
 explain: |
-  The replica is in the middle of a full sync and gets no more bytes. The master is writing to a slow disk, is frozen,
-  or the network between them lets small packets through and drops big ones (MTU).
+  The replica is in the middle of a full sync and has stopped receiving data. Either the master is frozen or writing to
+  a slow disk, or the network delivers small packets but drops large ones (an MTU problem).
   To check manually: master_sync_last_io_seconds_ago in INFO replication grows.
 symptom_of: [full_sync]
 breaks: [replication]
@@ -24,8 +24,8 @@ evidence:
   - { node: replica, info: master_sync_last_io_seconds_ago }
   - { node: replica, info: master_sync_left_bytes }
 falsepositives:
-  - "A large dataset in transit: bytes arrive every second."
-  - "Before the first byte, while the master writes its file."
+  - "A large dataset is being transferred, and data arrives every second."
+  - "The transfer has not started because the master is still writing the RDB file."
 references:
   - "redis/redis#13517"
 fix:

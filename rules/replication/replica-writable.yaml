@@ -17,7 +17,7 @@ breaks: [saved_settings]
 evidence:
   - { node: node, info: slave_read_only }
 falsepositives:
-  - "Masters have the setting too; it counts only for replicas."
+  - "The setting also exists on masters, but affects only replicas."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

@@ -25,12 +25,12 @@ sql: |
 message: "{replica:node} tries to replicate from {host}:{port}, but its master is at {master:address}"
 impact: "Replication has stopped, although the master is healthy and the cluster bus works."
 explain: |
-  A replica takes its master's address from the cluster's gossip: it is what the master announces. If that is wrong
-  (cluster-announce-ip or -port), or has changed meanwhile, the replica uses the wrong address. The bus has its own
-  connections, so nothing shows in CLUSTER NODES. If another node listens there (a reused address, a wrong port
-  forward), the replica copies that node's data.
-  To check manually: master_host and master_port in INFO replication of the replica, versus the address at which the
-  master responds.
+  A replica connects to the address that its master announces through gossip. If that address is wrong
+  (cluster-announce-ip or -port), or has since changed, the replica uses the wrong address. The cluster bus uses
+  separate connections, so CLUSTER NODES does not show the problem. If another node listens at that address (a reused
+  address, a wrong port forward), the replica copies that node's data.
+  To check manually: compare master_host and master_port in INFO replication on the replica with the address at which
+  the master responds.
 symptom_of: [address]
 breaks: [replication]
 evidence:
@@ -38,11 +38,9 @@ evidence:
   - { node: replica, info: master_port }
   - { node: replica, info: master_link_status }
 falsepositives:
-  - >-
-    Behind NAT the nodes know each other by other addresses than rcdoctor: as long as the link is up, nothing is
-    reported.
+  - "Behind NAT, the nodes use different addresses than rcdoctor does. Nothing is reported while the link is up."
   - "A full sync is running."
-  - "The seconds around a failover."
+  - "A failover is in progress or completed seconds ago."
 references:
   - "redis/redis#6811"
   - "bitnami/charts#20395"

@@ -16,8 +16,8 @@ message: >-
   {count} replicas of {master:node} announce the same address, {address}, so Sentinels and clients see only one of them
 impact: "The hidden replica cannot be promoted, and requests for it go to another replica."
 explain: |
-  replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. In a
-  configuration file that was copied from another host they name that host.
+  replica-announce-ip and replica-announce-port replace the address under which a master lists a replica. If the
+  configuration file was copied from another host, these settings still point to that host.
   To check manually: INFO replication of the master shows two lines with the same ip and port.
 explains: [sentinel/replica-address-wrong]
 evidence:

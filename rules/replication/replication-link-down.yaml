@@ -65,13 +65,13 @@ words:
     unknown: ""
 explain: |
   A replica holds one long-lived connection to its master and receives every write through it. Here the connection is
-  down and the replica is not in the middle of a full sync. It retries by itself, about once a second or faster, so a
-  link that stays down has a persistent cause.
-  Frequent causes: the master is down or frozen, a firewall, a wrong announced address, a full sync that keeps failing,
-  or a password. Where rcdoctor has found one, this finding appears below it.
+  down and the replica is not in the middle of a full sync. The replica retries automatically, about once a second or
+  faster, so a link that stays down has a persistent cause.
+  Common causes are a master that is down or frozen, a firewall, a wrong announced address, a full sync that keeps
+  failing, or an authentication failure. If rcdoctor identifies the cause, this finding is listed as its consequence.
   To check manually: INFO replication on the replica shows master_link_status:down, INFO replication on the master does
-  not list the replica, and the replica's log names the reason at each attempt. CLUSTER NODES does not show this: it
-  describes the cluster bus, not replication.
+  not list the replica, and the replica's log shows the reason for each attempt. CLUSTER NODES does not show the
+  problem, because it describes the cluster bus, not replication.
 symptom_of: [replication]
 breaks: [redundancy]
 evidence:
@@ -83,7 +83,7 @@ evidence:
   - { node: master, info: connected_slaves }
 falsepositives:
   - "A full sync is running and making progress."
-  - "Right after a replica was attached its master lists it as wait_bgsave for some seconds before the first sync."
+  - "The master lists a new replica as wait_bgsave for a few seconds before the initial sync."
   - "The link broke only seconds ago and is reconnecting."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"

@@ -20,17 +20,18 @@ words:
     unknown_user: does not exist
     no_permission: lacks replication permissions
 explain: |
-  masteruser is used only when a replication link is made, so a missing user goes unnoticed until then. Any node of a
-  shard may become the master of the others, so each must have that user, enabled, with psync, replconf and ping.
+  masteruser is used only when a replication link is established, so a missing user goes unnoticed until then. Any node
+  of a shard may become the master after a failover. The user must therefore be enabled on every node, with permission
+  to run psync, replconf and ping.
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
-  To check manually: ACL GETUSER on each node of the shard.
+  To check manually: run ACL GETUSER on each node of the shard.
 explains: [auth/acl-not-persisted]
 evidence:
   - { node: node, config: masteruser }
   - { source: "{target:node} ACL LIST", text: "{user}: {result}" }
 falsepositives:
-  - "The link to that node is down already: that is replication-user-noperm."
-  - "The users of a node could not be read: then nothing is reported."
+  - "The link to that node is already down (see replication-user-noperm)."
+  - "Nothing is reported if the users of a node could not be read."
 references:
   - "redis/redis#7988"
   - "redis/redis#7144"

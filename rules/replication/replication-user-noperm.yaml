@@ -24,11 +24,11 @@ words:
     no_permission: lacks replication permissions
 explain: |
   A replica authenticates as the ACL user in its masteruser, or as default if that is empty. The user must exist and be
-  enabled on the master, and be allowed psync, replconf and ping. If you disable the default user, give the replicas
-  another user. The master rejects a missing or disabled user with WRONGPASS, as if the password were wrong, and a
-  forbidden command with NOPERM; its ACL LOG tells them apart.
+  enabled on the master, and be allowed to run psync, replconf and ping. If you disable the default user, give the
+  replicas another user. The master rejects a missing or disabled user with WRONGPASS, as if the password were wrong,
+  and a forbidden command with NOPERM. ACL LOG on the master distinguishes these cases.
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
-  To check manually: ACL LOG and ACL GETUSER on the master.
+  To check manually: run ACL LOG and ACL GETUSER on the master.
 breaks: [replication_login, commands, sessions]
 explains: [auth/acl-users-drift, clients/rights-missing]
 evidence:
@@ -36,7 +36,7 @@ evidence:
   - { node: replica, info: master_link_status }
   - { source: "{master:node} ACL LIST", text: "{account}: {result}" }
 falsepositives:
-  - "The link is up: then nothing fails yet, and that is replication-user-latent."
+  - "The link is up, so nothing has failed yet (see replication-user-latent)."
 references:
   - "redis/redis#6985"
   - "redis/redis#7180"

@@ -16,9 +16,9 @@ sql: |
 message: "{replica} replicates from {node:node}, but is not a member of the cluster"
 impact: "A server outside the cluster receives all data of this shard. It also counts toward min-replicas-to-write."
 explain: |
-  Any server that knows the password may attach itself with REPLICAOF and gets all data. The cluster does not monitor
-  such a replica and cannot promote it. Migration and capture tools do this on purpose.
-  To check manually: the slave0… lines in INFO replication versus CLUSTER NODES.
+  Any server that has the password can connect with REPLICAOF and receive the entire dataset. The cluster does not
+  monitor such a replica and cannot promote it. Migration and capture tools do this on purpose.
+  To check manually: compare the slave0… lines in INFO replication with CLUSTER NODES.
 explains: [topology/orphaned-master]
 evidence:
   - { source: "{node:node} INFO replication", text: "{replica}, {state}" }

@@ -17,9 +17,9 @@ message: >-
   The Sentinel {node:node} monitors {name} at {master:node}, but has had no response from that address since startup
 impact: The Sentinel sends clients to an address with no master, and does not take part in failovers of the real master.
 explain: |
-  A Sentinel keeps the address that it was given with sentinel monitor until it learns of a failover. A Sentinel that
-  never reached a master knows no replicas and no other Sentinels either. The usual causes are a typo, an old address,
-  or a firewall.
+  A Sentinel keeps the address configured with sentinel monitor until it learns of a failover. A Sentinel that never
+  reached a master cannot discover the replicas or the other Sentinels either. The usual causes are a typo, an old
+  address, or a firewall.
   To check manually: SENTINEL MASTER NAME shows num-slaves 0 and s_down.
 breaks: [sentinel_discovery]
 explains: [sentinel/masters-differ]

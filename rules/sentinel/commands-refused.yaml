@@ -42,11 +42,11 @@ message: "{server:node} rejects commands that Sentinels need"
 cause: "their ACL user \"{user}\" lacks {permissions}"
 impact: "The Sentinels cannot promote a replica, so every failover is aborted."
 explain: |
-  To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC; if one of them is
-  refused, nothing happens. Sentinels find each other through the channel __sentinel__:hello of the servers; since Redis
-  7.0 a new user has no channel access by default.
-  To check manually: ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server; "-failover-abort-slave-timeout" in a
-  Sentinel's log.
+  To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC. If any of these
+  commands is rejected, the replica is not promoted. Sentinels find each other through the channel __sentinel__:hello on
+  the monitored servers. Since Redis 7.0, a new user has no channel access by default.
+  To check manually: run ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server, and look for
+  "-failover-abort-slave-timeout" in a Sentinel's log.
 breaks: [sentinel_discovery]
 explains: [clients/rights-missing, auth/renamed-commands, sentinel/login-refused]
 evidence:

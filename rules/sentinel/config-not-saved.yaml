@@ -26,9 +26,11 @@ impact: >-
 explain: |
   A Sentinel records in its configuration file the current master, the known replicas and Sentinels, and the epoch of
   its last vote.
-  During a failover it makes the servers save their new roles, too (CONFIG REWRITE). For that they need write access to
-  the directory. A Kubernetes ConfigMap and a root-owned file under /etc are the usual obstacles.
-  To check manually: "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the log.
+  During a failover it makes the servers save their new roles, too (CONFIG REWRITE). Saving the configuration requires
+  write access to the directory. A Kubernetes ConfigMap and a root-owned file under /etc are the usual causes of
+  failure.
+  To check manually: look for "was not able to save the new configuration on disk" or "CONFIG REWRITE failed" in the
+  log.
 evidence:
   - { source: "{node:node} log", text: "{text}" }
 falsepositives:

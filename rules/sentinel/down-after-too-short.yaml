@@ -33,10 +33,10 @@ message: >-
   {down_after_ms:number} ms (down-after-milliseconds)
 impact: "Each such command may cause an unnecessary failover, which loses writes."
 explain: |
-  A server runs one command at a time and does not reply to PING meanwhile. If that lasts longer than
-  down-after-milliseconds, the Sentinels agree that the master is down, and promote a replica, although nothing is
-  broken.
-  To check manually: SLOWLOG GET on the servers; "+sdown" and "+switch-master" in a Sentinel's log.
+  A server runs one command at a time and does not reply to PING meanwhile. If a command takes longer than
+  down-after-milliseconds, the Sentinels agree that the master is down, and promote a replica, although the master has
+  not failed.
+  To check manually: run SLOWLOG GET on the servers, and look for "+sdown" and "+switch-master" in a Sentinel's log.
 breaks: [sentinel_failover, routing]
 explains: [clients/slow-commands, clients/event-loop-blocked, topology/node-unresponsive,
   replication/replication-link-down, sentinel/failovers-often, sentinel/masters-differ, sentinel/server-out-of-reach]

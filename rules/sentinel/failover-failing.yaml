@@ -37,10 +37,10 @@ words:
     election: no Sentinel won a majority, or no replica is eligible (replica-priority 0 or stale data)
     no_quorum: too few Sentinels consider it down to reach the quorum
 explain: |
-  One Sentinel is elected, picks a replica, and tells it to become the master. If a step fails it gives up, and the next
-  attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels, including
-  those that are down, whatever the quorum is.
-  To check manually: "-failover-abort-…" in the logs of the Sentinels.
+  One Sentinel is elected, picks a replica, and promotes it. If a step fails, the Sentinel aborts the failover, and the
+  next attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels,
+  including those that are down, regardless of the quorum.
+  To check manually: look for "-failover-abort-…" in the logs of the Sentinels.
 symptom_of: [sentinel_failover]
 breaks: [sessions]
 explains: [replication/master-down, traffic/server-gone, traffic/connect-unanswered,

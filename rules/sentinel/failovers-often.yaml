@@ -15,10 +15,10 @@ sql: |
 message: "The Sentinels have failed over {name} {times} times within ten minutes"
 impact: "Each failover causes a few seconds of downtime, and loses the writes that were not yet replicated."
 explain: |
-  When failovers keep happening, something makes healthy servers look dead: pauses (slow commands, fork, swapping, a VM
-  that is migrated) longer than down-after-milliseconds, or a network that loses packets. A script may also be
-  triggering the failovers.
-  To check manually: grep -e +sdown -e +switch-master in a Sentinel's log.
+  Repeated failovers mean that healthy servers appear to be down. Typical causes are pauses (slow commands, fork,
+  swapping, VM migration) longer than down-after-milliseconds, or packet loss. A script may also be triggering the
+  failovers.
+  To check manually: run grep -e +sdown -e +switch-master on a Sentinel's log.
 breaks: [routing]
 explains: [replication/two-masters]
 evidence:

@@ -52,11 +52,11 @@ words:
     master: master
     replica: replica
 explain: |
-  A Sentinel authenticates with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without them, or with
-  an old password, every PING fails with NOAUTH, and after down-after-milliseconds the server counts as down. The
-  password must be the same on the master and all replicas, because roles change.
-  To check manually: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply; ACL LOG on the
-  server names the user.
+  A Sentinel authenticates with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without these settings,
+  or with an old password, every PING fails with NOAUTH, and after down-after-milliseconds the server is considered
+  down. The password must be the same on the master and all replicas, because roles change.
+  To check manually: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply. ACL LOG on the
+  server shows the user.
 breaks: [sentinel_discovery]
 explains: [auth/logins-refused, auth/acl-not-persisted]
 evidence:

@@ -18,9 +18,9 @@ message: >-
   own host
 impact: "Clients, replicas and Sentinels on other hosts cannot reach the master at that address."
 explain: |
-  A Sentinel gives clients the exact address that it was set up with. sentinel monitor with a loopback address works
-  only where all servers, Sentinels and clients share a host.
-  To check manually: SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
+  A Sentinel gives clients the exact address that it was configured with. sentinel monitor with a loopback address works
+  only if all servers, Sentinels and clients share a host.
+  To check manually: run SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
 breaks: [sentinel_discovery]
 explains: [sentinel/masters-differ]
 evidence:

@@ -15,10 +15,10 @@ sql: |
 message: "The Sentinels report different masters for {name}: {views}"
 impact: "Clients may be sent to either server, and writes to the wrong one will be lost."
 explain: |
-  A Sentinel learns of a failover from the others and adopts the higher config epoch within seconds. A Sentinel that
-  keeps a different address was configured with it (sentinel monitor names a server that is not in this group), or it
-  receives no messages from the other Sentinels.
-  To check manually: SENTINEL GET-MASTER-ADDR-BY-NAME NAME on each.
+  A Sentinel learns of a failover from the others and adopts the higher config epoch within seconds. If a Sentinel keeps
+  a different address, either its sentinel monitor line points to a server outside this group, or it receives no
+  messages from the other Sentinels.
+  To check manually: run SENTINEL GET-MASTER-ADDR-BY-NAME NAME on each Sentinel.
 breaks: [sentinel_discovery]
 evidence:
   - { source: "SENTINEL MASTERS", text: "{views}" }

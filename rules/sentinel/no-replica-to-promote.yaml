@@ -71,8 +71,8 @@ words:
     newer_version: "the replicas are stale because they cannot read the master's newer RDB format"
 explain: |
   Sentinels promote a replica that responds, whose link to the master was up recently, and whose replica-priority is not
-  0: that value means "never". It is meant for a replica at a remote site, and is easily copied to all replicas with a
-  configuration file.
+  0. A priority of 0 prevents promotion. It is intended for a replica at a remote site, and is easily copied to all
+  replicas with a configuration file.
   To check manually: SENTINEL REPLICAS NAME shows slave-priority, flags and master-link-status.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_failover]
@@ -82,7 +82,7 @@ evidence:
   - { source: "{shut_out:node} log", text: "{text}" }
   - { node: replica, config: replica-priority }
 falsepositives:
-  - "A master that is monitored only so that clients find it."
+  - "A master that is monitored only so that clients can discover it."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

@@ -16,15 +16,15 @@ message: >-
   {name})
 impact: "If the master fails, clients cannot write for at least that long."
 explain: |
-  down-after-milliseconds is the time without a reply after which a server counts as down; the default is 30 seconds,
-  and many use 5.
-  To check manually: SENTINEL MASTER NAME.
+  down-after-milliseconds is the time without a reply after which a server is considered down. The default is 30
+  seconds, and many deployments use 5 seconds.
+  To check manually: run SENTINEL MASTER NAME.
 breaks: [sentinel_failover]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "down-after-milliseconds {seconds}000" }
   - { source: "connect to {master:node}", text: "{state}" }
 falsepositives:
-  - "A master whose restarts take long, and that must not be replaced meanwhile."
+  - "A master that takes a long time to restart and must not be failed over during a restart."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

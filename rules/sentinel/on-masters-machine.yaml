@@ -30,7 +30,8 @@ impact: "If that host fails, the remaining Sentinels have no majority and cannot
 explain: |
   Sentinels have to survive a failure of the master's host. More than half of them must run on hosts other than the
   master's, whichever server is the master.
-  To check manually: compare the addresses of SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME NAME.
+  To check manually: compare the addresses returned by SENTINEL SENTINELS NAME and SENTINEL GET-MASTER-ADDR-BY-NAME
+  NAME.
 evidence:
   - { source: "{node:node} SENTINEL SENTINELS {name}", text: "{here} of {sentinels} on {machine}" }
 falsepositives:

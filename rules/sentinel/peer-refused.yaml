@@ -28,15 +28,16 @@ words:
     blocked: is running, but a firewall blocks its port or it announces the wrong address
     password: requires a different password
 explain: |
-  A Sentinel with its own requirepass requires that password from the other Sentinels, too. They use sentinel
-  sentinel-pass (and sentinel-user), or else their own requirepass. The simplest setup is one password on all Sentinels.
+  A Sentinel with its own requirepass requires that password from the other Sentinels, too. Sentinels authenticate to
+  each other with sentinel sentinel-pass (and sentinel-user), or else their own requirepass. The simplest setup is one
+  password on all Sentinels.
   To check manually: SENTINEL SENTINELS NAME on another Sentinel shows s_down for a running Sentinel.
 breaks: [sentinel_quorum]
 explains: [sentinel/sentinel-down, sentinel/server-out-of-reach]
 evidence:
   - { source: "{observer:node} SENTINEL SENTINELS {name}", text: "s_down" }
 falsepositives:
-  - "A Sentinel that restarts is refused for a moment."
+  - "A Sentinel is briefly rejected while it restarts."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

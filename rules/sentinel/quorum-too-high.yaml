@@ -16,9 +16,9 @@ sql: |
 message: "{name} has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)}"
 impact: "If {master:node} fails, no replica will be promoted."
 explain: |
-  The quorum is the number of Sentinels that must see a master down before a failover begins. It is set with SENTINEL
-  MONITOR and does not adjust when Sentinels are removed or were never added.
-  To check manually: SENTINEL CKQUORUM NAME on any Sentinel.
+  The quorum is the number of Sentinels that must agree that a master is down before a failover begins. It is set with
+  SENTINEL MONITOR and does not adjust when Sentinels are removed or were never added.
+  To check manually: run SENTINEL CKQUORUM NAME on any Sentinel.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_quorum]
 evidence:

@@ -51,9 +51,10 @@ words:
   missing:
     none: none of the known Sentinels
 explain: |
-  A failover needs both the quorum of Sentinels that see the master down, and more than half of all known Sentinels to
-  elect the one that carries it out. Sentinels that are permanently lost still count until SENTINEL RESET removes them.
-  To check manually: SENTINEL CKQUORUM NAME on each Sentinel.
+  A failover has two requirements. A quorum of Sentinels must agree that the master is down, and more than half of all
+  known Sentinels must elect one Sentinel to perform the failover. Sentinels that are permanently lost still count until
+  SENTINEL RESET removes them.
+  To check manually: run SENTINEL CKQUORUM NAME on each Sentinel.
 symptom_of: [sentinel_quorum]
 breaks: [sentinel_failover]
 explains: [sentinel/sentinel-down]

@@ -39,7 +39,7 @@ words:
 explain: |
   Sentinels learn of each other, and of new addresses, only through the servers that they monitor. If all servers change
   their addresses at once, as containers do on restart, each Sentinel is left with the old ones.
-  To check manually: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down everywhere.
+  To check manually: SENTINEL MASTER, REPLICAS and SENTINELS NAME show s_down for every entry.
 breaks: [sentinel_discovery]
 explains: [sentinel/sentinel-down, sentinel/replica-address-wrong, sentinel/address-wrong]
 evidence:

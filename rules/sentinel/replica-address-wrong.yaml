@@ -30,9 +30,10 @@ words:
     unresolvable: but that host name does not resolve
     unreachable: but no Sentinel has ever reached that address
 explain: |
-  Sentinels learn the addresses of replicas from the master's INFO replication, which shows what a replica announces, or
-  the address that its connection comes from. Behind NAT or in a container both may be unreachable.
-  To check manually: the slave0 line of INFO replication on the master.
+  Sentinels learn the addresses of replicas from the master's INFO replication, which shows either the address that a
+  replica announces or the source address of its connection. Behind NAT or in a container, both addresses may be
+  unreachable.
+  To check manually: read the slave0 line of INFO replication on the master.
 breaks: [sentinel_failover]
 explains: [network/unreachable-from-here, sentinel/no-replica-to-promote, topology/replica-node-down]
 evidence:
@@ -40,7 +41,7 @@ evidence:
   - { source: "{unheard_by:node} SENTINEL REPLICAS {name}", text: "{address}, s_down, has never responded" }
   - { source: "connect to {address}", text: "{state}" }
 falsepositives:
-  - "A network that only the Sentinels can reach: scan from one of their hosts."
+  - "Only the Sentinels can reach the network. Run the scan from a Sentinel host."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

@@ -17,14 +17,14 @@ words:
   script:
     unknown: a script
 explain: |
-  A Sentinel calls a notification or reconfiguration script for each event. One that exits with status 1 is retried up
-  to ten times, with growing delays; one that runs for longer than a minute is killed.
-  To check manually: sentinel_scripts_queue_length in INFO sentinel, SENTINEL PENDING-SCRIPTS.
+  A Sentinel calls a notification or reconfiguration script for each event. A script that exits with status 1 is retried
+  up to ten times, with increasing delays. A script that runs for longer than a minute is killed.
+  To check manually: read sentinel_scripts_queue_length in INFO sentinel, and run SENTINEL PENDING-SCRIPTS.
 evidence:
   - { node: node, info: sentinel_scripts_queue_length }
   - { node: node, info: sentinel_running_scripts }
 falsepositives:
-  - "Many events at once: sixteen scripts run at a time, and the rest wait their turn."
+  - "Many events occurred at once. Only 16 scripts run at a time, and the rest are queued."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

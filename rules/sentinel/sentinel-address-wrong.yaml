@@ -13,9 +13,9 @@ sql: |
 message: "The Sentinel {node:node} announces {address}, which the other Sentinels cannot reach"
 impact: "The Sentinel cannot vote, so one vote fewer is available for a failover."
 explain: |
-  Sentinels learn of each other from messages that each of them publishes on the master every two seconds, with its
-  address: sentinel announce-ip and announce-port, or the address of the host. Inside a container that is an internal
-  address.
+  Sentinels discover each other through hello messages, which each Sentinel publishes on the master every two seconds. A
+  message contains the address set by sentinel announce-ip and announce-port, or else the local address. Inside a
+  container, the local address is an internal address.
   To check manually: SENTINEL SENTINELS NAME on another Sentinel shows ip and port, with s_down.
 breaks: [sentinel_discovery]
 evidence:

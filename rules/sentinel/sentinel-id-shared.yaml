@@ -23,8 +23,8 @@ explain: |
   A Sentinel generates its ID at its first start and writes it into its configuration file. Copying the file or the host
   copies the ID. Sentinels with the same ID ignore each other's messages, and appear to the others as one Sentinel whose
   address keeps changing.
-  To check manually: SENTINEL MYID on each; CLIENT LIST of a server shows connections named sentinel-ID-cmd, one for
-  each Sentinel.
+  To check manually: run SENTINEL MYID on each Sentinel. CLIENT LIST on a server shows connections named
+  sentinel-ID-cmd, one for each Sentinel.
 breaks: [sentinel_discovery, sessions]
 explains: [sentinel/sentinel-address-wrong, traffic/server-gone, topology/machine-unreachable,
   traffic/connect-unanswered, replication/replica-refuses-stale-reads]

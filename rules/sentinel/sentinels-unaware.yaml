@@ -22,10 +22,10 @@ words:
     names: "they use different master names, {name} and {other_name}"
     no_hello: their hello messages are not delivered
 explain: |
-  Every two seconds each Sentinel publishes a hello on the channel __sentinel__:hello of the master and its replicas,
-  with its address and the name of the master. A Sentinel is not discovered if it uses a different master name, has no
-  access to the channel, or cannot authenticate.
-  To check manually: SENTINEL SENTINELS NAME on both, and ACL LOG on the master.
+  Every two seconds each Sentinel publishes a hello message on the channel __sentinel__:hello of the master and its
+  replicas, with its address and the name of the master. A Sentinel is not discovered if it uses a different master
+  name, has no access to the channel, or cannot authenticate.
+  To check manually: run SENTINEL SENTINELS NAME on both Sentinels, and ACL LOG on the master.
 symptom_of: [sentinel_discovery]
 breaks: [sentinel_quorum]
 explains: [sentinel/quorum-too-high]

@@ -44,8 +44,8 @@ words:
     replaced: . The Sentinels have promoted a replica, so two masters now accept writes
 explain: |
   Sentinels rely on their own connections. A firewall between their hosts and the server, a bind address that they
-  cannot reach, protected mode, or TLS on one side only makes a healthy server look dead to them, while other clients
-  are served.
+  cannot reach, protected mode, or TLS on one side only makes a healthy server appear down to the Sentinels, while other
+  clients are served.
   To check manually: SENTINEL MASTER NAME shows s_down, and redis-cli PING from the host of the Sentinel fails.
 breaks: [sentinel_discovery]
 explains: [replication/two-masters]

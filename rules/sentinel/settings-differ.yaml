@@ -30,14 +30,14 @@ sql: |
 message: "{setting} for {name} is {value} on the Sentinel {node:node}, but {usual} on {other:node}"
 impact: "A failover may start late or not at all, depending on which Sentinel detects the failure first."
 explain: |
-  SENTINEL SET changes only the Sentinel that receives it. With different timeouts one Sentinel sees the master down
-  long before another agrees.
-  To check manually: SENTINEL MASTER NAME on each.
+  SENTINEL SET changes only the Sentinel that receives it. With different timeouts, one Sentinel considers the master
+  down long before another agrees.
+  To check manually: run SENTINEL MASTER NAME on each Sentinel.
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "{setting} {value}" }
   - { source: "{other:node} SENTINEL MASTER {name}", text: "{setting} {usual}" }
 falsepositives:
-  - "A change that is being made on one Sentinel after the other."
+  - "A change is being rolled out one Sentinel at a time."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:

@@ -35,8 +35,8 @@ impact: >-
 explain: |
   A Sentinel that measures more than two seconds, or a negative time, between two ticks of its timer enters TILT mode
   and stops acting for 30 seconds. A single occurrence is harmless. If it recurs, look for a clock that jumps, a host
-  that is paused or overloaded, or a VM that is migrated.
-  To check manually: sentinel_tilt in INFO sentinel; "+tilt" in its log.
+  that is paused or overloaded, or a VM migration.
+  To check manually: read sentinel_tilt in INFO sentinel, and look for "+tilt" in the Sentinel's log.
 breaks: [sentinel_quorum]
 evidence:
   - { node: node, info: sentinel_tilt }

@@ -12,9 +12,9 @@ sql: |
 message: "{name} is monitored by only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure"
 impact: "If one Sentinel fails, for example together with the master's host, no failover is possible."
 explain: |
-  The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With two, that means
-  both.
-  To check manually: SENTINEL CKQUORUM NAME.
+  The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With only two Sentinels,
+  both must be available.
+  To check manually: run SENTINEL CKQUORUM NAME.
 symptom_of: [sentinel_quorum]
 evidence:
   - { source: "{node:node} SENTINEL MASTER {name}", text: "num-other-sentinels + 1 = {sentinels}" }

@@ -22,9 +22,10 @@ message: >-
 impact: "Each time the server is reconfigured, the data of {name} is lost and replaced by the dataset of {old_master}."
 explain: |
   Sentinels never remove a replica from their list automatically. If a replica is reused as the master of another group,
-  they point it back at its former master as soon as it reports the role "master". A replica that was moved to another
-  master is claimed by both groups, and moved back and forth ("+fix-slave-config").
-  To check manually: SENTINEL REPLICAS NAME on the old Sentinels still lists it; their log shows "+convert-to-slave".
+  the old Sentinels reconfigure it as a replica of its former master as soon as it reports the role "master". A replica
+  that was moved to another master is claimed by both groups, and moved back and forth ("+fix-slave-config").
+  To check manually: SENTINEL REPLICAS NAME on the old Sentinels still lists the server, and their logs show
+  "+convert-to-slave".
 breaks: [sentinel_failover, routing]
 explains: [sentinel/watches-replica, replication/two-masters]
 evidence:

@@ -35,7 +35,7 @@ explain: |
   started with its original configuration file, as in a container without a volume, monitors the original master even
   after a failover. The master may also have been demoted outside of Sentinel, by a script or by configuration
   management that keeps setting replicaof.
-  To check manually: role-reported in SENTINEL MASTER NAME.
+  To check manually: read role-reported in SENTINEL MASTER NAME.
 breaks: [sentinel_discovery, routing]
 explains: [replication/masters-follow-each-other, sentinel/masters-differ]
 evidence:

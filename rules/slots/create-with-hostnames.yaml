@@ -14,8 +14,8 @@ message: "CLUSTER MEET failed on {node:node}, and the node has not joined a clus
 impact: "The node stays outside the cluster, and redis-cli --cluster create waits forever for it to join."
 explain: |
   CLUSTER MEET requires an IP address and a port. A host name is refused with "ERR Invalid node address specified", and
-  so is a port out of range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes meet by
-  address.
+  so is a port out of range. Names can be announced to clients (cluster-announce-hostname, since 7.0), but nodes connect
+  to each other by IP address.
   To check manually: INFO commandstats shows failed_calls of cluster|meet.
 evidence:
   - { source: "{node:node} INFO commandstats", text: "cluster|meet failed_calls={failed}" }

@@ -17,15 +17,15 @@ sql: |
 message: "{node:node} holds {percent}% of all keys, but owns only {slot_percent}% of the slots"
 impact: "This master will run out of memory first. Resharding does not help if the keys are in the same slot."
 explain: |
-  Keys with the same hash tag, the part in braces, fall into one slot. That is what tags are for, but a tag that most
-  keys have puts most of the data on one master. Slots can be moved; one slot can't be split.
-  To check manually: DBSIZE on each master; CLUSTER COUNTKEYSINSLOT for its slots finds the heavy one.
+  Keys with the same hash tag, the part in braces, map to the same slot. If most keys share one tag, most of the data is
+  stored on one master. A slot can be migrated, but it can't be split.
+  To check manually: run DBSIZE on each master, and use CLUSTER COUNTKEYSINSLOT to find the largest slot.
 breaks: [memory]
 evidence:
   - { source: "{node:node} DBSIZE", text: "{keys} of {total} keys" }
 falsepositives:
   - "Fewer than a thousand keys."
-  - "The slots themselves are uneven: that is slots-unbalanced."
+  - "The slots themselves are unevenly distributed. See slots-unbalanced."
 references: ["redis/redis#2566"]
 fix:
   - advice:

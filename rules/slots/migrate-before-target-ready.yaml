@@ -14,13 +14,14 @@ sql: |
 message: "{node:node} is importing {slots:plural(slot)} while it reports cluster_state:fail"
 impact: "Clients that follow an ASK redirect to this node get CLUSTERDOWN."
 explain: |
-  A node that has just joined, or has just started, reports fail until it has heard from a majority of masters for a
-  while. A reshard that begins at once sends clients to it too early.
+  A node that has just joined, or has just started, reports cluster_state:fail until it has been in contact with a
+  majority of masters for a short time. If resharding starts immediately, clients are redirected to the node before it
+  is ready.
   To check manually: CLUSTER INFO on the target.
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:{state}, {slots_assigned} slots assigned" }
 falsepositives:
-  - "The whole cluster is down: then the cause is elsewhere."
+  - "The entire cluster is down for a different reason."
 references: ["redis/redis#3774"]
 fix:
   - advice:

@@ -19,15 +19,15 @@ message: "A single {command} command blocked {node:node} for {longest_ms:number}
   ms)"
 impact: "A node that is blocked for this long may be marked as failed, which triggers a failover during resharding."
 explain: |
-  A key is moved as a whole: the source serializes it, the target restores it, and both block meanwhile. With millions
-  of members in one key that takes seconds. MIGRATE gives up after its own timeout (60 s in redis-cli, less with
-  --cluster-timeout), and the key may then exist on both sides.
-  To check manually: SLOWLOG GET on both nodes of a reshard, and MEMORY USAGE of big keys.
+  A key is migrated in a single operation: the source serializes it, the target restores it, and both block meanwhile.
+  With millions of members in one key that takes seconds. MIGRATE fails after its own timeout (60 s in redis-cli, less
+  with --cluster-timeout), and the key may then exist on both sides.
+  To check manually: run SLOWLOG GET on the source and the target, and MEMORY USAGE on large keys.
 evidence:
   - { source: "{node:node} SLOWLOG",
       text: "{command}, {count} times, the longest {longest_ms} ms, the last {age_seconds:duration} ago" }
 falsepositives:
-  - "More than a day ago."
+  - "The stall occurred more than a day ago."
 references: ["redis/redis#3396", "redis/redis#6999", "redis/redis#13122"]
 fix:
   - advice:

@@ -61,15 +61,15 @@ words:
     disconnected: "the connection was lost"
     other: "rcdoctor does not recognize the reported error"
 explain: |
-  Valkey 9 (CLUSTER MIGRATESLOTS) and Redis 8.4 (CLUSTER MIGRATION) move slots by themselves, like a replica that syncs.
-  If anything goes wrong both ends discard the attempt, and nothing is lost; Redis then tries again. Both record why;
-  the end that aborted has more detail.
+  Valkey 9 (CLUSTER MIGRATESLOTS) and Redis 8.4 (CLUSTER MIGRATION) migrate slots on the server side, in a way similar
+  to replication. If an error occurs, both nodes abort the migration and no data is lost. Redis then retries. Both nodes
+  record the reason, but the node that aborted first has more detail.
   To check manually: CLUSTER GETSLOTMIGRATIONS (Valkey) or CLUSTER MIGRATION STATUS ALL (Redis) on both nodes.
 explains: [auth/logins-refused]
 evidence:
   - { source: "{reporter}, {age_seconds:duration} ago", text: "{text}" }
 falsepositives:
-  - "Somebody has moved the slots in another way since."
+  - "The slots have since been migrated in another way."
 references: ["valkey-io/valkey#4545", "valkey-io/valkey#2783", "redis/redis#14414"]
 fix:
   - advice:

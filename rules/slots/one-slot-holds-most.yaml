@@ -16,18 +16,19 @@ message: "Slot {slot} holds {percent}% of the keys on {node:node} ({slot_keys:nu
   hash tag"
 impact: "A slot cannot be split, so adding shards or resharding cannot spread its load or memory usage."
 explain: |
-  Only the text between the first braces of a name decides the slot, so keys with the same tag always stay together.
-  Hash tags are for a few keys that must change together, one user's for example. A tag that all keys have turns the
-  cluster into one server. In a capture, nearly every request for the slot has a tag; key names are not kept.
-  To check manually: CLUSTER KEYSLOT for some keys; CLUSTER COUNTKEYSINSLOT.
+  Only the text between the first braces of a key name determines the slot, so keys with the same tag always stay
+  together. Hash tags are intended for small groups of keys that must change together, such as the keys of one user. If
+  all keys share a tag, one server handles the entire workload. In a capture, nearly every request for the slot has a
+  tag; key names are not kept.
+  To check manually: run CLUSTER KEYSLOT for a few keys, and CLUSTER COUNTKEYSINSLOT for the resulting slot.
 breaks: [memory, balance]
 explains: [slots/data-unbalanced, memory/volatile-policy-without-ttl, clients/cpu-saturated, traffic/memory-filled]
 replaces: [traffic/hash-tag]
 evidence:
   - { source: "{node:node} CLUSTER COUNTKEYSINSLOT {slot}", text: "{slot_keys:number} of {keys:number}" }
 falsepositives:
-  - "One tag for each master, as redis-benchmark --cluster uses: then no master stands out."
-  - "A hot key without a tag: hot-slot covers it."
+  - "There is one tag per master, as with redis-benchmark --cluster, so the masters are evenly loaded."
+  - "A hot key has no hash tag. See hot-slot."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:

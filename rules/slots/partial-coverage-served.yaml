@@ -16,17 +16,16 @@ message: "{nodes:plural(node reports|nodes report)} cluster_state:ok, although o
 impact: "Requests for keys in {missing:plural(slot)} fail, but monitoring that checks only cluster_state does not detect
   the outage."
 explain: |
-  cluster-require-full-coverage no means that nodes keep serving what they have while other slots are down. That is
-  often right:
-  most of the data stays available. But cluster_state is ok then, whatever is missing, so the missing slots have to be
-  monitored separately: cluster_slots_ok in CLUSTER INFO.
+  cluster-require-full-coverage no means that nodes keep serving their own slots while other slots are down. This is
+  often desirable, because most of the data stays available. However, cluster_state remains ok even when slots are
+  unavailable, so monitor cluster_slots_ok in CLUSTER INFO as well.
 symptom_of: [slot_owners]
 breaks: [saved_settings]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:ok, cluster_slots_ok:{slots_ok}" }
   - { node: node, config: cluster-require-full-coverage }
 falsepositives:
-  - "A failover is running (slots of a master that is only marked as PFAIL)."
+  - "A failover is in progress, and the master of the slots is only marked PFAIL so far."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:

@@ -13,9 +13,9 @@ sql: |
 message: "{node:node} has not joined a cluster, but already claims {slots_owned:plural(slot)}"
 impact: "Adding the node to a new or existing cluster fails with an \"already busy\" or \"not empty\" error."
 explain: |
-  CLUSTER ADDSLOTS was run on it by hand, an earlier attempt to create a cluster was interrupted, or it started with an
-  old nodes.conf or dump: a node that finds keys in its data claims their slots. redis-cli --cluster create refuses such
-  a node.
+  CLUSTER ADDSLOTS was run on the node manually, an earlier attempt to create a cluster was interrupted, or the node
+  started with an old nodes.conf or RDB file. A node that finds keys in its data claims their slots. redis-cli --cluster
+  create refuses such a node.
   To check manually: CLUSTER INFO shows cluster_known_nodes:1 and cluster_slots_assigned above 0.
 explains: [slots/slot-multiple-owners, topology/orphaned-master]
 evidence:

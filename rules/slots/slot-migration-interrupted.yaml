@@ -26,9 +26,9 @@ impact: "Requests for migrated keys need an extra round trip (ASK redirect), and
   TRYAGAIN."
 explain: |
   The slot is open on both nodes: the source is migrating, the target is importing. During a reshard that is normal, and
-  keys flow from one to the other. Here the key counts on both sides were the same two seconds later: the tool that
-  migrated them has exited, or is busy with one very big key.
-  To check manually: CLUSTER COUNTKEYSINSLOT on both sides, twice.
+  keys move from the source to the target. Here the key counts on both sides were the same two seconds later: the tool
+  that migrated them has exited, or is busy with one very big key.
+  To check manually: run CLUSTER COUNTKEYSINSLOT twice on both nodes, and compare the counts.
 symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
 evidence:

@@ -18,10 +18,10 @@ cause: "its migration from {peer:node} to {node:node} stopped before CLUSTER SET
 impact: "Clients are caught in a redirect loop, because {peer:node} and {node:node} each list the other node as the
   owner."
 explain: |
-  The last step of moving a slot is CLUSTER SETSLOT with NODE and the ID of the new owner, given to the target first,
-  then to the source. The target takes the slot with a new epoch, and announces it to all other nodes. Here only the
+  The last step of a slot migration is CLUSTER SETSLOT with NODE and the ID of the new owner, sent to the target first,
+  then to the source. The target claims the slot with a new epoch, and announces it to all other nodes. Here only the
   source got the command: it has dropped the slot, and no node claims it.
-  To check manually: the target still shows the slot as importing, the source doesn't show it at all.
+  To check manually: the target still shows the slot as importing, and the source does not list the slot.
 breaks: [agreement, slot_owners, routing]
 explains: [slots/slot-owner-dropped, slots/slot-open-importing-only]
 evidence:
@@ -29,7 +29,7 @@ evidence:
   - { source: "{peer:node} CLUSTER NODES", text: "{slot} belongs to {node}" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slot}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
-  - "A reshard is at this very step: the second sample finds the slot with its new owner."
+  - "A running reshard is at this step. The second sample then shows the new owner."
 references: ["https://redis.io/docs/latest/commands/cluster-setslot/"]
 fix:
   - title: "assign slot {slot} to {node}"

@@ -17,11 +17,12 @@ message: "{node:node} and {other:node} both claim to own {slot_count:plural(slot
 impact: "Both masters accept writes for these slots. The writes on one of them will be lost when the conflict is
   resolved."
 explain: |
-  Each of the two has the slots in its own line of CLUSTER NODES. As soon as they exchange messages, the master with the
-  lower config epoch yields and drops the slots. If it persists, they cannot communicate (a partition, two clusters that
-  were merged), or their epochs are equal. Before it is settled, check where the keys are: the higher epoch is right
-  unless only the other one holds keys.
-  To check manually: CLUSTER NODES on both, the lines marked myself.
+  Each of the two masters lists the slots in its own line of CLUSTER NODES. As soon as they exchange messages, the
+  master with the lower config epoch yields and drops the slots. If the conflict persists, the masters cannot
+  communicate (a partition, two clusters that were merged), or their epochs are equal. Before you resolve the conflict,
+  check where the keys are. The master with the higher epoch should keep the slots, unless only the other master holds
+  keys.
+  To check manually: run CLUSTER NODES on both masters, and compare the lines marked myself.
 symptom_of: [agreement]
 explains: [slots/slot-view-disagreement, slots/keys-in-unowned-slot, traffic/moved-loop]
 replaces: [traffic/slot-claimed-twice]
@@ -30,9 +31,8 @@ evidence:
   - { source: "{other:node}, own line", text: "{slots}, config epoch {other_epoch}, {other_keys} keys" }
 falsepositives:
   - "A failover is running: the old master steps down at the first message from the new one."
-  - >-
-    A reshard: the target claims a slot first, the source gives it up with the next ping; in the second sample it is
-    another slot.
+  - "A reshard is running. The target claims a slot first, and the source releases it at the next ping. The second
+    sample then shows a different slot."
 references:
   - "redis/redis#5681"
   - "redis/redis#1799"

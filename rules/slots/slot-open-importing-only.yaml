@@ -25,20 +25,22 @@ explain: |
   To move a slot, the target is set to importing and the source to migrating. Then the keys are moved one by one. While
   both states are set, the source redirects clients to the target with ASK, so keys that have moved are still found.
   Here only the importing state is left. The owner is not migrating the slot and never redirects, so keys already on the
-  importing node are there but invisible. This is what an interrupted reshard leaves behind; redis-trib.rb with a recent
-  Ruby gem aborts like this at the first slot that holds a key.
-  To check manually: CLUSTER NODES on the importing node shows, say, [42-<-ID] at the end of its own line, and CLUSTER
-  COUNTKEYSINSLOT there shows whether it holds keys. If it holds none, clearing the state has no other effect.
+  importing node are inaccessible to clients. An interrupted reshard leaves this state behind. For example,
+  redis-trib.rb with a recent Ruby gem aborts at the first slot that holds a key.
+  To check manually: CLUSTER NODES on the importing node shows an entry such as [42-<-ID] at the end of its own line,
+  and CLUSTER COUNTKEYSINSLOT shows whether the node holds keys in the slot. If there are no keys, clearing the state
+  has no other effect.
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}-<-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "no migration state for slot {slot}" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
-  - "A reshard is running: both sides are open, or one of them for an instant at the start and the end."
+  - "A reshard is running. The slot is open on both nodes, or briefly on only one at the start and end of the
+    migration."
   - "The other side could not be queried, so its slot state is unknown."
-  - "The other side was removed from the cluster: that needs another remedy."
-  - "A replica only repeats what its master shows."
+  - "The source was removed from the cluster, which requires a different repair."
+  - "A replica only mirrors the slot state of its master."
 references:
   - "redis/redis#5270"
   - "redis/redis#2251"

@@ -18,21 +18,23 @@ message: "Slot {slot} is stuck in the migrating state on {node:node}: the target
 impact: "Requests for keys that are not on the source node are redirected (ASK) to {peer:node} and fail there.
   Resharding and redis-cli --cluster fix are blocked."
 explain: |
-  During a slot migration the source is migrating and the target importing. The source sends clients that ask for a key
-  it no longer has to the target with ASK. Here only the source is open, so the target sends these clients back. Usually
-  the tool that migrated the slot crashed, or CLUSTER SETSLOT was run on one side only. It does not resolve by itself.
-  To check manually: CLUSTER NODES on the source shows, say, [42->-ID] at the end of its own line. Open slots show on
-  that line only, so every node has to be asked. CLUSTER COUNTKEYSINSLOT on both sides shows where the keys are.
+  During a slot migration the source is migrating and the target importing. When a client requests a key that the source
+  no longer has, the source redirects it to the target with ASK. Here the slot is open only on the source, so the target
+  redirects the client back. Usually the tool that migrated the slot crashed, or CLUSTER SETSLOT was run on one side
+  only. The state is not cleared automatically.
+  To check manually: CLUSTER NODES on the source shows an entry such as [42->-ID] at the end of its own line. Open slots
+  appear only on that line, so query every node. CLUSTER COUNTKEYSINSLOT on both sides shows where the keys are.
 explains: [clients/ask-tryagain-storm]
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "[{slot}->-{peer_id}]" }
   - { source: "{peer:node} CLUSTER NODES", text: "no migration state for slot {slot}" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}, {keys_there} on {peer}" }
 falsepositives:
-  - "A reshard is running: both sides are open, or one of them for an instant at the start and the end."
+  - "A reshard is running. The slot is open on both nodes, or briefly on only one at the start and end of the
+    migration."
   - "The other side could not be queried, so its slot state is unknown."
-  - "The other side was removed from the cluster: that needs another remedy."
-  - "A replica only repeats what its master shows."
+  - "The target was removed from the cluster, which requires a different repair."
+  - "A replica only mirrors the slot state of its master."
 references:
   - "redis/redis#5270"
   - "https://redis.io/docs/latest/commands/cluster-setslot/"

@@ -20,8 +20,9 @@ message: "Slot {slot} is stuck in the {direction} state on {node:node}: the othe
   down or was removed"
 impact: "Clients cannot access the keys that were already migrated, and resharding is blocked."
 explain: |
-  A slot was being moved when the other node failed or was removed. redis-cli --cluster fix refuses to touch it. What to
-  do depends on where the keys are: those that were already moved are on the dead node.
+  A slot was being migrated when the source or target failed or was removed. redis-cli --cluster fix refuses to repair
+  the slot. The correct repair depends on where the keys are. Keys that were already migrated to the failed node exist
+  only there.
   To check manually: the end of the node's own line in CLUSTER NODES shows the slot in square brackets.
 symptom_of: [migration]
 explains: [clients/ask-tryagain-storm]
@@ -29,8 +30,8 @@ evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id} ({peer})" }
   - { source: "CLUSTER COUNTKEYSINSLOT {slots:slots}", text: "{keys_here} on {node}" }
 falsepositives:
-  - "The other side is alive and rejects rcdoctor's password: then it is not down."
-  - "A failover of the other side is running."
+  - "The other node is running but rejects rcdoctor's password."
+  - "The other node is currently failing over."
 references: ["redis/redis#6339", "valkey-io/valkey#245"]
 fix:
   - title: "abort the migration if no keys were migrated"

@@ -17,10 +17,10 @@ message: "{node:node} no longer claims {slot_count:plural(slot)} ({slots:slots})
   owner"
 impact: "No node serves these slots. Requests for them fail with CLUSTERDOWN or a redirect loop."
 explain: |
-  Somebody ran CLUSTER DELSLOTS on the owner alone, or a repair was interrupted. The owner dropped the slots in its own
-  view; the other nodes were not notified, because a node announces only the slots that it owns. This does not resolve
-  by itself. redis-cli --cluster check shows only that nodes do not agree, and its fix would give the slots to a random
-  node.
+  CLUSTER DELSLOTS was run only on the owner, or a repair was interrupted. The owner dropped the slots in its own view;
+  the other nodes were not notified, because a node announces only the slots that it owns. This does not resolve by
+  itself. redis-cli --cluster check shows only that nodes do not agree, and --cluster fix would assign the slots to a
+  random node.
   To check manually: the slots are missing from the "myself" line of this node and present in its line on all other
   nodes.
 breaks: [agreement, slot_owners]
@@ -30,7 +30,7 @@ evidence:
   - { source: "{node:node} CLUSTER NODES, own line", text: "without {slots}; it holds {keys} keys in these slots" }
 falsepositives:
   - "A reshard or failover is running: another node claims the slots."
-  - "No node lists an owner for the slots: that is slot-uncovered."
+  - "No node lists an owner for the slots. See slot-uncovered."
 references: ["redis/redis#2055", "redis/redis#9463"]
 fix:
   - title: "assign the slots to their previous owner again"

@@ -13,15 +13,15 @@ sql: |
 message: "The replica {node:node} lists slot {slot} as {direction}, but its master {master:node} does not"
 impact: "If this replica is promoted, the slot will be stuck in an unfinished migration."
 explain: |
-  Since Valkey 8 the state of slots is replicated, so that a reshard survives a failover. A replica that missed the end
-  of one keeps the slot open. Its master is right.
-  To check manually: compare the ends of their own lines in CLUSTER NODES.
+  Since Valkey 8 the slot migration state is replicated, so that a reshard survives a failover. A replica that missed
+  the end of a migration keeps the slot open. The state on the master is authoritative.
+  To check manually: run CLUSTER NODES on the replica and its master, and compare the ends of the lines marked myself.
 evidence:
   - { source: "{node:node} CLUSTER NODES", text: "{direction} {slot}, other side {peer_id}" }
   - { source: "{master:node} CLUSTER NODES", text: "no migration state for slot {slot}" }
 falsepositives:
   - "A reshard is running: the replica is a moment behind."
-  - "The master shows it too: then the problem is on the master."
+  - "The slot is also open on the master. In that case, the problem is on the master."
 references: ["valkey-io/valkey#1664", "valkey-io/valkey#998"]
 fix:
   - advice:

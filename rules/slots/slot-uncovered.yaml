@@ -21,10 +21,11 @@ explain: |
   A cluster divides all keys into 16384 slots, and each slot must belong to one master. No node lists these slots, so no
   node may serve them. By default one missing slot is enough to stop the whole cluster, because
   cluster-require-full-coverage is yes. Slots lose their owner when a reshard or CLUSTER DELSLOTS is interrupted, or
-  when a master with its slots is forgotten. The keys are not necessarily lost: a master keeps the keys of a slot that
-  it no longer claims. So the slot must go back to the node that holds its keys. Assigning it to any other node hides
-  them. In a capture the slots are missing from the bus messages of all live masters, as they also are while a failed
-  master has no successor, or clients get "CLUSTERDOWN Hash slot not served".
+  when a master that owns slots is removed with CLUSTER FORGET. The keys are not necessarily lost: a master keeps the
+  keys of a slot that it no longer claims. So the slot must go back to the node that holds its keys. Assigning it to any
+  other node makes the keys inaccessible. In a capture, either clients get "CLUSTERDOWN Hash slot not served", or the
+  slots are missing from the bus messages of all live masters. The slots of a failed master are also missing from these
+  messages until a replica is promoted.
   To check manually: CLUSTER INFO shows cluster_slots_assigned below 16384 on every node, and CLUSTER COUNTKEYSINSLOT on
   each master shows which of them holds keys of the slot.
 symptom_of: [slot_owners]
@@ -35,10 +36,10 @@ evidence:
   - { source: "CLUSTER NODES of all nodes", text: "slots {slots:slots}: not assigned to any node" }
   - { source: "most likely owner ({owner_reason})", text: "{owner}" }
 falsepositives:
-  - "The cluster is being created by hand right now."
-  - "An owner that is down still owns its slots: that is shard-down or node-down."
-  - "A reshard is running: a slot changes hands within one round of gossip."
-  - "A master that is not in the capture: then this can't be determined."
+  - "The cluster is currently being created manually."
+  - "An owner that is down still owns its slots. See shard-down or node-down."
+  - "A reshard is running. The new owner of a slot is propagated within one round of gossip."
+  - "A master is missing from the capture, so slot coverage can't be determined."
 references:
   - "redis/redis#4375"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

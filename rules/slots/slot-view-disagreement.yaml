@@ -17,10 +17,11 @@ sql: |
 message: "{owner:node} claims slots {slots:slots}, but {observer:node} does not list it as their owner"
 impact: "Requests to {observer:node} for these slots are rejected or redirected to the wrong node, possibly in a loop."
 explain: |
-  The owner of a slot announces it with each ping, and all nodes accept that unless they know a claim with a higher
-  config epoch. Here a node still lists another owner, or none, after more than one round of gossip. Usually its epoch
-  for the other owner is higher or equal, so it ignores the claim of the real owner. Raising the owner's epoch settles
-  it. redis-cli --cluster check shows only "Nodes don't agree about configuration".
+  The owner of a slot announces it with each ping, and all nodes accept the claim unless they have seen one with a
+  higher config epoch. Here a node still lists another owner, or none, after more than one round of gossip. Usually the
+  node has recorded an equal or higher epoch for the outdated owner, so it ignores the claim of the real owner.
+  Increasing the real owner's config epoch resolves the conflict. redis-cli --cluster check shows only "Nodes don't
+  agree about configuration".
   To check manually: compare CLUSTER SLOTS of the two nodes.
 symptom_of: [agreement]
 explains: [operations/manual-slot-edit-in-history]
@@ -28,8 +29,8 @@ evidence:
   - { source: "{observer:node} CLUSTER NODES", text: "{slots} of {seen_owner}, epoch {seen_epoch}" }
   - { source: "{owner:node} CLUSTER NODES, own line", text: "{slots}, epoch {owner_epoch}" }
 falsepositives:
-  - "A failover or a reshard is running: one or two rounds of gossip, a second or two."
-  - "The node does not know the owner at all: that is membership-asymmetric."
+  - "A failover or a reshard is running. The change propagates in one or two rounds of gossip (a second or two)."
+  - "The node does not know the owner at all. See membership-asymmetric."
 references: ["redis/redis#3776", "redis/redis#2969", "redis/redis#12336", "redis/redis#10729"]
 fix:
   - title: "assign a new config epoch to the owner, and update the nodes that disagree"

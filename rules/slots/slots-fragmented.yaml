@@ -13,12 +13,12 @@ message: "The {slot_count:plural(slot)} of {node:node} are split into {ranges} s
 impact: "CLUSTER SLOTS and CLUSTER NODES replies are larger, so clients take longer to refresh their slot
   map."
 explain: |
-  Many small reshards leave slots scattered. It does no harm to data, but a client library reads the whole map when it
-  connects and after a MOVED.
+  Many small reshards leave slots scattered. Fragmentation does not affect the data, but client libraries read the
+  entire slot map when they connect and after a MOVED redirection.
 evidence:
   - { source: "CLUSTER NODES", text: "{ranges} ranges" }
 falsepositives:
-  - "Up to a few dozen ranges go unnoticed."
+  - "Up to a few dozen ranges have no noticeable effect."
 references: ["redis/redis#10478"]
 fix:
   - advice:

@@ -17,7 +17,8 @@ sql: |
 message: "{most:node} owns {most_slots:plural(slot)}, compared with {share} per master in an even distribution"
 impact: "This master gets more keys and load than the other masters, and will run out of memory first."
 explain: |
-  Keys fall into slots evenly, so a master's share of the slots is its share of data and work, hash tags aside.
+  Unless hash tags are used, keys are distributed evenly over the slots. A master's share of the slots therefore
+  determines its share of the data and load.
   To check manually: redis-cli --cluster info.
 breaks: [memory]
 evidence:

@@ -27,8 +27,8 @@ explain: |
   RESTORE-ASKING. Tools stop at the first error and leave the slot open on both nodes. The target's reply shows why.
   "DUMP payload version or checksum are wrong": the RDB format of the source is too new. Slots can move to newer
   servers, but not back. NOAUTH, WRONGPASS, NOPERM: MIGRATE needs credentials (AUTH, or AUTH2 since 6.0) of a user that
-  may run RESTORE. redis-trib.rb sends none, and redis-cli before 6.0 no user. BUSYKEY: both sides hold a key of that
-  name, usually because an earlier migration was interrupted between the copy and the deletion.
+  may run RESTORE. redis-trib.rb sends no credentials, and redis-cli before 6.0 sends no username. BUSYKEY: both sides
+  hold a key of that name, usually because an earlier migration was interrupted between the copy and the deletion.
   To check manually: failed_calls of migrate in INFO commandstats of the source, and INFO errorstats of the target.
 breaks: [migration]
 explains: [slots/slot-open-migrating-only, auth/logins-refused, slots/slot-move-unfinished, clients/commands-refused,
@@ -38,7 +38,7 @@ evidence:
   - { source: "{target:node} INFO commandstats", text: "restore-asking: failed_calls={failed}" }
 falsepositives:
   - "Different versions with the same RDB format."
-  - "No slot is open: then the errors are old."
+  - "No slot is open, so the errors are from an earlier migration."
   - "The migration was finished after the capture."
 references:
   - "https://redis.io/docs/latest/commands/restore/"

@@ -39,10 +39,10 @@ words:
     foreign: "the node was started with the data file of another server"
     deleted: "the node deleted these keys at startup"
 explain: |
-  A node's slots are in its nodes.conf, its keys in the RDB or AOF beside it. If a restore or a copy puts the files of
-  one master into the directory of another, each starts with keys that no client looks for there. From 5.0 to 7.0
-  servers then mark thousands of slots as importing.
-  To check manually: CLUSTER COUNTKEYSINSLOT on each for a slot of the other.
+  A node stores its slots in nodes.conf and its keys in the RDB file or AOF in the same directory. If a restore or a
+  copy puts the files of one master into the directory of another, each master starts with keys for slots that it does
+  not own, and clients can't find those keys. Versions 5.0 to 7.0 then mark thousands of slots as importing.
+  To check manually: on each master, run CLUSTER COUNTKEYSINSLOT for a slot that the other master owns.
 explains: [slots/slot-open-importing-only, slots/keys-in-unowned-slot, slots/slot-view-disagreement,
   persistence/data-lost]
 evidence:

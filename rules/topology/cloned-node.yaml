@@ -17,10 +17,10 @@ cause: "one server was cloned from the other, including its nodes.conf"
 impact: "The cluster treats both servers as one node. Clients are redirected to either server, so their datasets
   diverge."
 explain: |
-  A node is known by the ID in its nodes.conf, not by its address. Copying a host, an image or a data directory copies
-  the ID, too. Both servers then use the same node ID on the cluster bus, and the other nodes keep the address of the
-  most recent sender.
-  To check manually: CLUSTER MYID is the same on both, run_id in INFO server is not.
+  A node is identified by the ID in its nodes.conf, not by its address. Copying a host, an image or a data directory
+  copies the ID, too. Both servers then use the same node ID on the cluster bus, and the other nodes keep the address of
+  the most recent sender.
+  To check manually: CLUSTER MYID returns the same ID on both servers, but run_id in INFO server differs.
 breaks: [address]
 explains: [replication/rogue-replica, network/address-lost, topology/node-identity-lost,
   topology/config-epoch-collision, network/announce-ip-wrong, network/announce-bus-port-wrong, topology/node-down,
@@ -30,8 +30,8 @@ evidence:
   - { source: "CLUSTER MYID of both", text: "{id}" }
   - { node: node, info: run_id }
 falsepositives:
-  - "One server with two addresses: its run_id is the same at both."
-  - "A node that was given a new address: it changes once."
+  - "One server has two addresses. Both addresses then report the same run_id."
+  - "The node moved to a new address. In that case, the address changes only once."
   - "A capture on both sides of a NAT, which shows each message twice."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

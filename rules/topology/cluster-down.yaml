@@ -18,13 +18,13 @@ message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN. T
 impact: "All commands that access a key fail on the affected nodes."
 explain: |
   A node refuses every command with a key while its cluster_state is fail. This finding appears only if no other error
-  accounts for that, so that a cluster that is down is never reported as healthy.
+  explains the state, so that a cluster that is down is never reported as healthy.
   To check manually: CLUSTER INFO on each node.
 symptom_of: [slot_owners]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:fail, cluster_slots_assigned:{assigned}" }
 falsepositives:
-  - "The cluster is being created by hand right now."
+  - "The cluster is currently being created manually."
 references: ["https://redis.io/docs/latest/commands/cluster-info/"]
 fix:
   - advice:

@@ -26,19 +26,19 @@ explain: |
   cluster-enabled yes only prepares a server for a cluster. Each node starts alone: it generates an ID, knows no other
   node and owns no slots. A cluster is formed when the nodes are introduced to each other (CLUSTER MEET), the 16384
   slots are divided among the masters (CLUSTER ADDSLOTS), and replicas are assigned (CLUSTER REPLICATE). redis-cli
-  --cluster create does all three, redis-trib.rb create did so before Redis 5. Both require a typed "yes", and exit
-  without a cluster if they do not get it. Three masters are the minimum, as a majority must be able to replace one.
+  --cluster create performs all three steps, as redis-trib.rb create did before Redis 5. Both tools exit without
+  creating a cluster unless you type "yes". At least three masters are required, so that a majority remains when one
+  fails.
   To check manually: CLUSTER NODES shows a single line, marked myself, and CLUSTER INFO shows cluster_known_nodes:1 and
   cluster_slots_assigned:0.
 breaks: [slot_owners]
 evidence:
   - { source: "CLUSTER INFO of {addresses}", text: "cluster_known_nodes:1, cluster_slots_assigned:0" }
 falsepositives:
-  - "A fresh spare node beside a cluster: the other nodes know each other."
+  - "The node is a new spare, and the other nodes already form a cluster."
   - "A node that dropped out of an existing cluster looks the same when scanned alone. Specify a second node of that
-    cluster to see the
-    difference."
-  - "A node that found keys in its append-only file has taken their slots, and is no longer without slots."
+    cluster to see the difference."
+  - "A node that found keys in its AOF has claimed their slots, so it already owns slots."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "src/redis-cli.c"

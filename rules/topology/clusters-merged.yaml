@@ -47,12 +47,13 @@ message: "Two separate clusters have merged: nodes such as {one:node} and {two:n
 impact: "The master with the higher config epoch keeps each slot. Masters that lose all their slots become replicas and
   discard all their data."
 explain: |
-  One CLUSTER MEET from a node of one cluster to a node of another is enough, or an address that a container of another
-  cluster has taken over: gossip introduces all nodes to all. Both sides claim the same slots, the higher config epoch
-  wins, and a master that has lost its last slot becomes a replica of the winner and discards its keys. Within seconds
-  everything looks healthy, and half of the data is lost. Nothing in CLUSTER NODES shows it afterwards; the counters of
-  ADDSLOTS on a master and on its own replica do (since 7.0). The bus checks no password. Different networks or ports
-  for different clusters prevent it; TLS with different CAs rules it out.
+  Two clusters merge after a single CLUSTER MEET between their nodes, or when a container of one cluster reuses an
+  address of the other. Gossip then introduces all nodes to each other. Both sides claim the same slots, the higher
+  config epoch wins, and a master that has lost its last slot becomes a replica of the winner and discards its keys.
+  Within seconds everything looks healthy, and half of the data is lost. CLUSTER NODES shows no trace of the merge, but
+  since 7.0 both a master and its replica show ADDSLOTS calls in their command statistics. The cluster bus does not
+  check passwords. To prevent a merge, use separate networks or ports for each cluster. TLS with a separate CA for each
+  cluster makes a merge impossible.
 breaks: [agreement, slot_owners]
 explains: [slots/keys-in-unowned-slot, topology/empty-master, topology/replica-follows-dead-or-replica,
   topology/config-epoch-collision, topology/uneven-replicas, operations/mixed-versions,
@@ -64,8 +65,8 @@ evidence:
       text: "ADDSLOTS ran on both a master and its replica in {doubled} of {shards} shards" }
   - { source: "CLUSTER NODES", text: "{contested} slots claimed twice, {ousted} masters with keys but no slots" }
 falsepositives:
-  - "A failover: then the old master was given its slots, the new one was not."
-  - "A gap that was closed with ADDSLOTS in one shard."
+  - "A failover occurred. In that case, only the old master has run ADDSLOTS."
+  - "Uncovered slots were assigned with ADDSLOTS in one shard."
   - "Nodes of an old cluster that were reset before they were added."
   - "A new node that joins and did not belong to another cluster."
 references:

@@ -16,18 +16,19 @@ sql: |
 message: "The masters {node:node} and {other:node} both have config epoch {epoch}"
 impact: "Nothing fails yet. If both masters later claim the same slot, the conflict cannot be resolved."
 explain: |
-  The config epoch is the version number of a master's claims: where two claim a slot, the higher epoch wins. So it must
-  be unique. Nodes that meet with equal epochs settle it within a second: the one with the smaller ID takes a new one.
-  If it persists, the two masters cannot communicate. Since 6.0 a replica shows the epoch of its master, before that its
-  own; only masters are compared here. Equal epochs come from CLUSTER SET-CONFIG-EPOCH, a takeover in two places, or a
-  nodes.conf that was edited or restored. Nothing is lost as long as their slots differ.
+  The config epoch is the version number of a master's slot claims. If two masters claim a slot, the higher epoch wins,
+  so each epoch must be unique. A collision is normally resolved within a second, when the master with the smaller node
+  ID increases its epoch. If the collision persists, the two masters cannot communicate. Only masters are compared,
+  because since 6.0 a replica reports its master's epoch instead of its own. Equal epochs come from CLUSTER
+  SET-CONFIG-EPOCH, CLUSTER FAILOVER TAKEOVER on two nodes, or a nodes.conf that was edited or restored. No data is lost
+  as long as the masters claim different slots.
 breaks: [agreement]
 replaces: [topology/config-epoch-collision-at-rest, traffic/epoch-collision]
 evidence:
   - { source: "CLUSTER NODES of {node}, own line", text: "config epoch {epoch}" }
   - { source: "CLUSTER NODES of {other}, own line", text: "config epoch {epoch}" }
 falsepositives:
-  - "Right after create, for a second."
+  - "Epochs are equal for about a second after the cluster is created."
   - "A replica shows the epoch of its master."
   - "Masters without slots have epoch 0 until they claim some."
   - "Two clusters in one directory or capture: their epochs are unrelated."

@@ -24,9 +24,9 @@ sql: |
 message: "{node:node} and {other:node} are both masters of the same shard"
 impact: "Both masters may accept writes for the same slots, and the writes on one of them will be lost."
 explain: |
-  Since 7.2 nodes of one shard share one shard ID. Two of them that report the master role at the same time are left
-  over from a failover that one of them missed, or from a shard ID that was copied with nodes.conf. The one with the
-  lower config epoch is the one that was replaced.
+  Since 7.2, all nodes of a shard have the same shard ID. If two of them report the master role at the same time, either
+  one node missed a failover or the shard ID was copied with nodes.conf. The node with the lower config epoch is the
+  former master.
   To check manually: CLUSTER SHARDS shows one entry with two nodes whose role is master.
 symptom_of: [agreement]
 evidence:

@@ -19,14 +19,14 @@ sql: |
 message: "{node:node} is a master without slots"
 impact: "A master without slots serves no keys, does not vote in failover elections and adds no redundancy."
 explain: |
-  A node that joins a cluster is a master without slots until it is given some, or is made a replica. An old master that
-  was emptied by a reshard ends up the same.
+  A node that joins a cluster is a master without slots until it is assigned slots or configured as a replica.
+  Resharding all slots away from a master has the same result.
   To check manually: its line in CLUSTER NODES shows master and ends after "connected".
 evidence:
   - { source: "CLUSTER NODES", text: "{node} is a master, no slots" }
 falsepositives:
-  - "It was added a moment ago, or slots are being moved to it now."
-  - "It was emptied in order to be removed."
+  - "The node was just added, or slots are being migrated to it."
+  - "The node was emptied in preparation for its removal."
 references:
   - "redis/redis#3043"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"

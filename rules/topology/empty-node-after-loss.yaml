@@ -22,9 +22,9 @@ message: "{node:node} started as an empty node after {gone:node} stopped respond
   nodes.conf"
 impact: "The cluster still lists the old node ID {old_id} and will not add the new node automatically."
 explain: |
-  The other nodes recognize a node by the ID in its nodes.conf, whatever its address. A container or pod without a
+  The other nodes recognize a node by the ID in its nodes.conf, regardless of its address. A container or pod without a
   persistent volume comes back with a new ID, a new address and no data. The cluster then has a failed member, while the
-  new node runs outside the cluster. rcdoctor sees the new node only if it is named as a target, too.
+  new node runs outside the cluster. rcdoctor sees the new node only if you also specify it as a target.
 breaks: [process]
 explains: [topology/isolated-node, topology/machine-unreachable]
 evidence:

@@ -22,17 +22,17 @@ sql: |
 message: "{node:node} and {other:node} both announce the address {address}"
 impact: "Clients are redirected to the wrong node, and the cluster repeatedly loses contact with one of the two nodes."
 explain: |
-  Every node tells the other nodes at which address it can be reached. Here two live nodes with different IDs announce
-  the same one. The other nodes connect there, find one ID, and drop the address of the other; its next message restores
-  it. Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
-  To check manually: CLUSTER MYID at that address gives one of the IDs only.
+  Every node announces its address to the other nodes. Here two live nodes with different node IDs announce the same
+  address. The other nodes reach only one of the two at that address, and clear the address of the second node until
+  they receive its next message. Usually cluster-announce-port or cluster-announce-ip was copied with a config file.
+  To check manually: CLUSTER MYID at that address returns only one of the node IDs.
 symptom_of: [address]
 explains: [network/announce-ip-wrong, topology/ghost-node, topology/replica-of-itself, topology/node-down]
 evidence:
   - { source: "CLUSTER SLOTS, where clients are sent for {node}", text: "{address}" }
   - { source: "CLUSTER SLOTS, where clients are sent for {other}", text: "{address}" }
 falsepositives:
-  - "A node that took over the address of one that is dead: that is a ghost-node."
+  - "A node reuses the address of a failed node. See ghost-node."
   - "Nodes behind one address with different ports."
 references:
   - "redis/redis#11918"

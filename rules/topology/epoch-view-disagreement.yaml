@@ -17,10 +17,11 @@ message: "The master {node:node} has config epoch {epoch}, but
 impact: "Nothing fails yet. Nodes with a stale epoch may choose the wrong owner if another master claims the same
   slots."
 explain: |
-  A master sends its config epoch with every ping, so a new one is known everywhere after a second or two. Nodes that
-  keep an old one have not heard from the master since: look for findings about bus ports and links. The same holds for
-  the current epoch, which every message on the bus carries. A node that stays behind receives no messages: its cluster
-  bus is blocked in one direction, or it belongs to another cluster.
+  A master sends its config epoch with every ping, so a new epoch reaches all nodes within a second or two. A node that
+  still lists the old epoch has received no message from the master since the change. Look for findings about bus ports
+  and links. The same applies to the current epoch, which is part of every cluster bus message. A node whose current
+  epoch stays outdated receives no messages: its cluster bus is blocked in one direction, or it belongs to another
+  cluster.
 symptom_of: [agreement]
 replaces: [traffic/epoch-lag]
 evidence:

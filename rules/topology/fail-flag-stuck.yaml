@@ -27,7 +27,7 @@ explain: |
   The FAIL flag is normally cleared as soon as the node replies to a ping. Here the flag remains, although the node
   responds, its bus port is open and all its links work. This happens with old versions, or when the flag arrives by
   gossip after the node has recovered.
-  To check manually: CLUSTER NODES on another node shows fail for this node, and PING on it is answered.
+  To check manually: CLUSTER NODES on another node shows fail for this node, although the node replies to PING.
 symptom_of: [bus]
 evidence:
   - { source: "CLUSTER NODES of the other nodes",
@@ -35,8 +35,8 @@ evidence:
   - { source: "{node:node}", text: "responds, and has a link to every node" }
 falsepositives:
   - "The node came back a moment ago."
-  - "A master with slots: the mark is kept for two node timeouts, so that its slots can go to a replica."
-  - "Its bus port is blocked: that is bus-port-blocked."
+  - "The node is a master with slots. The FAIL flag is then kept for twice the node timeout to allow a failover."
+  - "The node's bus port is blocked. See bus-port-blocked."
 references:
   - "redis/redis#8057"
   - "redis/redis#6205"

@@ -17,8 +17,8 @@ message: "The master {master:node} is down and cannot fail over: the cluster has
 impact: "Requests for {slot_count:plural(slot)} ({slots:slots}) fail until the master returns, although a replica is
   running."
 explain: |
-  A replica is elected by more than half of the masters that own slots, and the failed one still counts. With one or two
-  owners the rest are never more than half. So the replica is healthy but waits forever.
+  To be promoted, a replica needs votes from a majority of the masters that own slots. The failed master counts toward
+  the total. With only one or two such masters, no majority remains, so even a healthy replica is never promoted.
   To check manually: CLUSTER INFO shows cluster_size below 3, and the log of the replica repeats that it is waiting for
   votes.
 breaks: [responses, election]
@@ -27,7 +27,7 @@ evidence:
   - { source: "CLUSTER NODES",
       text: "{master} is down, {live_replicas:plural(replica)} alive, {owners:plural(owner)} of slots" }
 falsepositives:
-  - "A third owner exists: then the election is just slow."
+  - "A third master owns slots, and the election is only slow."
 references:
   - "redis/redis#6424"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

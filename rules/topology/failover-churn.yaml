@@ -38,19 +38,19 @@ sql: |
 message: "The shard of {master:node} had {times} failover elections within {seconds:duration}"
 impact: "Each failover causes a few seconds of downtime and loses the writes that were not yet replicated."
 explain: |
-  A failover repairs one failure; when they keep happening, something makes healthy nodes look dead, or somebody
-  triggers them: a cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network
-  that drops packets, virtual machines that are migrated, or two controllers that each promote a different master.
-  To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts the requests for votes, one to each
-  other node; cluster_current_epoch rises with each election; the log shows "Starting a failover election" and "Failover
-  election won".
+  Repeated failovers mean that healthy nodes appear to fail, or that a user or tool triggers the failovers. Common
+  causes are a cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network that
+  drops packets, virtual machines that are migrated, or two controllers that each promote a different master.
+  To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts vote requests (one per peer in each
+  election), and cluster_current_epoch increases with each election. The log shows "Starting a failover election" and
+  "Failover election won".
 symptom_of: [agreement]
 explains: [network/link-flapping]
 evidence:
   - { source: "CLUSTER INFO of its nodes", text: "auth-req_sent for {times} elections, cluster_current_epoch {epoch}" }
 falsepositives:
-  - "A rolling restart or upgrade: one failover for each shard, or two."
-  - "Past failovers: they are weighed against the node's uptime."
+  - "A rolling restart or upgrade causes one or two failovers per shard."
+  - "The failovers are old. The rule compares their number with the node's uptime."
 references:
   - "redis/redis#2820"
   - "valkey-io/valkey#3996"

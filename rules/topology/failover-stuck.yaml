@@ -48,11 +48,10 @@ words:
     never_synced: "no replica has completed its initial sync"
     probably_too_old: "the data on its replicas is probably too old (cluster-replica-validity-factor)"
 explain: |
-  The replicas of this master are alive, but each is blocked by something, so the election that should have followed
-  never starts: failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it
-  never synced), no-majority (too few masters are left to vote), failed-in-view (the other nodes do not see it),
-  no-election (the replica is eligible, but another process responds at the master's address, so the master is never
-  marked as failed).
+  The replicas of this master are alive, but none of them can start an election. The possible reasons are
+  failover-disabled (cluster-replica-no-failover), too-old (its link was down for too long), no-data (it never synced),
+  no-majority (too few masters are left to vote), failed-in-view (the other nodes do not see it), no-election (the
+  replica is eligible, but another process responds at the master's address, so the master is never marked as failed).
   To check manually: the log of a replica shows why it does not start an election.
 symptom_of: [election]
 breaks: [slot_owners]

@@ -35,20 +35,21 @@ message: "{node:node} rejoined the cluster {back_seconds:duration} ago, after CL
 impact: "The removed node is a cluster member again, so it may be promoted in a failover or receive slots during
   resharding."
 explain: |
-  CLUSTER FORGET makes a node drop another one and ignore it for a minute (Valkey: cluster-blacklist-ttl). If the
-  removed node still runs, it knows the other nodes and pings them; after the minute the next gossip brings it back.
-  Valkey 8.1 lets it return on its own. To remove a node: stop it or CLUSTER RESET it first, then make all other nodes
-  forget it.
-  To check manually: in CLUSTER LINKS of a node that forgot it, the link to it is newer than the one from it.
+  CLUSTER FORGET removes a node from the node table and bans it for one minute (Valkey: cluster-blacklist-ttl). If the
+  removed node is still running, it keeps pinging the other nodes, and gossip adds it again when the ban expires. In
+  Valkey 8.1 the node can rejoin by itself. To remove a node permanently, stop it or run CLUSTER RESET on it, and then
+  run CLUSTER FORGET on all other nodes.
+  To check manually: run CLUSTER LINKS on a node that ran CLUSTER FORGET. The outbound link to the removed node is newer
+  than the inbound link.
 replaces: [traffic/forgotten-node-returns]
 evidence:
   - { source: "CLUSTER LINKS of the other nodes",
       text: "the oldest link to {node} is {back_seconds:duration} old, while its uptime is {uptime_seconds:duration}" }
   - { source: "{forgetter:node} INFO commandstats", text: "cluster|forget was called" }
 falsepositives:
-  - "Another node was meant by FORGET, and this one was interrupted for other reasons."
+  - "CLUSTER FORGET was run for a different node, and the link to this node was interrupted for another reason."
   - "A node that was added on purpose after it had run for a while."
-  - "A node that was stopped within the minute."
+  - "The node was stopped before the ban expired."
 references:
   - "valkey-io/valkey#2788"
   - "valkey-io/valkey#4090"

@@ -18,17 +18,17 @@ impact: "Clients and tools that read CLUSTER NODES keep trying to connect to the
   replica."
 explain: |
   A node is identified by its node ID, kept in nodes.conf. When a node is reset (CLUSTER RESET HARD) or starts without
-  its nodes.conf it gets a new ID, and the other nodes notice at the next ping that another node responds: they drop the
-  address of the old ID and keep the entry, with the flag noaddr. It never goes away by itself. redis-cli --cluster
-  check does not report it.
+  its nodes.conf, it gets a new ID. The other nodes detect the mismatch at the next ping, clear the address of the old
+  ID, and keep its entry with the noaddr flag. The entry is never removed automatically, and redis-cli --cluster check
+  does not report it.
   To check manually: CLUSTER NODES shows an entry with noaddr or ":0@0".
 explains: [topology/orphaned-master, operations/manual-slot-edit-in-history]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id} {flags}" }
   - { source: "current node ID at that address", text: "{new_id}" }
 falsepositives:
-  - "A node that is down at its own address: that is node-down or replica-node-down."
-  - "It still owns slots: then its data is missing, and it must not be forgotten."
+  - "The node is down but still has its address. See node-down or replica-node-down."
+  - "The entry still owns slots. In that case, its data is missing, and you must not remove it with CLUSTER FORGET."
 references:
   - "valkey-io/valkey#1757"
   - "redis/redis#2965"

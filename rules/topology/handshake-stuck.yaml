@@ -12,18 +12,18 @@ sql: |
 message: "{observers:plural(node)} cannot complete the cluster handshake with {address}"
 impact: "The node cannot join the cluster. Each attempt adds a temporary entry with a new node ID to CLUSTER NODES."
 explain: |
-  CLUSTER MEET, or gossip about a node that is unknown, starts a handshake: a connection to the bus port of the other,
-  under a temporary ID, until the other sends its real one. It takes a fraction of a second. Without a reply, the
-  handshake is dropped after cluster-node-timeout and, if something requests it again, starts again. Either the bus port
-  can't be reached (by default the client port plus 10000), or somebody still introduces a node that was removed: an
-  operator's loop, or a forgotten node that still runs. CLUSTER MEET replies OK before any of this has happened.
-  To check manually: CLUSTER NODES shows the flag handshake for this address, each time with another ID.
+  CLUSTER MEET, or gossip about an unknown node, starts a handshake. The node connects to the peer's bus port, and lists
+  the peer under a temporary ID until it receives the real node ID. This normally takes a fraction of a second. Without
+  a reply, the handshake is dropped after cluster-node-timeout, and restarts with the next request. Either the bus port
+  can't be reached (by default the client port plus 10000), or a removed node keeps being reintroduced, by an operator's
+  retry loop or because the node is still running. CLUSTER MEET replies OK before the handshake takes place.
+  To check manually: CLUSTER NODES shows the flag handshake for this address, each time with a different ID.
 symptom_of: [bus]
 replaces: [traffic/handshake-stuck, traffic/meet-unanswered]
 evidence:
   - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address} handshake" }
 falsepositives:
-  - "A node that was met a moment ago, or a large cluster in which a new node is still meeting the other nodes."
+  - "The node was just added, or is still connecting to the other nodes of a large cluster."
 references:
   - "redis/redis#2965"
   - "redis/redis#5881"

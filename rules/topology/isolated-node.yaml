@@ -27,11 +27,11 @@ words:
     never_met: "it has never joined (CLUSTER MEET)"
     reset: "it was reset with CLUSTER RESET, and the other nodes still list it"
 explain: |
-  CLUSTER RESET makes a node forget all other nodes, and a replica becomes an empty master. The other nodes still list
-  it, but it no longer responds to them. Otherwise this node was named as a target together with nodes of a working
-  cluster, but it has never met them. Either it is a spare, or it was meant to join and CLUSTER MEET was omitted or
-  failed. CLUSTER MEET replies OK at once, and only then tries to reach the other node's bus port.
-  To check manually: CLUSTER INFO shows cluster_known_nodes:1 here and more on the other nodes.
+  CLUSTER RESET removes all other nodes from a node's table, and turns a replica into an empty master. The other nodes
+  still list it, but it no longer responds to them. The finding also appears if you scan a working cluster together with
+  a node that has never joined it. Either that node is a spare, or CLUSTER MEET was omitted or failed. CLUSTER MEET
+  replies OK at once, and only then tries to reach the other node's bus port.
+  To check manually: CLUSTER INFO shows cluster_known_nodes:1 on this node and a higher number on the other nodes.
 breaks: [service]
 explains: [topology/orphaned-master, topology/uneven-replicas, topology/empty-master]
 evidence:
@@ -39,8 +39,8 @@ evidence:
   - { source: "CLUSTER NODES of {living}", text: "{how}" }
 falsepositives:
   - "An unused spare."
-  - "No node has met any other: that is cluster-not-formed."
-  - "A member that lost its nodes.conf: that is node-identity-lost."
+  - "None of the nodes has joined a cluster. See cluster-not-formed."
+  - "A member that lost its nodes.conf. See node-identity-lost."
 references:
   - "redis/redis#13268"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"

@@ -11,15 +11,15 @@ sql: |
 message: "{node:node} announces a loopback address, while other nodes such as {other:node} announce routable addresses"
 impact: "Clients and nodes on other hosts connect to their own host instead of this node."
 explain: |
-  127.0.0.1 means the local host of whichever process connects. A node learns its own address from the first node that
-  meets it: when the cluster was created with 127.0.0.1 for one node, that is what it announces and what clients receive
-  in MOVED.
+  127.0.0.1 always refers to the host of the connecting process. A node learns its own address from the first MEET
+  message that it receives. If a node was specified as 127.0.0.1 when the cluster was created, it announces that
+  address, and clients receive it in MOVED redirections.
   To check manually: CLUSTER NODES shows 127.0.0.1 for this node next to routable addresses.
 evidence:
   - { source: "CLUSTER NODES", text: "lists both {node} and {other}" }
 falsepositives:
-  - "Every node has a loopback address: a lab on one host."
-  - "rcdoctor itself reached the node by a loopback address, while the other nodes know it by a real one."
+  - "Every node has a loopback address, as in a test cluster on one host."
+  - "Only rcdoctor uses a loopback address for the node. The other nodes use a routable address."
 references:
   - "redis/redis#9463"
   - "redis/redis#11183"

@@ -52,8 +52,8 @@ evidence:
   - { source: "{source}", text: "{result}; its bus port: {bus}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{votes} of {observers} cannot reach it, {seeing} still can" }
 falsepositives:
-  - "The process is down, but its host is up: then connections are refused, and that is node-down."
-  - "Only this host can't reach it: that is unreachable-from-here."
+  - "The process is down, but its host is up and refuses connections. See node-down."
+  - "The node is unreachable only from the host that runs rcdoctor. See unreachable-from-here."
   - "A firewall that drops one port only."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

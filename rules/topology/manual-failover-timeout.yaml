@@ -15,14 +15,14 @@ sql: |
 message: "A manual failover involving {node:node} timed out at {last_at}"
 impact: "The replica was not promoted, and clients were paused for five seconds."
 explain: |
-  CLUSTER FAILOVER asks the master to stop taking writes until the replica has caught up, and then has it elected. If
-  that is not done within five seconds (Valkey 9: cluster-manual-failover-timeout) everything is undone. The cause is a
-  lagging replica, a stuck master, or a majority that does not vote. Operators and charts that fail over before each
-  restart hit this under load.
+  CLUSTER FAILOVER pauses writes on the master until the replica has caught up, and then starts an election. If the
+  failover does not complete within five seconds (Valkey 9: cluster-manual-failover-timeout), it is aborted. The cause
+  is a lagging replica, a stuck master, or a majority that does not vote. Operators and charts that fail over before
+  each restart hit this under load.
 evidence:
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "It was retried and succeeded later; then this rule is silent."
+  - "A later attempt succeeded. In that case, nothing is reported."
 references:
   - "PayU/redis-operator#81"
 fix:

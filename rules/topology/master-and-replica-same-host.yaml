@@ -19,13 +19,13 @@ impact: "If that host fails, the slots of the shard go down and their data may b
 words:
   certain: { "0": "inferred from the addresses", "1": "confirmed on the hosts" }
 explain: |
-  A replica protects against the loss of its master's host only if it is on another one. redis-cli --cluster create
-  tries to arrange that; nodes that were added or failed over later may end up together.
+  A replica protects against the loss of its master's host only if it runs on a different host. redis-cli --cluster
+  create tries to place replicas this way, but adding nodes or failing over can later put both on one host.
   To check manually: compare the hosts of a master and its replicas in CLUSTER NODES.
 evidence:
   - { source: "{certain}", text: "{master} and its replicas: {machine}" }
 falsepositives:
-  - "All nodes on one host: a lab."
+  - "All nodes run on one host, as in a test cluster."
   - "Several hosts behind one announced address (NAT)."
 references:
   - "redis/redis#3229"

@@ -25,17 +25,17 @@ message: "{node:node} was a master until its last slot was migrated away. It is 
 impact: "Tools that expect an empty master may fail, because a replica rejects CLUSTER SETSLOT (\"only with
   masters\")."
 explain: |
-  A master that loses its last slot to another node becomes a replica of that node, with its own replicas, so that no
-  empty masters stay behind. That is cluster-allow-replica-migration yes, the default. Tools that empty a master in
-  order to remove it, or to give it other slots afterwards, find a replica instead, and their next SETSLOT fails (eased
+  A master that loses its last slot to another node becomes a replica of that node, as do its replicas, so that no empty
+  master remains. This happens with cluster-allow-replica-migration yes, the default. Tools that empty a master in order
+  to remove it, or to assign it other slots afterwards, find a replica instead, and their next SETSLOT fails (mitigated
   in Valkey 8).
   To check manually: INFO commandstats of the replica shows that it ran MIGRATE as a master.
 evidence:
   - { source: "{node:node} INFO commandstats", text: "migrate was called here; cluster|setslot failed {refused} times" }
   - { node: node, config: cluster-allow-replica-migration }
 falsepositives:
-  - "It was intended: the node serves as a replica now."
-  - "A master that was replaced by its own replica in a failover: its new master never took keys."
+  - "The node is intended to be a replica now."
+  - "The master was replaced by its own replica in a failover. In that case, the new master never imported keys."
 references:
   - "redis/redis#3083"
   - "redis/redis#11104"

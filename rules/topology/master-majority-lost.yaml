@@ -31,20 +31,20 @@ words:
     unheard: "not seen in the capture"
 explain: |
   A master is marked as failed, and its replica elected, only with the votes of more than half of the masters that own
-  slots. Here fewer are left. The remaining masters mark the unreachable ones as PFAIL (fail?) and wait, however many
-  good replicas there are. Masters without slots have no vote and do not count. A majority on one host or in one zone is
-  lost as a whole: this is why masters are spread over three or more.
-  To check manually: CLUSTER NODES on a survivor shows several masters with fail? and none with fail, and CLUSTER INFO
-  shows a large cluster_slots_pfail.
+  slots. Here too few masters are available. The remaining masters mark the unreachable ones as PFAIL (fail?) and wait,
+  even if healthy replicas are available. Masters without slots have no vote and do not count. If most masters share a
+  host or zone, one outage removes the majority, so spread the masters over at least three hosts or zones.
+  To check manually: CLUSTER NODES on a surviving node shows several masters with fail? and none with fail, and CLUSTER
+  INFO shows a large cluster_slots_pfail.
 breaks: [responses, election]
 explains: [topology/machine-unreachable, topology/shard-down]
 replaces: [traffic/majority-lost]
 evidence:
   - { source: "CLUSTER NODES of the responding nodes", text: "masters with slots that are down: {nodes}" }
 falsepositives:
-  - "The masters are unreachable but may still be running: that is minority-side."
+  - "The masters are unreachable but may still be running. See minority-side."
   - "Masters that reject the password or are busy are alive."
-  - "A capture that ends at the same moment."
+  - "The capture ends at the moment of the failure."
 references:
   - "bitnami/charts#15698"
   - "redis/redis#6424"

@@ -19,14 +19,14 @@ message: "{here} of {owners} masters run on the same host, {machine}"
 impact: "If that host fails, too few masters remain to authorize a failover, and the entire cluster goes
   down."
 explain: |
-  A failed master is replaced by the vote of more than half of the masters that own slots. If so many of them are on one
-  host that the rest is not a majority, no number of replicas elsewhere can make up for losing it. It happens by itself:
-  a host that was restarted for maintenance loses its masters to the other ones.
+  A failover requires votes from a majority of the masters that own slots. If a host fails and the remaining masters are
+  not a majority, no replica can be promoted, wherever it runs. This imbalance develops over time: when a host is
+  restarted for maintenance, its masters fail over to other hosts.
 evidence:
   - { source: "CLUSTER NODES", text: "{here} of {owners} owners of slots: {machine}" }
 falsepositives:
-  - "All nodes on one host: a lab."
-  - "With two hosts it is unavoidable: a third one is needed, for at least one master."
+  - "All nodes run on one host, as in a test cluster."
+  - "With two hosts this is unavoidable. At least one master must run on a third host."
 references:
   - "redis/redis#6736"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

@@ -14,11 +14,11 @@ message: "{node:node} is listed as a {role} in the cluster, but runs as a standa
 impact: "The node no longer takes part in the cluster. Clients that connect to it read and write data outside the
   cluster."
 explain: |
-  The process was started without cluster-enabled yes: with another config file, or without any. It takes no part in the
-  bus, so the other nodes mark it as failed. At the same time it serves clients as a standalone master: it serves all
-  keys it has and takes writes for slots that belong to others. These writes are unknown to the cluster. redis-cli
-  --cluster check prints an error line about it and exits with code 0.
-  To check manually: CLUSTER INFO on it replies "ERR This instance has cluster support disabled".
+  The process was started without cluster-enabled yes, because it used a different config file or no config file. The
+  server does not connect to the cluster bus, so the other nodes mark it as failed. Meanwhile it acts as a standalone
+  master, serves all its keys, and accepts writes for slots that other nodes own. These writes are unknown to the
+  cluster. redis-cli --cluster check prints an error for this node but exits with code 0.
+  To check manually: CLUSTER INFO on the server returns "ERR This instance has cluster support disabled".
 breaks: [replication, election]
 explains: [config/cluster-mode-off, topology/shard-down]
 evidence:
@@ -26,7 +26,7 @@ evidence:
   - { source: "CLUSTER NODES of the other nodes",
       text: "{role} with {slot_count:plural(slot)}; {fail_votes} of {observers} mark it as failed" }
 falsepositives:
-  - "A server that no cluster knows: then it was named as a target by mistake."
+  - "The server does not belong to any cluster and was specified as a target by mistake."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "src/server.c"

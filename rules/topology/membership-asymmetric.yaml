@@ -34,12 +34,12 @@ words:
     slots_unserved: ". Its slots appear unassigned there, possibly after an accidental CLUSTER FORGET"
     none: ""
 explain: |
-  Membership spreads by gossip: a node that one trusted node knows is known to all after a few seconds. CLUSTER FORGET
+  Membership spreads by gossip, so once a node has joined one member, all members list it within seconds. CLUSTER FORGET
   removes a node from one view only, and bans its ID there for a minute so that the command can be sent to all other
-  nodes. If they do not receive it within that minute, gossip adds the node again. A node that receives no such gossip
-  never lists it again. To remove the node, run CLUSTER FORGET on all nodes at once. To keep it, run CLUSTER MEET on the
-  nodes that do not list it. A node that was removed but still runs keeps coming back by itself: stop it or reset it
-  first. redis-cli --cluster check looks at one view and exits with code 0.
+  nodes. If they do not receive the command within that minute, gossip adds the node again. Without such gossip, the
+  node stays missing from that view. To remove the node, run CLUSTER FORGET on all nodes at once. To keep it, run
+  CLUSTER MEET on the nodes that do not list it. A removed node keeps rejoining as long as it is running, so stop or
+  reset it first. redis-cli --cluster check checks only one node's view and exits with code 0.
   To check manually: compare cluster_known_nodes of all nodes.
 breaks: [agreement, service]
 explains: [topology/machine-unreachable]
@@ -47,8 +47,8 @@ evidence:
   - { source: "CLUSTER NODES of {observer}", text: "no line with the ID {id}" }
   - { source: "CLUSTER NODES of {known_by:plural(other node)}", text: "{id} {node}" }
 falsepositives:
-  - "A node has just been met or is being removed: gossip takes a few seconds."
-  - "An ID that no node has any more is a ghost-node."
+  - "A node was just added or is being removed. Gossip takes a few seconds to propagate the change."
+  - "The node ID is no longer used by any node. See ghost-node."
 references:
   - "valkey-io/valkey#1251"
   - "redis/redis#2437"

@@ -31,9 +31,9 @@ words:
     partition: "These masters may still be serving clients on the other side of a network partition"
 explain: |
   Nodes on the minority side of a partition mark all other nodes as PFAIL, stop serving after cluster-node-timeout, and
-  can't elect a master. The majority side replaces the masters that it lost and continues. Seen from the minority side
-  both cases look alike: the other nodes are dead, or cut off. A host that refuses connections is up, but its server is
-  not. A host that does not respond may be on the other side.
+  can't elect a master. The majority side replaces the masters that it lost and continues. The minority side can't
+  determine whether the other nodes are down or only unreachable. A host that refuses connections is up, but its server
+  is not. A host that does not respond may be on the other side.
   To check manually: try the unreachable addresses from another host.
 symptom_of: [connections]
 breaks: [replication, election, service]
@@ -41,7 +41,7 @@ explains: [topology/node-unresponsive, topology/shard-down, network/partition]
 evidence:
   - { source: rcdoctor, text: "no response from {nodes}" }
 falsepositives:
-  - "The hosts of these masters are really down: then start them, or prove it from another host."
+  - "The hosts of these masters are actually down. Start them, or confirm their state from another host."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

@@ -17,16 +17,16 @@ message: "The master {master:node} has {replicas:plural(replica, which is not|re
   automatic failover"
 impact: "If {master:node} fails, its slots stay down."
 explain: |
-  rcdoctor simulates the failure of each master: is there a replica that responds, looks healthy to the other nodes, may
-  start an election, has data that is recent enough, and would get the votes of more than half of the slot owners? For
-  this shard the answer is no. cluster_state stays ok throughout. The words after each replica say what blocks it:
+  rcdoctor simulates the failure of each master. It looks for a replica that responds, looks healthy to the other nodes,
+  is allowed to start an election, has sufficiently recent data, and would get votes from a majority of the masters that
+  own slots. This shard has no such replica. cluster_state is still ok. The reason is shown after each replica:
   not-answering, failed-in-view, failover-disabled, no-data (never synced since its start), too-old, no-majority.
 symptom_of: [failover]
 evidence:
   - { source: "simulated failover", text: "{obstacles}" }
 falsepositives:
-  - "A replica in the middle of its first or a full sync: it will be ready soon."
-  - "A shard without replicas: that is orphaned-master, or by design."
+  - "A replica is performing its initial sync or a full sync, and will be ready soon."
+  - "The shard has no replicas, which may be intentional. See orphaned-master."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"

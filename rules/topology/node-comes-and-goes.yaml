@@ -39,10 +39,10 @@ words:
     restarts: "the server restarts each time"
     stalls: "the server or its network stalls for seconds at a time, without a restart"
 explain: |
-  A process that stalls for longer than half of cluster-node-timeout loses its bus links; for longer than the timeout,
-  it is marked as failed. If that keeps happening, look for what stalls it: a virtual machine that is paused or
-  migrated, CPU or disk contention, swapping, long commands, kill -STOP by a backup script. A network that loses packets
-  in bursts, or a node timeout that is too short for the workload, has the same effect.
+  A process that stalls for longer than half of cluster-node-timeout loses its bus links. If the stall exceeds the full
+  timeout, the node is marked FAIL. Common causes of repeated stalls are a virtual machine that is paused or migrated,
+  CPU or disk contention, swapping, long commands, and kill -STOP from a backup script. A network that loses packets in
+  bursts, or a node timeout that is too short for the workload, has the same effect.
   To check manually: CLUSTER LINKS on the other nodes (create-time), "Marking node … as failing" in their logs.
 symptom_of: [bus]
 breaks: [replication, agreement, service]
@@ -52,7 +52,8 @@ evidence:
   - { source: "{observer:node} CLUSTER LINKS or log",
       text: "{node} was unreachable within the last {seconds:duration}, its uptime is {uptime_seconds:duration}" }
 falsepositives:
-  - "One restart, or one pause: it must be ongoing, or have happened three times in ten minutes."
+  - "A single restart or pause. The problem is reported only if it is ongoing or has occurred three times in ten
+    minutes."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

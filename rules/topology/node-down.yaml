@@ -37,10 +37,10 @@ words:
 explain: |
   When a master stops responding on the cluster bus, the other nodes first mark it as PFAIL (fail?), and after
   cluster-node-timeout a majority of masters marks it as failed. Then its replicas hold an election, and the winner
-  takes over its slots within seconds. A failed master without slots has been through all this: it is the former master
-  of a shard that works again, and will become a replica when it returns. A failed master that still owns slots waits
-  for an election that has not happened. Then look at its replicas: none alive, failover disabled, a broken replication
-  link, or no majority of masters left. "Connection refused" is proof that no process listens at the port.
+  takes over its slots within seconds. A failed master without slots has already been replaced. Its shard is available
+  again, and the node will rejoin as a replica. If a failed master still owns slots, no failover has taken place. Check
+  whether its replicas are down, failover is disabled, the replication link is broken, or the majority of masters is
+  lost. "Connection refused" proves that no process is listening on the port.
   To check manually: CLUSTER NODES on any live node shows "master,fail" and the slots that it still owns.
 symptom_of: [startup, process]
 breaks: [responses]
@@ -50,8 +50,8 @@ evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
-  - "Unreachable for rcdoctor only, while the other nodes see it as healthy."
-  - "The process runs and replies that it is loading, busy, full or requires a password."
+  - "Only rcdoctor can't reach the node. The other nodes report it as healthy."
+  - "The server is running, but reports that it is loading, is busy, has reached maxclients or requires a password."
   - "A process that accepts connections but does not respond is frozen, not down."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

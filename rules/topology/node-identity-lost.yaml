@@ -46,10 +46,10 @@ words:
 explain: |
   A node keeps its ID, its slots and the list of members in nodes.conf, in its working directory. If that file is
   missing at startup (another directory, a volume that was not mounted, a reset), the node generates a new ID and starts
-  alone. If it was a replica, it is added again as a new one. If it was a master and no replica was promoted, do not let
-  it join empty: stop it, restore nodes.conf and the data files, and start it in the right directory. redis-cli
+  alone. A former replica can be added again as a new node. If the node was a master and no replica was promoted, do not
+  let it join empty: stop it, restore nodes.conf and the data files, and start it in the right directory. redis-cli
   --cluster check from another node passes.
-  To check manually: CLUSTER INFO here shows cluster_known_nodes:1.
+  To check manually: CLUSTER INFO on this node shows cluster_known_nodes:1.
 breaks: [replication, election, slot_owners, migration]
 explains: [network/address-lost, topology/failover-disabled, topology/replica-of-unknown-master, topology/isolated-node,
   slots/slot-already-busy]
@@ -59,7 +59,7 @@ evidence:
   - { source: "CLUSTER NODES of the other
     nodes", text: "{old_id}, {role}, without an address; {slot_count:plural(slot)}" }
 falsepositives:
-  - "A fresh spare next to a cluster with no missing node: that is isolated-node."
+  - "The node is a new spare, and no member of the cluster is missing. See isolated-node."
   - "A node that was removed and reset on purpose."
 references:
   - "redis/redis#6391"

@@ -21,14 +21,14 @@ message: "{node:node} took {ms:number} ms to respond, compared with {usual_ms:nu
 impact: "All clients of the node see this latency.{#cluster} If it exceeds cluster-node-timeout, the node is marked as
   failed.{/cluster}"
 explain: |
-  Its host accepts connections at once and no packets get lost, so the server itself is slow: its CPU is limited or used
-  up by others, its memory is in swap, or one long command follows another.
-  To check manually: redis-cli --latency, and --intrinsic-latency on its host.
+  The node's host accepts connections immediately and no packets are lost, so the server itself is slow. Possible causes
+  are CPU throttling or contention, swapping, and a continuous series of slow commands.
+  To check manually: run redis-cli --latency against the node, and redis-cli --intrinsic-latency on its host.
 symptom_of: [speed]
 evidence:
   - { source: "{node:node} INFO and other commands", text: "responded after {ms} ms" }
 falsepositives:
-  - "A node far away: then the connection itself is slow, too."
+  - "The node is in a distant network. In that case, connecting is slow too."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

@@ -28,18 +28,18 @@ words:
 explain: |
   The operating system accepts a connection on behalf of the process, so connecting works even when the process itself
   is stalled. A server runs all commands in one thread: as long as that thread is stuck, the server responds to neither
-  clients nor the cluster bus. The usual reasons: the process was stopped (SIGSTOP, a debugger, a frozen container or
-  virtual machine), its memory was swapped out, the disk hangs, or one command runs for minutes, such as KEYS or DEL of
-  a huge key. A busy script is different: after a while it makes the server reply with BUSY.
-  To check manually: redis-cli PING connects and hangs. On the host, ps shows the state: T is stopped, D waits for the
-  disk, R runs.
+  clients nor the cluster bus. Usually the process was stopped (SIGSTOP, a debugger, a frozen container or virtual
+  machine), its memory was swapped out, the disk hangs, or one command runs for minutes, such as KEYS or DEL of a huge
+  key. A busy script is different: after a while it makes the server reply with BUSY.
+  To check manually: redis-cli PING connects and hangs. On the host, ps shows the process state: T (stopped), D (waiting
+  for disk I/O) or R (running).
 symptom_of: [responses, connections]
 breaks: [replication, migration]
 evidence:
   - { source: "connect to {node:node}", text: "accepted, then no response to any command" }
   - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
-  - "Another process listens there: no node of a cluster and no replica names this address."
+  - "An unrelated process listens on the port. In that case, no cluster node or replica refers to this address."
   - "A node behind a slow link responds late: raise --timeout."
   - "A node that replies BUSY or LOADING is not frozen."
 references:

@@ -19,11 +19,11 @@ message: "The cluster state file {file} of {node:node} is corrupt: {problem}"
 impact: "The server cannot start with this file. Emptying or deleting the file drops the node from the cluster, which
   leaves its slots unserved if it was a master without a replica."
 explain: |
-  nodes.conf is written by the server itself: its node ID, all other nodes, who owns which slots, and in the last line,
-  vars, the epochs. It is a node's only state across restarts. A full disk, a host crash or an editor can truncate it;
-  then the server logs "Unrecoverable error: corrupted cluster config file" and exits. An empty file is different: the
-  server assumes it is a new node and generates a new ID. So don't empty it to get the server to start: the node comes
-  back as an unknown node without slots.
+  The server writes nodes.conf itself. The file contains the node ID, the other nodes, the slot assignments and, in the
+  final vars line, the epochs. It is the only cluster state that persists across restarts. A full disk, a host crash or
+  an editor can truncate the file. The server then logs "Unrecoverable error: corrupted cluster config file" and exits.
+  An empty file is different: the server assumes it is a new node and generates a new ID. Do not empty the file to make
+  the server start, because it would start as an unknown node without slots.
 breaks: [startup]
 explains: [topology/failover-stuck, topology/node-identity-lost]
 evidence:
@@ -31,7 +31,7 @@ evidence:
   - { source: "{file}", text: "{problems:plural(problem)} in total" }
 falsepositives:
   - "The file is missing: the node was never started."
-  - "The file is empty: a new node, or one that was reset on purpose."
+  - "The file is empty because the node is new or was reset intentionally."
 references:
   - "redis/redis#13353"
   - "redis/redis#14137"

@@ -19,11 +19,11 @@ impact: "The second node to start exits because the file is locked. If locking d
   each other's node ID."
 explain: |
   Each node keeps its ID and its view of the cluster in a file of its own, cluster-config-file, in its working directory
-  (dir, else the directory in which it is started). The server locks it, so a second one logs "the cluster configuration
-  file nodes.conf is already used by a different Redis Cluster node" and exits; as a daemon without a logfile it does so
-  silently. The lock fails on some network file systems. It happens when all servers are started in one directory, when
-  dir is the same everywhere, or through a symbolic link. Their AOF and RDB files then collide as well, and these are
-  not locked.
+  (dir, or by default the directory in which it is started). The server locks the file, so a second server logs "the
+  cluster configuration file nodes.conf is already used by a different Redis Cluster node" and exits. A daemonized
+  server without a logfile exits silently. The lock fails on some network file systems. Servers share the file if they
+  are started in the same directory, have the same dir setting, or reach it through a symbolic link. Their AOF and RDB
+  files then collide as well, and these are not locked.
 breaks: [startup]
 explains: [topology/cloned-node, persistence/persistence-files-shared]
 evidence:
@@ -32,7 +32,7 @@ evidence:
 falsepositives:
   - "The files belong to different hosts. Set cluster-announce-ip or an address in bind, so that rcdoctor can
     distinguish them."
-  - "The servers are started in other directories than those of their files, and dir is relative or missing."
+  - "dir is relative or not set, and the servers are started outside the directories of their config files."
 references:
   - "redis/redis#8273"
   - "src/cluster.c"

@@ -46,16 +46,16 @@ words:
     slots: "the file assigns different slots to the node"
     members: "the file lists only {written_nodes:plural(node)}"
 explain: |
-  A node writes nodes.conf at each change of roles, slots or members, so the file and its own line in CLUSTER NODES
-  agree within milliseconds. If they don't, writing failed (disk, permissions, a directory that was moved), the file was
-  deleted or restored from a backup under the running server, or the server uses a different file. Ping times and
-  failure flags are not compared: those are written only occasionally.
+  A node writes nodes.conf at each change of roles, slots or members, so the file and the node's own line in CLUSTER
+  NODES agree within milliseconds. If they don't, writing failed (disk, permissions, a directory that was moved), the
+  file was deleted or restored from a backup while the server was running, or the server uses a different file. Ping
+  times and failure flags are not compared, because they are written only occasionally.
 evidence:
   - { source: "{file}", text: "{written}" }
   - { source: "{file}", text: "slots {written_slots}" }
   - { source: "{node:node} CLUSTER NODES", text: "{role}, slots {running_slots}, {known_nodes:plural(node)}" }
 falsepositives:
-  - "The directory that was given is an older copy of the files, and the node runs elsewhere."
+  - "The specified directory contains an older copy of the files, and the node uses a different directory."
 references:
   - "bitnami/charts#10774"
   - "src/cluster.c (clusterSaveConfig)"

@@ -24,17 +24,17 @@ words:
     no_permission: "the server's user lacks write permission"
     failed: "the log shows that the last write failed"
 explain: |
-  A cluster node keeps its state in nodes.conf and treats a failure to write it as fatal: "Fatal: can't update cluster
-  config file." and exit. Since 7.0 it writes a new file beside the old one and renames it, so it needs write access to
-  the directory; before that, to the file itself. Valkey 9 can be configured to continue (cluster-config-save-behavior
-  best-effort).
+  A cluster node keeps its state in nodes.conf. If the node can't write the file, it logs "Fatal: can't update cluster
+  config file." and exits. Since 7.0, the server writes a temporary file and renames it, which requires write access to
+  the directory. Earlier versions require write access to the file itself. Valkey 9 can be configured to continue
+  (cluster-config-save-behavior best-effort).
 symptom_of: [disk]
 explains: [topology/nodes-conf-stale, host/server-ends-at-start]
 evidence:
   - { source: "{file}", text: "{why}" }
   - { source: "{log}", text: "{text}" }
 falsepositives:
-  - "File system ACLs may allow what owner, group and mode do not."
+  - "File system ACLs may grant access that the owner, group and mode do not."
 references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:

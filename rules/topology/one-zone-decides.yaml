@@ -21,9 +21,9 @@ message: "Availability zone {zone} contains {here} of {masters} masters, and {sh
   the master and all replicas in this zone"
 impact: "If the zone goes down, some of its masters cannot fail over to another zone."
 explain: |
-  A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters gather in
-  one zone by themselves, since they do not move back after maintenance. The zones are those of the setting
-  availability-zone.
+  A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters tend to
+  accumulate in one zone, since they do not move back after maintenance. Zones are read from the availability-zone
+  setting.
 evidence:
   - { source: "INFO server", text: "availability_zone:{zone} on {here} of {masters} masters" }
 falsepositives:

@@ -19,19 +19,19 @@ impact: "If the master fails, its slots are down until it returns. No other runn
 explain: |
   A failed master is replaced by one of its own replicas, never by those of another shard. A shard without a live
   replica has no replacement, however many replicas the other shards have. With cluster-allow-replica-migration yes, the
-  default, the cluster reassigns a spare replica: if another shard has at least two good replicas, one of them moves
-  over. This helps only a master that had replicas and lost them. One that never had any is left alone. cluster_state
-  stays ok and redis-cli --cluster check exits with code 0, so nothing else warns.
-  To check manually: no line of CLUSTER NODES with the flag slave and without fail names the ID of this master.
+  default, the cluster reassigns a spare replica: if another shard has at least two healthy replicas, one of them
+  migrates to the orphaned master. Replica migration applies only to masters that previously had a replica.
+  cluster_state stays ok and redis-cli --cluster check exits with code 0, so there is no other warning.
+  To check manually: CLUSTER NODES lists no replica of this master (flag slave) without the fail flag.
 symptom_of: [redundancy]
 explains: [config/replica-migration-ineffective, replication/min-replicas-blocks-writes]
 evidence:
   - { source: "CLUSTER NODES", text: "{replicas:plural(replica)} of {master} known, none alive" }
   - { node: master, info: connected_slaves }
 falsepositives:
-  - "No shard has replicas: then it is by design, not a fault."
-  - "Right after create the replicas are not known everywhere yet; that takes a second or two."
-  - "A master that is down itself: that is shard-down."
+  - "No shard has replicas, which is assumed to be intentional."
+  - "The cluster was just created. It takes a second or two until all nodes list the replicas."
+  - "The master itself is down. See shard-down."
 references:
   - "redis/redis#2600"
   - "redis/redis#2924"

@@ -14,11 +14,12 @@ message: "{place}: no podAntiAffinity or topologySpreadConstraints are set, so {
   {workload}, may be scheduled on the same host"
 impact: "If that host fails or is drained, a master and its replicas may go down together."
 explain: |
-  The scheduler prefers to spread pods, but does not have to. Only podAntiAffinity or topologySpreadConstraints make it
-  keep these pods apart.
+  The scheduler prefers to spread pods, but does not guarantee it. Only podAntiAffinity or topologySpreadConstraints
+  force these pods onto different hosts.
   To check manually: kubectl get pods -o wide.
 evidence: [{ source: "{place}", text: "neither podAntiAffinity nor topologySpreadConstraints" }]
-falsepositives: ["A cluster of one host, or default constraints in the scheduler's configuration."]
+falsepositives:
+  - "The Kubernetes cluster has only one host, or the scheduler is configured with default constraints."
 references: ["https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/"]
 fix:
   - advice:

@@ -33,7 +33,7 @@ explains: [operations/mixed-versions, network/hostname-unresolvable, network/unr
 evidence:
   - { source: "{valkey_node:node} CLUSTER NODES", text: "Valkey {valkey_version} has no valid host for {who}" }
 falsepositives:
-  - "Redis up to 7.2 beside Valkey, as during a migration: these versions are compatible."
+  - "Redis 7.2 or earlier runs alongside Valkey, for example during a migration. These versions are compatible."
 references:
   - "src/cluster_legacy.h"
 fix:

@@ -22,17 +22,17 @@ message: "{node:node} is configured to replicate from {master:node}, which is a 
 impact: "The replica may have stale data, and it cannot be promoted if the current master of the shard fails."
 explain: |
   A replica should replicate from the master that owns its shard's slots. After a failover the other replicas of the
-  shard switch to the new master by themselves. One that was down at the time, or cut off, may be left behind: it is
-  still attached to a master that is down, or to one that has become a replica itself.
-  To check manually: the fourth field of its line in CLUSTER NODES is the ID of a node that is marked as failed or
-  slave.
+  shard switch to the new master automatically. A replica that was down or unreachable at the time may remain attached
+  to the old master, which is now down or has become a replica.
+  To check manually: the fourth field of the replica's line in CLUSTER NODES is the ID of a node that is marked as
+  failed or slave.
 breaks: [replication]
 evidence:
   - { source: "CLUSTER NODES",
       text: "{node} replicates from {master}, {master_role}; responds: {master_answered}; its own master: {upstream}" }
 falsepositives:
   - "A failover happened a moment ago."
-  - "The master is dead and still owns its slots: that is node-down, and a failover is due."
+  - "The master is down and still owns its slots, so a failover is pending. See node-down."
   - "An empty master that is alive may have a replica."
 references:
   - "redis/redis#5101"

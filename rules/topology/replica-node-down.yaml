@@ -33,12 +33,12 @@ words:
     none: ""
 explain: |
   The cluster keeps working when a replica fails: slots belong to masters, so cluster_state stays ok. redis-cli
-  --cluster check exits with code 0 as well. That makes a dead replica easy to miss, until the day when its master fails
-  and there is no replica to promote. "Connection refused" is proof that no process listens at the port. A timeout is
-  not proof, because the host may be unreachable. Without a cluster, a master stops listing a replica as soon as its
+  --cluster check exits with code 0 as well. A failed replica is therefore easy to miss until its master fails and no
+  replica can be promoted. "Connection refused" proves that no process is listening on the port. A timeout is
+  inconclusive, because the host may be unreachable. Without a cluster, a master stops listing a replica as soon as its
   connection closes. Only Sentinels still list it (s_down in SENTINEL REPLICAS NAME), and they never remove it
   automatically.
-  To check manually: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for it.
+  To check manually: CLUSTER NODES on any live node shows "slave,fail" and "disconnected" for the replica.
 symptom_of: [startup, process]
 breaks: [responses]
 explains: [topology/machine-unreachable]
@@ -48,9 +48,9 @@ evidence:
   - { source: "connect to {node:node}", text: "{detail}" }
   - { source: "CLUSTER NODES of the other nodes", text: "{fail_votes} of {observers} mark it as failed" }
 falsepositives:
-  - "Unreachable for rcdoctor only, while the other nodes see it as healthy."
-  - "The process runs and replies that it is loading, busy or requires a password."
-  - "It was replaced and should have been removed: then forget it."
+  - "Only rcdoctor can't reach the replica. The other nodes report it as healthy."
+  - "The server is running, but reports that it is loading, is busy or requires a password."
+  - "The replica was replaced but never removed. Remove it with CLUSTER FORGET."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"

@@ -13,8 +13,9 @@ message: "{node:node} tries to replicate from {master_host}:{master_port}, which
 impact: "The replica can never sync, so its shard has one fewer working replica."
 explain: |
   A replica identifies its master by node ID, and the address of that ID comes from gossip. If the master announces an
-  address that belongs to the replica, or has moved to it, the replica connects to itself and is refused.
-  To check manually: INFO replication shows its own address as master_host and master_port.
+  address that belongs to the replica, or has been reassigned to the replica, the replica connects to itself and is
+  refused.
+  To check manually: INFO replication shows the replica's own address as master_host and master_port.
 symptom_of: [address]
 breaks: [replication]
 explains: [replication/replica-wrong-master-address]

@@ -20,17 +20,17 @@ sql: |
 message: "{node:node} is a replica of the node ID {master_id}, which does not exist in the cluster"
 impact: "The replica receives no data and cannot be promoted in any shard."
 explain: |
-  A replica knows its master by ID. Here no responding node has an entry for that ID. It was removed with CLUSTER FORGET
-  while the replica was offline, or nodes.conf was edited or restored from an old backup. A master that is merely down
-  or out of reach is still listed, so this is not about passwords or firewalls.
-  To check manually: the fourth field of its line in CLUSTER NODES names an ID that has no line of its own.
+  A replica identifies its master by node ID. Here no responding node has an entry for that ID. The master was removed
+  with CLUSTER FORGET while the replica was offline, or nodes.conf was edited or restored from an old backup. A master
+  that is merely down or unreachable is still listed, so passwords and firewalls are not the cause.
+  To check manually: the fourth field of the replica's line in CLUSTER NODES is a node ID that has no entry.
 breaks: [replication]
 explains: [topology/membership-asymmetric]
 evidence:
   - { source: "{node:node} CLUSTER NODES, own line", text: "slave of {master_id}" }
   - { source: "CLUSTER NODES of all nodes", text: "no line for that ID" }
 falsepositives:
-  - "The master is only unreachable for rcdoctor, or requires another password: then it is still listed."
+  - "rcdoctor can't reach the master or authenticate to it. In that case, the master is still listed."
 references:
   - "redis/redis#3033"
 fix:

@@ -12,10 +12,10 @@ message: "{replica:node} has received nothing from its master {master:node} for 
   longer eligible for automatic failover"
 impact: "The replica's data is stale. If {master:node} fails now, this replica will not be promoted."
 explain: |
-  A replica that has been cut off from its master for a long time would bring back stale data. So it starts an election
-  only if the link broke no longer ago than cluster-node-timeout x (cluster-replica-validity-factor + 1) +
-  repl-ping-replica-period. A factor of 0 disables the limit. The underlying problem is the replication link. If
-  rcdoctor finds the root cause, this finding is listed as its consequence.
+  A replica that has been disconnected from its master for a long time would serve stale data if promoted. It therefore
+  starts an election only if the link has been down for no longer than cluster-node-timeout x
+  (cluster-replica-validity-factor + 1) + repl-ping-replica-period. A factor of 0 disables the limit. The underlying
+  problem is the replication link. If rcdoctor finds the root cause, this finding is listed as its consequence.
   To check manually: INFO replication on the replica shows master_link_down_since_seconds.
 symptom_of: [redundancy]
 explains: [topology/no-replica-can-take-over]
@@ -23,7 +23,7 @@ evidence:
   - { node: replica, info: master_link_down_since_seconds }
   - { source: "maximum data age for a failover", text: "{allowed_seconds:duration}" }
 falsepositives:
-  - "The link is up: then the data is fresh, whatever the master's state."
+  - "The replication link is up, so the data is current regardless of the master's state."
   - "The validity factor is 0."
 references:
   - "redis/redis#2875"

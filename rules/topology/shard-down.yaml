@@ -33,12 +33,12 @@ words:
     idle_master: ". The shard had no replica assigned, although the cluster has an unused master without slots"
     none: ""
 explain: |
-  The slots of a shard are served by its master. When it fails, one of its replicas may be elected in its place. Here
-  the master and all its replicas are down, so no node can be promoted and no running node has the data. The cluster
-  keeps the slots assigned to the dead master, and that is right: its data may still be on its disk. When one of these
-  nodes starts again with its data and its nodes.conf, the shard comes back by itself. Tools that see the slots as "not
-  covered" offer to assign them to other masters. Those masters are empty for these slots, so the keys are lost to
-  clients, and a master that returns later has to discard its dataset.
+  The slots of a shard are served by its master. When the master fails, one of its replicas may be elected in its place.
+  Here the master and all its replicas are down, so no node can be promoted and no running node has the data. The
+  cluster keeps the slots assigned to the failed master, because the data may still be on that master's disk. When one
+  of these nodes starts again with its data and its nodes.conf, the shard recovers automatically. Tools that see the
+  slots as "not covered" offer to assign them to other masters. Those masters have no data for these slots, so the keys
+  are lost to clients, and a master that returns later has to discard its dataset.
   To check manually: CLUSTER NODES on any live node marks the master "fail", and CLUSTER INFO shows cluster_slots_fail
   above 0.
 symptom_of: [startup, process]
@@ -49,7 +49,8 @@ evidence:
       text: "{master} owns {slots} and is down; replicas alive: 0 of {replicas}" }
 falsepositives:
   - "A replica is alive: it is about to be elected, which takes a little longer than cluster-node-timeout."
-  - "The node replies that it is busy, loading, full or requires another password: then it is alive."
+  - "The node is running, but reports that it is busy, is loading, has reached maxclients or requires a different
+    password."
   - "A failed master without slots has been replaced already."
 references:
   - "redis/redis#4375"

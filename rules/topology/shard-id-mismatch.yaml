@@ -27,14 +27,14 @@ message: "{file} lists different shard IDs for the replica {replica:node} and it
 impact: "Before Redis 7.4.3 and Valkey 8.1.3, a restart of {node:node} may fail with \"Unrecoverable error: corrupted
   cluster config file\"."
 explain: |
-  Since 7.2 each shard has an ID, which master and replicas share, and which is stored in nodes.conf as shard-id=. While
-  nodes of 7.0 and 7.2 are mixed, and through bugs in 7.2 and in Valkey up to 8.1, a replica could write an ID of its
-  own. The running cluster is not affected, but a server that loads such a file refuses to start.
+  Since 7.2 each shard has an ID, which master and replicas share, and which is stored in nodes.conf as shard-id=. A
+  replica can write a different shard ID in a cluster that mixes 7.0 and 7.2, or because of bugs in 7.2 and in Valkey up
+  to 8.1. The running cluster is not affected, but a server that loads such a file refuses to start.
 evidence:
   - { source: "{file} {replica:node}", text: "shard-id={replica_shard}" }
   - { source: "{file} {master:node}", text: "shard-id={master_shard}" }
 falsepositives:
-  - "The replica has just been given another master, and the file is written at the next change."
+  - "The replica was just assigned to another master, and the file will be updated at the next change."
 references:
   - "redis/redis#12761"
   - "redis/redis#13428"

@@ -13,15 +13,15 @@ message: "The cluster has only {owners:plural(master)} with slots. Automatic fai
   {replicas:plural(replica)} cannot be promoted"
 impact: "If a master fails, its slots stay down until it returns."
 explain: |
-  A replica is elected by more than half of the masters that own slots, counting the failed one. With one owner or two
-  this can't be reached, so the replicas are never promoted automatically.
+  To be promoted, a replica needs votes from a majority of the masters that own slots. The failed master counts toward
+  the total. With only one or two such masters, no majority remains, so the replicas are never promoted automatically.
   To check manually: CLUSTER INFO shows cluster_size 1 or 2.
 explains: [topology/no-replica-can-take-over]
 evidence:
   - { source: "CLUSTER NODES", text: "{owners:plural(owner)} of slots, {replicas:plural(live replica)}" }
 falsepositives:
-  - "A cluster without replicas: then nobody expects a failover."
-  - "Slots are being moved away before nodes are removed: the number of owners falls on purpose."
+  - "The cluster has no replicas, so no failover is expected."
+  - "The cluster is being scaled down, and slots are being migrated away from the nodes to be removed."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"

@@ -15,12 +15,12 @@ sql: |
 message: "The master {master:node} has only {replicas:plural(replica)}, while {donor:node} has {donor_replicas}"
 impact: "The shard with fewer replicas tolerates fewer node failures."
 explain: |
-  Each shard survives as many failures as it has replicas. Where one shard has at least two more than another, moving
-  one over makes the cluster more resilient at no cost.
+  Each shard survives as many failures as it has replicas. If one shard has at least two more replicas than another,
+  reassigning a replica makes the cluster more resilient at no cost.
 evidence:
   - { source: "CLUSTER NODES", text: "replicas: {replicas} of {master}, {donor_replicas} of {donor}" }
 falsepositives:
-  - "Spare replicas by design, for replica migration or for reads on a busy shard."
+  - "The extra replicas are intended for replica migration or for reads on a busy shard."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:

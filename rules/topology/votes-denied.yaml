@@ -26,10 +26,10 @@ words:
     old_epoch: ", because its config epoch is out of date"
     other: ""
 explain: |
-  A replica needs the votes of most masters. A master votes once in an epoch, only for a replica whose master it has
-  marked as failed, and only if the replica knows the newest config epoch of its slots. A replica that missed the last
-  change of its shard asks with an old epoch, and is denied forever. Votes also fail to come if too few masters are
-  alive, or if the bus does not carry the request. The replica retries with a new epoch.
+  A replica needs votes from a majority of masters. A master votes once per epoch, only for a replica whose master it
+  has marked as failed, and only if the replica knows the newest config epoch of its slots. A replica that missed the
+  last change of its shard requests votes with an outdated epoch, and is always denied. An election also fails if too
+  few masters are running, or if the request is lost on the cluster bus. The replica retries with a new epoch.
   To check manually: "Failover auth denied" in the logs of the masters shows why.
 symptom_of: [election]
 breaks: [election, service]
@@ -38,7 +38,7 @@ replaces: [traffic/election-failed]
 evidence:
   - { source: "{file}", text: "{text}" }
 falsepositives:
-  - "An election under way: the next one may succeed."
+  - "Elections are still in progress, and the next attempt may succeed."
   - "An election that another replica of the same master won."
 references:
   - "valkey-io/valkey#2169"

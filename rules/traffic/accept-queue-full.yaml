@@ -19,14 +19,15 @@ message: >-
 cause: "the TCP accept queue of the node overflows"
 impact: "Clients time out when many of them connect at the same time."
 explain: |
-  The kernel keeps new connections in a queue until the server accepts them. Its length is the smaller of tcp-backlog
-  and net.core.somaxconn. When it is full, SYNs are dropped, and clients repeat them after a second.
+  The kernel keeps new connections in a queue until the server accepts them. The queue length is the smaller of
+  tcp-backlog and net.core.somaxconn. When the queue is full, SYNs are dropped, and clients retransmit them after a
+  second.
 breaks: [speed, sessions]
 explains: [traffic/dead-peer, network/high-latency]
 evidence:
   - { source: "{node:node}", text: "SYN retransmitted: frame {first_frame}" }
 falsepositives:
-  - "A firewall that limits the rate of new connections looks the same."
+  - "A firewall that limits the rate of new connections causes the same symptoms."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

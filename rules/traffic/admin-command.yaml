@@ -125,7 +125,7 @@ evidence:
   - { source: "{client} to {node:node}, {at}", text: "{typed}: frame {frame}, tcp.stream eq {stream}" }
 falsepositives:
   - "A failover by Sentinel, which sends REPLICAOF, too."
-  - "A problem that existed before."
+  - "A problem that existed before the command."
   - "A command that was refused."
 references:
   - "https://redis.io/docs/latest/commands/"

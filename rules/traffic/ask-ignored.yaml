@@ -25,7 +25,7 @@ breaks: [routing]
 evidence:
   - { source: "{target:node} to {client}", text: "MOVED back to {node}: frame {first_frame}" }
 falsepositives:
-  - "ASKING in the same packet as the command: it is seen anyway."
+  - "ASKING is also detected when it is in the same packet as the command."
 references:
   - "https://redis.io/docs/latest/commands/asking/"
 fix:

@@ -30,7 +30,7 @@ evidence:
   - source: "{node:node}"
     text: "ASK for slot {slot} to {target}: {count:plural(time)} in {seconds:duration}, first in frame {first_frame}"
 falsepositives:
-  - "A reshard that makes progress: RESTORE-ASKING continues."
+  - "Resharding is making progress, and RESTORE-ASKING commands are still being sent."
   - "A capture that lacks the traffic between nodes."
 references:
   - "https://redis.io/docs/latest/commands/cluster-setslot/"

@@ -15,8 +15,8 @@ message: >-
 impact: "The node is unprotected although the client expects a password. Many clients treat the AUTH error as fatal."
 explain: |
   The node replies "ERR AUTH <password> called without any password configured". Either this node lost its password, for
-  example because CONFIG SET was never followed by CONFIG REWRITE and it was restarted, or the client has a password
-  that is not needed. If other nodes of the cluster require one, this node is misconfigured.
+  example because it was restarted after CONFIG SET without CONFIG REWRITE, or the client has a password that is not
+  needed. If other nodes of the cluster require a password, this node is misconfigured.
 evidence: [{ source: "{client} to {node:node}", text: "AUTH answered -ERR: frame {first_frame}" }]
 falsepositives: ["A test tool that always sends a password."]
 references: ["https://redis.io/docs/latest/commands/auth/"]

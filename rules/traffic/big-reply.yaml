@@ -13,9 +13,9 @@ sql: |
 message: "{node:node} sent a reply of {bytes:bytes} to a single {command} from {client}"
 impact: Other clients wait while the node builds the reply. The reply stays in memory until the client has read it.
 explain: |
-  A reply of this size comes from a huge value, or from a command that asks for everything at once (LRANGE 0 -1,
-  SMEMBERS, HGETALL, KEYS). It counts against client-output-buffer-limit, saturates the link between client and node,
-  and its command is slow.
+  A reply of this size comes from a huge value, or from a command that returns all elements at once (LRANGE 0 -1,
+  SMEMBERS, HGETALL, KEYS). The reply counts against client-output-buffer-limit and saturates the link between the
+  client and the node. The command itself is also slow.
 explains: [traffic/slow-reader]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: {bytes:bytes} in the reply that begins in frame {frame}" }

@@ -15,12 +15,13 @@ message: "{client} sent {bytes:bytes} to {node:node} in a single {command} reque
 impact: "A large value passes through the replication backlog to every replica, which can disconnect slow replicas."
 explain: |
   Large values are expensive to replicate: the master copies them into the buffer of each replica, and a value larger
-  than repl-backlog-size or the replica's output limit makes replicas resync. Migrating its slot blocks both nodes.
+  than repl-backlog-size or the replica's output buffer limit makes replicas resync. Migrating the slot of such a key
+  blocks both nodes.
 explains: [traffic/server-not-reading]
 evidence:
   - { source: "{client} to {node:node}", text: "{command}: the largest of {calls:plural(request)} has {bytes:bytes}" }
 falsepositives:
-  - "RESTORE, with which keys are moved."
+  - "RESTORE commands that migrate keys."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

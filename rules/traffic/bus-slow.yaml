@@ -12,15 +12,15 @@ sql: |
 message: "{node:node} took {ms} ms to respond to a cluster bus ping"
 impact: "If the delay exceeds the node timeout, other nodes mark the node as failed."
 explain: |
-  The bus is served by the same thread that serves clients: whatever blocks it (a slow command, fork, swap, a paused VM)
-  shows here as a late pong, even if no client is in the capture. A pong that takes longer than half the node timeout
-  already makes the other side open a new connection.
+  One thread serves both the cluster bus and clients. Anything that blocks this thread (a slow command, fork, swap, a
+  paused VM) delays pongs, so the stall is visible even if the capture has no client traffic. A pong that takes longer
+  than half the node timeout causes the peer to reconnect.
 symptom_of: [speed, bus]
 evidence:
   - { source: "{node:node}",
       text: "pong after {ms} ms: frame {frame}, tcp.stream eq {stream}, {pongs:plural(pong)} seen in all" }
 falsepositives:
-  - "A gap in the capture: pings around it are not counted."
+  - "Pings near a gap in the capture are not counted."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - advice:

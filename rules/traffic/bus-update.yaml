@@ -13,8 +13,8 @@ message: >-
   {node:node} notified a node with an outdated slot map that {subject:node} now owns the slots (config epoch {epoch})
 impact: "A single UPDATE message is harmless. Repeated messages mean that the outdated node is ignoring them."
 explain: |
-  UPDATE is sent to a node whose message claims slots that belong to another with a higher config epoch: usually an old
-  master that comes back after a failover. It then becomes a replica of the new one.
+  UPDATE is sent to a node whose message claims slots that belong to another node with a higher config epoch. The
+  recipient is usually a former master that rejoins after a failover. It then becomes a replica of the new master.
 symptom_of: [agreement]
 evidence:
   - { source: "{node:node}, {at}", text: "UPDATE about {subject} with epoch {epoch}: frame {frame}" }

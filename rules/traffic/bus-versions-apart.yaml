@@ -13,9 +13,9 @@ message: >-
   {new} nodes
 impact: "Nodes with different protocol versions drop each other's messages and can't form one cluster."
 explain: |
-  Redis 3.0 and 3.2 write version 0 in the header, 4.0 and all later ones version 1, and a receiver silently drops
-  messages of the other version. So there is no rolling upgrade from 3.2 to 4.0: MEET goes unanswered, and nodes that
-  were members before consider each other failed.
+  Redis 3.0 and 3.2 write version 0 in the message header, while 4.0 and later write version 1. A node silently drops
+  messages of the other version. A rolling upgrade from 3.2 to 4.0 is therefore not possible. MEET gets no reply, and
+  existing members mark each other as failed.
 breaks: [bus]
 explains: [operations/mixed-versions]
 evidence: [{ source: "the bus", text: "headers of version 0 from {old:plural(node)}, {node}, frame {frame}" }]

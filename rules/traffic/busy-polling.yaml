@@ -24,7 +24,7 @@ message: >-
   empty
 impact: "The node spends CPU time on empty replies instead of serving other clients."
 explain: |
-  A worker that looks for jobs in a loop, or a client that waits for a lock, keeps the node busy while there is nothing
+  A worker that polls for jobs in a loop, or a client that polls for a lock, keeps the node busy while there is nothing
   to do. Blocking commands cost nothing while they wait.
 breaks: [balance]
 explains: [slots/one-slot-holds-most]

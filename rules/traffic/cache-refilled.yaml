@@ -19,9 +19,9 @@ message: >-
   {reads:plural(read)})
 impact: "Each cache miss adds load to the database behind the cache."
 explain: |
-  Keys disappear before they are read again: maxmemory is too small for the working set, so they are evicted; they
-  expire too soon; or a key contains something that differs each time. A cache that was just emptied or started looks
-  the same for a while.
+  Keys disappear before they are read again. They may be evicted because maxmemory is too small for the working set, or
+  they may expire too soon. The key names may also contain a part that changes with every request. A cache that was just
+  emptied or started shows the same pattern for a while.
 evidence:
   - source: "{client} to {node:node}"
     text: "{misses} GET misses, {sets} SET calls: first in frame {first_frame}"

@@ -17,8 +17,8 @@ sql: |
 message: "{client} sends commands to {port}, which is the cluster bus port of {node:node} ({count:plural(connection)})"
 impact: "The node closes these connections without replying to any command."
 explain: |
-  The bus port (client port + 10000) is for node-to-node traffic. An application that was given this port, often from
-  CLUSTER NODES, where it follows the @, gets no reply and reconnects.
+  The bus port (client port + 10000) is for node-to-node traffic. An application that connects to this port gets no
+  reply and reconnects. The port is often copied by mistake from CLUSTER NODES, where it appears after the @.
 breaks: [sessions]
 explains: [traffic/foreign-bus-node]
 evidence:

@@ -23,8 +23,9 @@ message: >-
   {client} timed out on {command} {times:plural(time)}, disconnecting and retrying before {node:node} could reply
 impact: "The client never gets a reply. The node still runs every attempt, which delays other clients."
 explain: |
-  The command takes longer than the client's timeout. A busy server can't see that the client has disconnected, so it
-  finishes each of these requests. When the client retries at once, the server is busy with replies that nobody reads.
+  The command takes longer than the client's timeout. A busy server cannot detect that the client has disconnected, so
+  it finishes each of these requests. When the client retries at once, the server spends its time on replies that are
+  never read.
 breaks: [speed, sessions]
 explains: [traffic/big-reply, network/packet-loss]
 evidence:
@@ -33,8 +34,8 @@ evidence:
       {command}: {times} of {calls:plural(call)} without a reply when the client disconnected, first in frame {frame},
       tcp.stream eq {stream}
 falsepositives:
-  - "Commands that may block, such as BLPOP: they end with their own timeout."
-  - "A server that responds to no client."
+  - "Blocking commands such as BLPOP, which have their own timeout."
+  - "A server that does not respond to any client."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

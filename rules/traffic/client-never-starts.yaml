@@ -45,8 +45,8 @@ words:
     client_command: the client gives up when the server rejects an unsupported or disabled CLIENT subcommand
     no_fallback: the server rejects HELLO, and the client does not fall back to RESP2
 explain: |
-  Libraries begin with HELLO, or ask a Sentinel for the master. An error at that point is harmless if the client
-  continues, but this client disconnects.
+  Client libraries first send HELLO, or query a Sentinel for the master's address. An error at that point is harmless if
+  the client continues, but this client disconnects.
 breaks: [sessions]
 evidence:
   - { source: "{client} to {node:node}", text: "{count:plural(attempt)}, first in frame {first_frame}" }

@@ -45,7 +45,7 @@ explains: [traffic/big-request, traffic/big-reply]
 evidence:
   - { source: "{node:node} to {client}", text: "closed with a request pending: first in frame {frame}" }
 falsepositives:
-  - "A proxy limits how long a connection lives."
+  - "A proxy limits the duration of connections."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -20,14 +20,15 @@ sql: |
 message: "{nodes:plural(node reports|nodes report)} that the cluster is down (including {node:node})"
 impact: "These nodes reject requests with CLUSTERDOWN. If full coverage is required, all slots are affected."
 explain: |
-  Each message on the bus carries the state of the cluster as its sender sees it. A node reports down when it can't
-  reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage is yes.
+  Each message on the bus carries the state of the cluster as its sender sees it. A node reports the cluster as down
+  when it can't reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage
+  is yes.
 symptom_of: [service]
 explains: [clients/clusterdown-errors]
 evidence:
   - { source: "{node:node}, {at}", text: "bus messages report that the cluster is down: first in frame {frame}" }
 falsepositives:
-  - "A moment during a failover or a start."
+  - "A brief outage during a failover or at startup."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

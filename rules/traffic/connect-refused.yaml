@@ -58,8 +58,8 @@ words:
     wrong_port: "The cluster node on that host uses a different port, so the clients have the wrong port"
     no_member: "The address is not part of the cluster, so the clients' node list is out of date"
 explain: |
-  The host is up, but nothing listens on this port: the node is not running, listens on another address (bind) or port,
-  or a firewall rejects with RST. If the node takes part in the cluster bus, only its client port is wrong.
+  The host is up, but nothing listens on this port. Either the node is not running, it listens on another address (bind)
+  or port, or a firewall rejects with RST. If the node is active on the cluster bus, only its client port is wrong.
 symptom_of: [startup, process]
 breaks: [redundancy, sessions]
 evidence:
@@ -67,8 +67,8 @@ evidence:
       text: "SYN answered by RST: first in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{other:node}", text: "this port on the same host accepts clients and may be the intended port" }
 falsepositives:
-  - "A moment during a restart."
-  - "A bus port: bus-port-refused covers it."
+  - "A brief outage during a restart."
+  - "A bus port (see bus-port-refused)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:

@@ -43,17 +43,18 @@ words:
     no_member: "The address is not part of the cluster, so the clients' node list is out of date"
     unreached: "No client in the capture reached this address"
 explain: |
-  SYN packets get neither a SYN-ACK nor an RST. A host that is up with no listener on the port would refuse, so
-  something drops the packets: a firewall rule (DROP), a security group, a route, a host that is down, or a full accept
-  queue.
+  SYN packets get neither a SYN-ACK nor an RST. A host that is up with no listener on the port would refuse the
+  connection, so something drops the packets: a firewall rule (DROP), a security group, a route, a host that is down, or
+  a full accept queue.
 symptom_of: [connections]
 breaks: [replication, sessions]
 evidence:
   - { source: "{client} to {server:node}",
       text: "SYN without a response: first in frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A capture that misses the return path. The rule requires other connections of this client in both directions."
-  - "A bus port: bus-port-blocked covers it."
+  - "A capture that misses the return path. The rule requires that other connections of this client were captured in
+    both directions."
+  - "A bus port (see bus-port-blocked)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:

@@ -20,13 +20,13 @@ message: "{client} sent the dangerous command {command} to {node:node} {calls:pl
 impact: "Such commands can block, slow down or stop a node, change its role, or delete its data."
 explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
-  REPLICAOF, CLUSTER RESET and the like. In the traffic of an application they are a mistake or a sign of manual work;
-  the time and the address help to find out which.
+  REPLICAOF, CLUSTER RESET and the like. In application traffic, they indicate either a mistake or manual
+  administration. The time and the client address help to distinguish the two.
 breaks: [speed]
 evidence:
   - { source: "{client} to {node:node}, {first_at}", text: "{command}: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "An administrator who knows what they are doing."
+  - "An administrator ran the command intentionally."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"
 fix:

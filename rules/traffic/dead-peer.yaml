@@ -47,7 +47,7 @@ evidence:
   - { source: "{client} and {server:node}",
       text: "retransmitted without an ACK: tcp.stream eq {stream}, frame {frame}" }
 falsepositives:
-  - "A capture that has one direction only."
+  - "A capture that contains only one direction of the traffic."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

@@ -18,9 +18,9 @@ message: "{percent}% of the transactions from {client} on {node:node} were abort
 impact: >-
   Aborted transactions are lost unless the client retries them. WATCH conflicts caused {conflicts} of the aborts.
 explain: |
-  EXEC returns null when a key under WATCH has changed meanwhile, and -EXECABORT when a command was refused while it was
-  queued. Frequent null replies mean that several clients contend for the same key. EXECABORT indicates a bug in the
-  client, or a node that refuses writes.
+  EXEC returns null when a watched key has been modified, and -EXECABORT when a command was refused while it was queued.
+  Frequent null replies mean that several clients contend for the same key. EXECABORT indicates a bug in the client, or
+  a node that refuses writes.
 evidence:
   - { source: "{client} to {node:node}", text: "EXEC aborted: {count} of {calls}, first in frame {first_frame}" }
 falsepositives:

@@ -29,8 +29,8 @@ words:
     repeated: "repeatedly. Each time, another failover reverted the promotion"
     writes_lost: "while that replica was lagging behind its master. Acknowledged writes were lost"
 explain: |
-  A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not, so they are for a master
-  that is down. Repeated failovers mean that two controllers are promoting different masters.
+  A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not wait, so they are intended
+  for a master that is down. Repeated failovers mean that two controllers are promoting different masters.
 explains: [replication/link-flapping, topology/node-comes-and-goes, replication/two-masters, slots/slot-multiple-owners,
   traffic/keys-missing]
 evidence:

@@ -29,10 +29,10 @@ words:
     automatic: "elected after its master had failed"
     takeover: "forced by CLUSTER FAILOVER TAKEOVER, without an election"
 explain: |
-  A replica asks the masters for their votes, and with a majority takes the slots of its master under a new config
-  epoch. The timeline shows who voted, when the new master first announced itself, and when the old one stepped down.
-  The FORCEACK flag of a vote request normally means CLUSTER FAILOVER. In Valkey 9.1.0 the best-ranked replica of a
-  failed master also sets the flag. Such an election counts as manual only if the capture contains the command.
+  A replica requests votes from the masters. If it wins a majority, it claims the slots of its master with a new config
+  epoch. The timeline shows which masters voted, when the new master first announced itself, and when the old master was
+  demoted. The FORCEACK flag of a vote request normally means CLUSTER FAILOVER. In Valkey 9.1.0 the best-ranked replica
+  of a failed master also sets the flag. Such an election counts as manual only if the capture contains the command.
 symptom_of: [bus]
 breaks: [routing]
 explains: [traffic/bus-update]
@@ -40,7 +40,7 @@ evidence:
   - { source: "{node:node}, {at}", text: "first message as a master: frame {frame}" }
   - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} were seen" }
 falsepositives:
-  - "A failover that was planned."
+  - "A planned failover."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

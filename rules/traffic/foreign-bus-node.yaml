@@ -12,8 +12,8 @@ sql: |
 message: "{client} sends non-cluster traffic to the cluster bus port {port} ({count:plural(connection)})"
 impact: The node logs "Bad message length or signature" and closes each connection. The sender may be a port scanner.
 explain: |
-  The bus port understands messages from nodes only. Monitoring agents and port scanners that try every port, and
-  clients that were given port + 10000 by mistake, get disconnected. The bus has no password: restrict it to the nodes.
+  The bus port accepts only messages from cluster nodes. Monitoring agents and port scanners that try every port, and
+  clients that use port + 10000 by mistake, get disconnected. The bus has no password, so restrict access to the nodes.
 replaces: [traffic/bus-stranger]
 evidence:
   - { source: "{client} to {port}",

@@ -21,13 +21,13 @@ impact: >-
   through a browser.
 explain: |
   A server that reads POST or Host: as a command treats it as an attack through a web page (cross-protocol scripting)
-  and silently disconnects. Seen with port scanners, with monitoring that checks every port by HTTP, and with load
-  balancers.
+  and silently disconnects. Such requests come from port scanners, load balancers, and monitoring tools that probe every
+  port with HTTP.
 evidence:
   - { source: "{client} to {node:node}",
       text: "POST or Host: as a command: frame {first_frame}, tcp.stream eq {stream}" }
 falsepositives:
-  - "A health check of a load balancer that was set to HTTP."
+  - "A load balancer health check that is configured to use HTTP."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
 fix:

@@ -17,15 +17,15 @@ sql: |
 message: "{server:node} closed {count:plural(connection)} after {seconds:duration} of inactivity"
 impact: "A client gets an error when it reuses a closed connection. This happens repeatedly with connection pools."
 explain: |
-  Several connections were closed by the server after the same time without a request: the timeout setting, or a
-  firewall or load balancer that ends idle connections on the server's behalf. Clients that check a connection before
-  they use it are unaffected.
+  The server closed several connections after the same idle time. The cause is the timeout setting, or a firewall or
+  load balancer that closes idle connections on the server's behalf. Clients that check a connection before they use it
+  are unaffected.
 evidence:
   - { source: "{server:node}",
       text: "FIN after {seconds:duration} without a request, {clients:plural(host)}: frame {frame}" }
 falsepositives:
   - "The client sent QUIT."
-  - "A restart of the node closes all connections at once, whatever their idle time."
+  - "A restart of the node closes all connections at once, regardless of their idle time."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

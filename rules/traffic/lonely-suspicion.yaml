@@ -28,7 +28,7 @@ evidence:
   - { source: "{reporter:node}",
       text: "gossip about {subject}: fail?, {count:plural(time)}, first in frame {first_frame}" }
 falsepositives:
-  - "The first node to detect a real failure. The other nodes follow within a second."
+  - "The first node to detect a real failure. The other nodes set the flag within a second."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:

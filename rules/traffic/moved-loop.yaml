@@ -25,17 +25,17 @@ words:
     ask: "the first node is migrating the slot, but the second node is not importing it"
     moved: "each node lists the other as the owner of the slot"
 explain: |
-  Each node lists the other as the owner of the slot. It happens when CLUSTER SETSLOT NODE was sent to one of them only,
-  or when slots were edited manually. It does not resolve itself: the bus carries only what a node claims for itself,
-  and here neither node claims the slot.
+  Each node lists the other as the owner of the slot. This happens when CLUSTER SETSLOT NODE was sent to one of them
+  only, or when slots were edited manually. The conflict does not resolve itself, because each node advertises only its
+  own slots on the cluster bus, and here neither node claims the slot.
 breaks: [routing]
 explains: [traffic/ask-stuck, clients/slot-map-storm]
 evidence:
   - { source: "{client}",
       text: "redirected from {node} to {other} and back for slot {slot}: first in frame {first_frame}" }
 falsepositives:
-  - "A slot that was moved there and back: the redirections come one at a time."
-  - "One round while the owner changes."
+  - "A slot was migrated and then migrated back, so the redirects occur at different times."
+  - "A single round of redirects while slot ownership changes."
 references: ["https://redis.io/docs/latest/commands/cluster-setslot/"]
 fix:
   - advice:

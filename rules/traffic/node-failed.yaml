@@ -18,9 +18,9 @@ words:
     back: "The failed node later recovered"
     gone: "The failed node did not recover during the capture"
 explain: |
-  The majority of the masters got no pong from the node for the node timeout, and one of them broadcast FAIL. The
-  preceding timeline shows why: SYNs that are refused (the process is not running), SYNs without a response (the host or
-  network is down), or nothing at all (the process was frozen, but the kernel still accepted connections).
+  The majority of the masters received no pong from the node within the node timeout, and one of them broadcast FAIL.
+  The preceding timeline shows why: SYNs that are refused (the process is not running), SYNs without a response (the
+  host or network is down), or nothing at all (the process was frozen, but the kernel still accepted connections).
 symptom_of: [bus]
 breaks: [replication, agreement, slot_owners, routing]
 explains: [traffic/pfail, traffic/bus-port-refused, traffic/failover, network/unreachable-from-here, traffic/bus-slow,
@@ -29,7 +29,7 @@ evidence:
   - { source: "{reporter:node}, {at}", text: "FAIL {subject}: frame {frame}, tcp.stream eq {stream}" }
   - { source: "{subject:node}", text: "last bus message: frame {last_frame}" }
 falsepositives:
-  - "A test of a failover."
+  - "A failover test."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

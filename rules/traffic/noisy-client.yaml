@@ -24,8 +24,8 @@ message: >-
   ms
 impact: "Small requests wait behind large pipelines, because the node serves its connections in turn."
 explain: |
-  One host sends nearly all requests of a node, faster than the node can process them. Benchmarks, imports and retry
-  loops do this.
+  One host sends nearly all of a node's requests, faster than the node can process them. Benchmarks, imports and retry
+  loops are typical causes.
 breaks: [speed, balance]
 explains: [slots/one-slot-holds-most, traffic/slow-reader, replication/replica-lagging]
 evidence:

@@ -42,15 +42,15 @@ words:
     down: is down
     replica: is now a replica
 explain: |
-  The address is hard-coded in the client's configuration, or it asked Sentinel once, at startup. Clients have to ask
-  Sentinel for the master each time they connect.
+  The address is hard-coded in the client's configuration, or the client queried Sentinel only once, at startup. Clients
+  must query Sentinel for the master's address each time they connect.
 breaks: [routing]
 explains: [traffic/connect-unanswered, traffic/server-gone]
 evidence:
   - { source: "{client} to {server:node}", text: "first failure in frame {first_frame}, tcp.stream eq {stream}" }
   - { source: "{sentinel:node}", text: "reports {master} as the master" }
 falsepositives:
-  - "Sentinels, which look for the old master on purpose."
+  - "Sentinels, which intentionally keep connecting to the old master."
 references:
   - "https://redis.io/docs/latest/develop/reference/sentinel-clients/"
 fix:

@@ -14,8 +14,8 @@ message: "{client} sent a password to {node:node} in plain text ({count:plural(t
 impact: "Anyone who can capture this traffic can read the password. The capture file also contains the password."
 explain: |
   AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password unencrypted.
-  Without TLS anyone on the network path can read it. rcdoctor never keeps or shows it, but the capture file contains
-  it. Treat the file as a secret.
+  Without TLS anyone on the network path can read it. rcdoctor never stores or displays the password, but the capture
+  file contains it. Treat the file as a secret.
 evidence: [{ source: "{client} to {node:node}", text: "{commands}: frame {first_frame}" }]
 falsepositives: ["Local traffic does not leave the host."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]

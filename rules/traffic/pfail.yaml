@@ -14,9 +14,9 @@ sql: |
 message: "{subject:node} was flagged as PFAIL by {reporters:plural(node)}, including {reporter:node}"
 impact: "If a majority of the masters agree, the node is marked as FAIL. For a master, that starts a failover."
 explain: |
-  A node that gets no pong from another for the node timeout marks it PFAIL and reports this in its gossip. PFAIL is a
-  local state. When a majority of the masters report it, one node broadcasts FAIL. A PFAIL flag that clears quickly
-  indicates a node that stalled for a moment, or a network that loses packets.
+  A node that receives no pong from a peer within the node timeout flags the peer as PFAIL and reports this in its
+  gossip. PFAIL is a local state. When a majority of the masters report it, one node broadcasts FAIL. A PFAIL flag that
+  clears quickly indicates a node that stalled for a moment, or a network that loses packets.
 symptom_of: [bus]
 explains: [traffic/lonely-suspicion, traffic/bus-slow]
 evidence:

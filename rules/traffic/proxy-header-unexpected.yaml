@@ -32,9 +32,9 @@ words:
     silent: never replies
 explain: |
   With the PROXY protocol a load balancer sends the client's address before it forwards the first request. Redis and
-  Valkey do not support it. They reply to the text header of version 1 with "unknown command", which the client treats
-  as the reply to its first request, so that each later reply belongs to the previous request. They do not reply at all
-  after the binary header of version 2.
+  Valkey do not support this protocol. They reply to the text header of version 1 with "unknown command", which the
+  client treats as the reply to its first request. Each later reply then belongs to the previous request. They do not
+  reply at all after the binary header of version 2.
 breaks: [sessions]
 explains: [traffic/client-gives-up, traffic/closed-without-reply, traffic/server-stall]
 evidence:

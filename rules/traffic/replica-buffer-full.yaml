@@ -29,9 +29,9 @@ message: >-
   {written:bytes}) exceed the client-output-buffer-limit for replicas
 impact: The sync keeps restarting, so the replica is unusable and the master is under extra load.
 explain: |
-  Writes during a full sync accumulate in the master's output buffer for the replica. Above client-output-buffer-limit
-  replica (256 MB, or 64 MB for a minute, unless it was changed) the master closes the link, the replica reconnects, and
-  the next sync fails in the same way.
+  Writes during a full sync accumulate in the master's output buffer for the replica. If the buffer exceeds
+  client-output-buffer-limit replica (by default 256 MB, or 64 MB for a minute), the master closes the link, the replica
+  reconnects, and the next sync fails in the same way.
 breaks: [full_sync, sessions]
 explains: [traffic/slow-reader]
 evidence:
@@ -41,7 +41,7 @@ evidence:
       {written:bytes} to {most:bytes} written each time
 falsepositives:
   - "A master that can't save aborts syncs, too."
-  - "A replica that was restarted during its sync: it closes the link itself."
+  - "A replica that was restarted during its sync, and therefore closed the link itself."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

@@ -32,7 +32,7 @@ evidence:
     text: "PSYNC returned -{refusal}: frame {frame}, tcp.stream eq {stream}"
 falsepositives:
   - "A master that briefly returns LOADING after startup."
-  - "A missing password: masterauth-missing covers it."
+  - "A missing password (see masterauth-missing)."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

@@ -25,15 +25,15 @@ sql: |
 message: "{client} reads from replica {node:node} without sending READONLY ({count:plural(MOVED redirect)})"
 impact: "The replica redirects every read to its master, which adds a round trip and takes no load off the master."
 explain: |
-  A replica returns MOVED for every key until the connection has sent READONLY; then it serves reads of its master's
-  slots. A client that was meant to read from replicas must be configured for it (ReadOnly, read_from_replicas,
+  A replica returns MOVED for every key until the connection has sent READONLY. After that, the replica serves reads for
+  its master's slots. Reading from replicas must be enabled in the client (ReadOnly, read_from_replicas,
   ReadFrom.REPLICA).
 breaks: [routing]
 evidence:
   - { source: "{client} to {node:node}", text: "MOVED by a replica, no READONLY before: first in frame {first_frame}" }
 falsepositives:
   - "A connection whose start is not in the capture."
-  - "A master that became a replica a moment ago: one redirection, then the client moves on."
+  - "A master that became a replica moments ago. The client is redirected once and then uses the new master."
 references:
   - "https://redis.io/docs/latest/commands/readonly/"
 fix:

@@ -68,7 +68,7 @@ evidence:
       text: "SYN answered by RST: first in frame {frame}, tcp.stream eq {stream}, {attempts:plural(time)}" }
 falsepositives:
   - "A firewall that starts rejecting with RST."
-  - "A stop that was planned."
+  - "A planned shutdown."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:

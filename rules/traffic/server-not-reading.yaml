@@ -18,14 +18,14 @@ sql: |
 message: "{server:node} stopped reading requests on {connections:plural(connection)} ({count:plural(TCP zero window)})"
 impact: "Clients are blocked while they try to send requests."
 explain: |
-  A zero window from the node means that its receive buffer is full because the server does not read: it is busy with
-  something slow, stopped, or the host has no CPU time for it. A client that sends faster than one thread can process
-  has the same effect.
+  A zero window from the node means that its receive buffer is full because the server is not reading from the socket.
+  The server is busy with a slow operation, stopped, or starved of CPU time. A client that sends faster than one thread
+  can process has the same effect.
 breaks: [speed]
 evidence:
   - { source: "{server:node}", text: "window 0 from the server: tcp.stream eq {stream}" }
 falsepositives:
-  - "A RST carries a zero window, too."
+  - "An RST carries a zero window, too."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

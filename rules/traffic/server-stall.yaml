@@ -39,17 +39,17 @@ words:
   outcome: { answered: All replies then arrived at once, unanswered: Some requests never got a reply }
 explain: |
   Several connections waited for different requests and got their replies at almost the same time. This means that the
-  node stalled, not that these commands were slow. Possible causes are a slow command of one client (then it is shown as
-  the cause, if it is in the capture), CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with
-  appendfsync always, or a paused VM.
+  node stalled, not that these commands were slow. Possible causes are a slow command from one client (reported as the
+  cause if it is in the capture), CLIENT PAUSE, fork with transparent huge pages, swap, a full disk with appendfsync
+  always, or a paused VM.
 symptom_of: [speed]
 breaks: [replication, bus, timely_replies]
 evidence:
   - { source: "{node:node}",
       text: "{commands}: {connections:plural(connection)} waited up to {ms} ms, starting in frame {request_frame}" }
 falsepositives:
-  - "One slow command alone: only its own connection waits."
-  - "A capture that was paused: all nodes and both directions would be silent."
+  - "A single slow command that delays only its own connection."
+  - "The capture was paused. In that case, it shows no traffic for any node in either direction."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:

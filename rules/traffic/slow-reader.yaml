@@ -20,15 +20,15 @@ sql: |
 message: "{client} is not reading the data that {server:node} sends ({count:plural(TCP zero window)})"
 impact: "The node buffers the replies in memory and closes the connection when they exceed client-output-buffer-limit."
 explain: |
-  A zero window means that the receive buffer is full. The client does not read its socket: it is busy with earlier
-  replies, stopped, or too slow for a subscription or MONITOR. For a replica it means that its disk or CPU can't keep
-  up.
+  A zero window means that the receive buffer is full. The client is not reading from its socket, because it is busy
+  with earlier replies, stopped, or too slow for a subscription or MONITOR. If the client is a replica, its disk or CPU
+  can't keep up.
 explains: [traffic/server-not-reading, clients/slow-readers-cut-off]
 evidence:
   - source: "{client} from {server:node}"
     text: "window 0 from the client: tcp.stream eq {stream}, {bytes:bytes} received in all"
 falsepositives:
-  - "A RST carries a zero window, too."
+  - "An RST carries a zero window, too."
 references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:

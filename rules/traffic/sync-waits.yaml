@@ -16,10 +16,10 @@ impact: >-
   The replica receives no data while it waits. If the master sends nothing for repl-timeout, the replica restarts the
   sync.
 explain: |
-  A master replies to PSYNC, forks, and sends the file when its child process writes it; until then it sends empty
-  lines. A long wait has one of these reasons: repl-diskless-sync-delay (5 s by default, so that other replicas can
-  join), another child process that must finish first, a slow disk where the file is written before it is sent, or a
-  fork that is slow on a large master.
+  A master replies to PSYNC, forks, and sends the RDB file that its child process writes. Until the transfer starts, the
+  master sends empty lines. A long delay is caused by repl-diskless-sync-delay (5 s by default, so that other replicas
+  can join), another child process that must finish first, a slow disk if the file is written before it is sent, or a
+  slow fork on a large master.
 symptom_of: [full_sync]
 breaks: [redundancy]
 evidence:
@@ -27,7 +27,7 @@ evidence:
     text: "no data for {seconds:duration} after PSYNC: frame {frame}, tcp.stream eq {stream}"
 falsepositives:
   - "repl-diskless-sync-delay, 5 seconds by default."
-  - "A partial resync needs no file."
+  - "A partial resync does not need an RDB file."
 references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:

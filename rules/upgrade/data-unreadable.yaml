@@ -15,15 +15,16 @@ message: "{target} cannot load RDB version {rdb}, which {version} writes on {nod
 impact: "A rolling upgrade is not possible. An upgraded server starts without its data or fails to start, and an
   upgraded replica cannot sync."
 explain: |
-  Files, full syncs and MIGRATE use the RDB format. A server reads all older versions of its own product and no newer
-  one. Redis and Valkey share the versions up to 11 (Redis 7.2, Valkey 8.1); since Redis 7.4 and Valkey 9.0 neither
-  reads the other's.
+  Files, full syncs and MIGRATE use the RDB format. A server can read older RDB versions of the same product, but not
+  newer ones. Redis and Valkey share the RDB versions up to 11 (Redis 7.2, Valkey 8.1). The formats used since Redis 7.4
+  and Valkey 9.0 are mutually incompatible.
 topics: [upgrade]
 evidence:
   - { source: "{node} {version}", text: "writes RDB version {rdb}" }
   - { source: "{target}", text: "reads RDB versions up to {target_rdb}" }
 falsepositives:
-  - "Valkey 8.1 and later with rdb-version-check relaxed, as long as the data has nothing that only Redis knows."
+  - "Valkey 8.1 and later can load the data with rdb-version-check relaxed, provided that it uses no Redis-only
+    features."
 references: ["src/rdb.h", "redis/redis#14064"]
 fix:
   - advice:

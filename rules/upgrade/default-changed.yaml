@@ -21,14 +21,13 @@ message: "{target} denies access to Pub/Sub channels by default (acl-pubsub-defa
 impact: "After the upgrade, SUBSCRIBE and PUBLISH fail with NOPERM for users without a channel pattern in their ACL
   rules."
 explain: |
-  Up to 6.2 a user without a rule for channels may use all of them (acl-pubsub-default allchannels). From 7.0 on the
-  default is resetchannels: no channel at all.
+  Up to 6.2, a user without an ACL channel rule can access all Pub/Sub channels (acl-pubsub-default allchannels). Since
+  7.0, the default is resetchannels, which denies access to all channels.
 topics: [upgrade]
 evidence: [{ source: "{node} CONFIG GET acl-pubsub-default", text: "allchannels" }]
 falsepositives:
-  - >-
-    The rules of all users name their channels: ACL LIST shows &* or other patterns, and ACL SAVE has written them into
-    the aclfile.
+  - "All users have explicit channel rules. ACL LIST shows &* or other patterns, and ACL SAVE has written them to the
+    aclfile."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:

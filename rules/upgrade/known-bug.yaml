@@ -36,11 +36,12 @@ words:
     alldbs: ACL SAVE writes the alldbs rule to the aclfile, so older versions cannot load the file after a downgrade
     hash_expiry: replicas never finish syncing if hash field expiration is used
 explain: |
-  Bugs in releases that only show while servers are upgraded. They are listed here by version, with the settings that
+  Some releases have bugs that appear only during an upgrade. They are listed here by version, with the settings that
   trigger them.
 topics: [upgrade]
 evidence: [{ source: "{node} CONFIG GET {setting}", text: "{value}" }]
-falsepositives: ["A distribution that backports fixes without changing the number."]
+falsepositives:
+  - "The distribution backports fixes without changing the version number."
 references:
   - "redis/redis#12761"
   - "redis/redis#13468"

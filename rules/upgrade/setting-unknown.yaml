@@ -12,9 +12,10 @@ sql: |
 message: "{file}:{line}: {target} does not support the setting {name}"
 impact: "The upgraded server will not start with this config file."
 explain: |
-  A server stops at the first setting that it does not know. Redis and Valkey diverged after 7.2, so files of newer
-  versions do not work with the other one. What a newer version of the same server has dropped is mostly ignored
-  silently. A running server does not report whether a setting comes from its file; with --ssh the files can be read.
+  A server fails to start if its config file contains an unknown setting. Redis and Valkey diverged after 7.2, so config
+  files of later versions are not interchangeable. Most settings that were removed in a newer version of the same
+  product are silently ignored. A running server does not report whether a setting comes from its config file. Use --ssh
+  to let rcdoctor read the files.
 topics: [upgrade]
 evidence: [{ source: "{file}:{line}", text: "{name}" }]
 falsepositives:
