@@ -13,7 +13,7 @@ let settings: [SwiftSetting] = [
 /// Debug builds optimize them too, or they would slow down most tests.
 let parsers: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replication"]
 
-/// Modules that leave most of their work to servers, other programs, SQLite or the modules that they use.
+/// Modules that leave most of their work to servers, other tools, SQLite or the modules that they use.
 ///
 /// Release builds don't optimize them, which makes them five times faster to compile.
 let unoptimized: Set = [
@@ -44,7 +44,7 @@ func name(of path: String) -> String { path.split(separator: "/").last.map(Strin
 
 /// A module below `Sources`.
 ///
-/// - Parameter uses: it may import these, and all that they use.
+/// - Parameter uses: the direct dependencies; the module may also import their dependencies.
 func module(_ path: String, uses: [Target.Dependency] = [], plugins: [Target.PluginUsage] = []) -> Target {
     .target(
         name: name(of: path),
@@ -78,7 +78,7 @@ let yams: Target.Dependency = .product(name: "Yams", package: "Yams")
 let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
 let arguments: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
 
-/// Each uses only those above it; docs/architecture.md says what they hold.
+/// Each module depends only on those above it; docs/architecture.md describes them.
 let modules: [Target] = [
     .target(
         name: "CBuild",

@@ -24,7 +24,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "No node of {{ $labels.cluster }} responds"
-          description: "The cluster is down, or it can't be reached from the watch."
+          description: "The cluster is down, or rcdoctor watch can't reach it."
       - alert: RedisClusterProblem
         expr: rcdoctor_open_problems{severity=~"critical|error"} > 0
         annotations:

@@ -3,9 +3,9 @@
 
 Python scripts import it. Shell scripts run it, and get cluster nodes without a password:
 
-    scripts/servers.py start FOLDER 127.0.0.1:{9001..9006} --set 'cluster-node-timeout 1000'
+    scripts/servers.py start DIR 127.0.0.1:{9001..9006} --set 'cluster-node-timeout 1000'
     scripts/servers.py form 127.0.0.1:{9001..9006} --masters 3
-    scripts/servers.py stop FOLDER
+    scripts/servers.py stop DIR
 """
 
 import argparse
@@ -107,7 +107,7 @@ class Endpoint:
         self.address = f"{host}:{port}"
 
     def pipeline(self, commands, timeout=15):
-        """Tries the password that worked last first, since a refused login leaves traces that a scan would find."""
+        """Starts with the last working password, since a failed AUTH leaves traces that a scan would find."""
         for password in dict.fromkeys([self.password, PASSWORD, NEW_PASSWORD]):
             login = [("AUTH", "default", password)] if password else []
             with socket.create_connection((self.host, self.port), timeout) as link, link.makefile("rb") as stream:

@@ -1,6 +1,6 @@
 import Foundation
 
-/// All that was tried, in the order of the catalogue.
+/// The results of all trials, in the order of the catalogue.
 struct BenchResults: Codable, Sendable {
     var faults: [FaultTrial] = []
     var states: [StateTrial] = []
@@ -22,7 +22,7 @@ struct BenchResults: Codable, Sendable {
 
     func repair(of fault: String) -> RepairTrial? { repairs?.first { $0.name == fault } }
 
-    /// Nothing failed to be tried.
+    /// Whether every trial could run.
     var isComplete: Bool {
         faults.allSatisfy { $0.failure == nil } && states.allSatisfy { $0.failure == nil }
             && (repairs ?? []).allSatisfy { $0.failure == nil }

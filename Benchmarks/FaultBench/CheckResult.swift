@@ -1,14 +1,14 @@
 import Foundation
 import TestSupport
 
-/// What `redis-cli --cluster check` said about a fault.
+/// What `redis-cli --cluster check` reported about a fault.
 struct CheckResult: Codable, Sendable {
     enum Verdict: String, Codable {
         case found
         case passed = "passed as healthy"
         case misnamed
         case hung
-        /// It can't be asked about files.
+        /// redis-cli can't examine files.
         case notAsked = "not asked"
     }
 

@@ -4,13 +4,13 @@ import Lab
 import RESP
 import TestSupport
 
-/// Looks at a lab without rcdoctor's rules: what the nodes say about themselves, each other, and the keys.
+/// Checks a lab without rcdoctor's rules, from what the nodes report about themselves, each other and the keys.
 struct ClusterProof: Sendable {
     private let lab: Lab
     /// CONFIG GET * of each node before the fault and with it.
     private var healthy: [Int: [String: String]] = [:]
     private var broken: [Int: [String: String]] = [:]
-    /// Settings that play machines of their own, and are no part of the fault.
+    /// Settings that simulate separate hosts and are not part of the fault.
     private let staged: Set<String>
 
     init(_ lab: Lab, _ query: FaultQuery) {
@@ -21,7 +21,7 @@ struct ClusterProof: Sendable {
     mutating func noteHealthy() { healthy = settings() }
     mutating func noteBroken() { broken = settings() }
 
-    /// What is wrong, once it is right or the time is over.
+    /// Waits for the cluster to become healthy, and returns the problems that remain at the timeout.
     func complaints(touched steps: [String], within limit: Duration) async -> [String] {
         let deadline = ContinuousClock.now + limit
         while true {
@@ -47,7 +47,7 @@ struct ClusterProof: Sendable {
                     commands: [["CLUSTER", "INFO"], ["CLUSTER", "NODES"], ["INFO", "replication"]]
                 )
                 let info = replies[0].string ?? "\(replies[0])"
-                // An empty server beside the cluster is not part of it, and whether it should be is for the rules to say.
+                // An empty server is not part of the cluster. The rules decide whether it should be.
                 if info.contains("cluster_known_nodes:1\r"), info.contains("cluster_slots_assigned:0\r") { continue }
                 let isWell = ["cluster_state:ok", "cluster_slots_assigned:16384", "cluster_slots_ok:16384"]
                     .allSatisfy(info.contains)
@@ -65,7 +65,7 @@ struct ClusterProof: Sendable {
         return complaints + settingsLeft(touched: steps)
     }
 
-    /// Who owns what and who follows whom.
+    /// The owner of each slot and the master of each replica.
     private static func map(_ view: ClusterNodes) -> Set<String> {
         Set(
             view.nodes.filter { $0.flags.isDisjoint(with: [.handshake]) }.map { node in
@@ -74,8 +74,8 @@ struct ClusterProof: Sendable {
         )
     }
 
-    /// Directives that the fault changed must not be as it left them, unless all nodes have them alike by now; and what
-    /// was changed, by the fault or by the repair, must be in the config file.
+    /// Checks that the directives that the fault changed are repaired or equal on all nodes, and that all changes are
+    /// persisted.
     private func settingsLeft(touched steps: [String]) -> [String] {
         var complaints: [String] = []
         let now = settings()
@@ -90,7 +90,7 @@ struct ClusterProof: Sendable {
                 if wasChanged, broken[port]?[name] == value, Set(now.values.map { $0[name] ?? "" }).count > 1 {
                     complaints.append("\(port) still has \(name) \(Self.isSecret(name) ? "…" : value)")
                 }
-                // What the repair did not touch is for a person to keep, and its rule tells.
+                // The operator must persist settings that the repair did not change. A rule reports them.
                 guard set.contains(name), let kept = written(name, on: port), kept != Self.plain(value) else {
                     continue
                 }
@@ -108,7 +108,7 @@ struct ClusterProof: Sendable {
             guard let reply = try? ask(port, commands: [["CONFIG", "GET", "*"]]).first?.array else { continue }
             var values: [String: String] = [:]
             for index in stride(from: 0, to: reply.count - 1, by: 2) {
-                // Whom a node follows is its role, not a setting.
+                // A node's master is part of its role, not a setting.
                 if let name = reply[index].string, !["replicaof", "slaveof"].contains(name) {
                     values[name] = reply[index + 1].string ?? ""
                 }
@@ -118,13 +118,13 @@ struct ClusterProof: Sendable {
         return all
     }
 
-    /// The value in the node's config file, comparable; nil where the file does not have it: then the default counts.
+    /// The normalized value in the node's config file; nil if the default applies.
     private func written(_ name: String, on port: Int) -> String? {
         let text = FileManager.default.contents(atPath: lab.directory.config(port)).map {
             String(decoding: $0, as: UTF8.self)
         }
         let lines = text?.split(separator: "\n").map { $0.split(separator: " ", maxSplits: 1) } ?? []
-        // What may stand on several lines, or in parts, is not compared.
+        // Directives that can span several lines or have several parts are not compared.
         let own = lines.filter { $0.first?.lowercased() == name }
         guard own.count == 1, name != "client-output-buffer-limit" else { return nil }
         return Self.plain(own[0].count > 1 ? String(own[0][1]) : "")
@@ -140,7 +140,7 @@ struct ClusterProof: Sendable {
         return bare
     }
 
-    /// The password that opens a node, empty for none; nil if nothing does.
+    /// The password that a node accepts; empty if it requires none, nil if it rejects all.
     private func password(_ port: Int) -> String? {
         for word in ["", LabPassword.usual.reveal(), LabPassword.other.reveal()] {
             guard var client = try? NodeClient(port: port, password: word.isEmpty ? nil : word) else { continue }

@@ -57,7 +57,7 @@ struct FaultBench: AsyncParsableCommand {
     @Option(help: "Write the result to this file as well.")
     var output: String?
 
-    @Option(help: "Keep single results in this folder, and count those of earlier runs with the same folder.")
+    @Option(help: "Keep each result in this directory, and include the results of earlier runs there.")
     var keep: String?
 
     @Option(help: "Rewrite the block <!-- faults --> in this file; with --repair, <!-- repairs -->.")
@@ -76,7 +76,7 @@ struct FaultBench: AsyncParsableCommand {
         } else if let pairs {
             // A long run continues where it was interrupted.
             let known = Set((results.repairs ?? []).map(\.name))
-            // Of some pairs the second can't be injected any more: others stand ready in their place.
+            // In some pairs the first fault prevents the second, so there are spare pairs.
             trials = FaultPair.random(pairs * 2, seed: seed).map(Trial.pair).filter { !known.contains($0.name) }
         } else {
             trials = (repair ? Trial.repairs : Trial.all(servers: servers)).filter(isWanted)
@@ -86,7 +86,7 @@ struct FaultBench: AsyncParsableCommand {
             try await runAll(trials, into: &results)
             return results
         }
-        // An interruption ends the trials, and they take their servers with them.
+        // An interruption cancels the trials, which stop their servers.
         let sources = [SIGINT, SIGTERM].map { Interruption(of: $0) { work.cancel() } }
         results = try await work.value
         sources.forEach { $0.end() }
@@ -104,7 +104,7 @@ struct FaultBench: AsyncParsableCommand {
         if !results.isGood { throw ExitCode(1) }
     }
 
-    /// As many at once as there are jobs; each has its ports and its folder.
+    /// Runs one trial per job, each with its own ports and directory.
     private func runAll(_ trials: [Trial], into results: inout BenchResults) async throws {
         var waiting = trials[...]
         var running = 0
@@ -129,7 +129,7 @@ struct FaultBench: AsyncParsableCommand {
                 results.merge(result)
                 next(job)
                 progress(result)
-                // What could not be tried is tried again by the next run.
+                // The next run retries the trials that could not run.
                 if let keep, result.isComplete { try ResultDirectory(keep).write(result) }
             }
         }

@@ -6,7 +6,7 @@ import TestSupport
 struct FaultPair: Sendable {
     let number: Int
     let faults: [LabFault]
-    /// How the folder of the server begins; nil for the installed one.
+    /// The prefix of the server's directory name; nil for the installed server.
     let server: String?
     let databases: Int
 
@@ -18,11 +18,11 @@ struct FaultPair: Sendable {
         "replica-maxmemory-smaller",
     ]
     private static let exclusive: [Set<String>] = [
-        // With further replicas one that may not take over is a copy by plan.
+        // If there are other replicas, a replica that may not be promoted is considered intentional.
         ["uneven-replicas", "failover-disabled"],
         // Both write one key, with different values: only a person can choose.
         ["keys-in-unowned-slot", "migrate-auth"],
-        // Further servers listen on loopback: among several machines that is a third fault, and one for a person.
+        // Extra servers listen on loopback. With several hosts, that is a third fault, which needs a manual repair.
         ["uneven-replicas", "shards-on-one-host"], ["uneven-replicas", "majority-on-one-host"],
     ]
     private static let servers: [(name: String?, databases: Int)] = [
@@ -46,7 +46,7 @@ struct FaultPair: Sendable {
             let other = faults.randomElement(using: &generator)
         {
             let (server, databases) = servers[pairs.count % servers.count]
-            // What asks different nodes, or needs another server, can't be tried together.
+            // Faults that need different targets or servers can't be combined.
             let queries = [one, other].filter { !$0.query.isAnybody }
             let fits = [one, other].compactMap(\.server).allSatisfy { server?.hasPrefix($0) ?? false }
             guard one.name != other.name, one.rule != other.rule, queries.count < 2, fits,
@@ -58,7 +58,7 @@ struct FaultPair: Sendable {
         return pairs
     }
 
-    /// The pair of this name, as the results say it: `other-password+ghost-node@valkey-9.1`.
+    /// The pair of this name, as shown in the results: `other-password+ghost-node@valkey-9.1`.
     init?(named name: String) {
         let parts = name.split(separator: "@", maxSplits: 1).map(String.init)
         let bare = (parts.first ?? "").replacing(/^\d+-/, with: "")

@@ -18,9 +18,9 @@ struct FaultTrial: Codable, Sendable {
     /// This rcdoctor has the rule.
     var isKnown = true
     var outcome = Outcome.missed
-    /// The rule that the finding stands below as a consequence.
+    /// The rule of the finding's cause.
     var cause: String?
-    /// What else was found and is not a consequence of anything, worst first.
+    /// The other root causes, most severe first.
     var others: [String] = []
     var consequences: [String] = []
     var check: CheckResult?
@@ -59,9 +59,9 @@ struct FaultTrial: Codable, Sendable {
         let cluster = await LabCluster.read(lab) { places.note($0) }
         let subject = fault.subject(in: cluster)
         try await fault.inject(into: cluster)
-        // Evidence needs two or three node timeouts; the scan itself checks twice at what may pass.
+        // Evidence takes two or three node timeouts to appear. The scan itself rechecks transient findings.
         try await Task.sleep(for: .seconds(fault.settleSeconds))
-        let extras = subject.orExtras ? lab.extraPorts.map { "\(lab.endpoint($0))" } : []
+        let extras = subject.allowsExtraServers ? lab.extraPorts.map { "\(lab.endpoint($0))" } : []
         let expected = Set(subject.nodes + extras)
         let view = View(lab: lab, cluster: cluster, query: fault.query, avoid: expected.union(places.nodes))
         trial.evaluate(try await stage.scan(view), places: expected, slot: subject.slot)
@@ -81,7 +81,7 @@ struct FaultTrial: Codable, Sendable {
         consequences = Set(scan.findings.filter { $0.causedBy != nil && $0.rule != rule }.map(\.rule)).sorted()
     }
 
-    /// For the terminal while it goes on.
+    /// A progress line for the terminal.
     var line: String {
         let verdict = failure.map { "NOT TRIED: \($0)" } ?? (isKnown ? outcome.rawValue.uppercased() : "no such rule")
         let under = cause.map { " below \($0)" } ?? ""

@@ -4,7 +4,7 @@ import Lab
 import RESP
 import TestSupport
 
-/// Keys in every database of a lab, and who can read them: asked over plain sockets, as clients ask.
+/// Keys in every database of a lab, which are read over plain sockets as a client would read them.
 struct KeyWitness: Sendable {
     private static let keys = 300
 
@@ -22,7 +22,7 @@ struct KeyWitness: Sendable {
         }
     }
 
-    /// How many keys can't be read where the cluster says that they are.
+    /// The number of keys that can't be read from the owners of their slots.
     func unreadable() -> Int {
         guard let replies = try? send("GET", arguments: { _, _ in [] }) else { return total }
         return total - replies.count { $0.value.string == Self.value(database: $0.key.database, number: $0.key.number) }
@@ -70,7 +70,7 @@ struct KeyWitness: Sendable {
     }
 }
 
-/// Looks all the time while something else goes on, and remembers the longest spell in which it was worse than before.
+/// Polls during an operation, and records the longest period in which fewer keys were readable than before.
 actor Watch {
     private let witness: KeyWitness
     private let before: Int

@@ -14,7 +14,7 @@ extension LabCluster {
         return nil
     }
 
-    /// Moves an empty slot as redis-cli does: open both sides, move, give it to the target.
+    /// Migrates an empty slot as redis-cli does: opens it on both nodes, then assigns it to the target.
     func move(_ slot: Int, from source: LabMember, to target: LabMember) async throws {
         func setSlot(_ argv: RESPCommand.Argument..., on node: LabMember) async throws {
             try await run(RESPCommand("CLUSTER", arguments: ["SETSLOT", .number(slot)] + argv), on: node)
@@ -26,7 +26,7 @@ extension LabCluster {
         try await setSlot("NODE", .text(target.id.text), on: source)
     }
 
-    /// Ends a server as a service manager would, starts it again, and waits until it answers.
+    /// Restarts a server as a service manager would, and waits until it responds.
     func restart(_ member: LabMember) async throws {
         guard let process = lab.process(member.port) else { throw TestError("nothing runs on \(member.endpoint)") }
         let pid = process.pid

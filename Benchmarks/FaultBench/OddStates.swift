@@ -32,7 +32,7 @@ enum OddStates {
             for node in cluster.masters {
                 try await cluster.run(RESPCommand("CONFIG", "SET", "repl-diskless-sync-delay", "5"), on: node)
             }
-            // The shard that it leaves would be without a replica, which is a fault: the other way round for its sake.
+            // Swap the replicas, because a shard without a replica would be a fault.
             guard let other = cluster.replicas.first(where: { $0.masterID == master.id }) else { return nil }
             let old = cluster.masters.first { $0.id == replica.masterID }
             try await cluster.run(RESPCommand("CLUSTER", "REPLICATE", .text(master.id.text)), on: replica)

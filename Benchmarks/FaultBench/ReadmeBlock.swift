@@ -4,7 +4,7 @@ import TestSupport
 /// The part of a Markdown file between `<!-- name -->` and `<!-- /name -->`, written by the benchmark.
 struct ReadmeBlock {
     let name: String
-    /// Stands above the table, in lines of at most 118 characters.
+    /// Appears above the table, in lines of at most 118 characters.
     let summary: String
     let table: [String]
 

@@ -1,4 +1,4 @@
-/// What became of the faults that can be repaired online, as Markdown.
+/// The results for the faults that can be repaired online, as Markdown.
 struct RepairTable {
     let results: BenchResults
 
@@ -25,7 +25,7 @@ struct RepairTable {
             """
     }
 
-    /// The compact table of the README: fault, class, what became of it.
+    /// The compact table of the README: fault, class, result.
     var block: ReadmeBlock {
         let lines = ["| fault | class | rcdoctor fix | redis-cli --cluster fix |", "|---|---|---|---|"]
         let rows = tried.sorted { ($0.grade.rawValue, $0.name) < ($1.grade.rawValue, $1.name) }.map { trial in

@@ -8,7 +8,7 @@ import TestSupport
 struct RepairTrial: Codable, Sendable {
     enum Outcome: String, Codable {
         case repaired
-        /// The plan is nothing but words for a person.
+        /// The plan has only manual steps.
         case adviceOnly = "advice only"
         case failed
     }
@@ -21,21 +21,21 @@ struct RepairTrial: Codable, Sendable {
     var steps: [String] = []
     /// How often `fix --apply` was called.
     var runs = 0
-    /// What is not as it should be, by the independent check.
+    /// The problems that the independent check found.
     var left: [String] = []
     var keysLost = 0
     /// What `redis-cli --cluster fix` left, empty if it repaired the fault; nil: it was not asked.
     var rival: [String]?
     var rivalKeysLost = 0
     var failure: String?
-    /// What `fix` said, run by run, where it did not repair.
+    /// The output of each run of `fix`, if the repair failed.
     var transcript: [String]?
     var seconds = 0.0
 
-    /// How long clients could read fewer keys than before the repair, while it went on.
+    /// How long clients could read fewer keys during the repair than before it.
     var secondsWorse: Double?
 
-    /// - Parameter name: what tells this trial from others.
+    /// - Parameter name: the unique name of this trial.
     static func run(
         _ name: String,
         _ faults: [LabFault],
@@ -117,7 +117,7 @@ struct RepairTrial: Codable, Sendable {
     private func repaired(_ scene: Scene) async throws -> RepairTrial {
         var trial = self
         var plan = try await scene.stage.fix(scene.view, arguments: [])
-        // Where a node has a password of its own, whoever runs the cluster knows it.
+        // The operator is assumed to know the password of each node.
         var passwords: [String] = []
         if let odd = plan.output.firstMatch(of: #/--node-password\s+(\S+)=FILE/#).map({ String($0.1) }) {
             passwords = ["--node-password", "\(odd)=\(try scene.stage.passwordFile())"]
@@ -130,7 +130,7 @@ struct RepairTrial: Codable, Sendable {
         var words = ["--apply", "--yes"]
         var last = plan
         var said = [plan.text]
-        // What comes up on the way is left for the next run, and the plan may need to be confirmed by its own word.
+        // New problems are left for the next run, and a plan may require its confirmation word.
         while trial.runs < 4 {
             last = try await scene.stage.fix(scene.view, arguments: words + passwords)
             said.append(last.text)
@@ -203,7 +203,7 @@ struct RepairTrial: Codable, Sendable {
     }
 
     private static func confirmation(_ errors: String) -> String? {
-        errors.firstMatch(of: #/Add --confirm (\S+) once /#).map { String($0.1) }
+        errors.firstMatch(of: #/then add --confirm (\S+)\./#).map { String($0.1) }
     }
 
     private static func tail(_ run: ProcessRun) -> String {
@@ -212,7 +212,7 @@ struct RepairTrial: Codable, Sendable {
         return "exit \(run.exit) \((telling.isEmpty ? lines.suffix(3) : telling.suffix(3)).joined(separator: " / "))"
     }
 
-    /// For the terminal while it goes on.
+    /// A progress line for the terminal.
     var line: String {
         let words = failure.map { "NOT TRIED: \($0)" } ?? outcome.rawValue.uppercased()
         let rest = left.isEmpty ? "" : ": \(left.joined(separator: "; "))"

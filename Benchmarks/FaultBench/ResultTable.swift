@@ -1,4 +1,4 @@
-/// The results as Markdown, beside what redis-cli said.
+/// The results as Markdown, beside what redis-cli reported.
 struct ResultTable {
     let results: BenchResults
 

@@ -3,19 +3,19 @@ import Foundation
 import Lab
 import TestSupport
 
-/// What a stage is built of.
+/// The configuration of a stage.
 struct StageSettings: Sendable {
     var rcdoctor: String
     var firstPort: Int
     var server: String?
-    /// Folder with further servers.
+    /// Directory with further servers.
     var servers: String?
     /// Whether a repair is tried with redis-cli, too.
     var asksRival = true
     /// How many databases the server has in cluster mode.
     var databases = 1
 
-    /// The last server there whose name begins so.
+    /// The last server in that directory whose name has this prefix.
     func server(_ prefix: String) -> String? {
         guard let servers else { return nil }
         let names = (try? FileManager.default.contentsOfDirectory(atPath: servers)) ?? []
@@ -23,16 +23,16 @@ struct StageSettings: Sendable {
     }
 }
 
-/// Where and how a lab is looked at.
+/// The targets and options for examining a lab.
 struct View: Sendable {
     let lab: Lab
     let cluster: LabCluster
     let query: FaultQuery
-    /// Nodes to start from only when no other answers.
+    /// Nodes to start from only when no other responds.
     let avoid: Set<String>
 }
 
-/// Where a trial happens: a fresh lab, with a state folder of its own.
+/// Where a trial happens: a fresh lab, with a state directory of its own.
 struct Stage: Sendable {
     private let settings: StageSettings
     private let directory: TemporaryDirectory
@@ -44,7 +44,7 @@ struct Stage: Sendable {
 
     func remove() { directory.remove() }
 
-    /// Forms a cluster, lets the body do with it what it wants, and removes it.
+    /// Forms a cluster, runs the body, and removes the cluster.
     func withLab<Result>(_ body: (Lab) async throws -> Result) async throws -> Result {
         let ports = "\(settings.firstPort + 1)-\(settings.firstPort + 6)"
         let up = try await doctor(["lab", "up", "--ports", ports] + (settings.server.map { ["--server", $0] } ?? []))
@@ -61,7 +61,7 @@ struct Stage: Sendable {
 
     /// In a task of its own, so that it happens after a cancellation too.
     ///
-    /// Servers that are left would keep the ports from all later trials, so a busy machine gets its time.
+    /// Leftover servers would block the ports for later trials, so allow time for a busy host.
     private func down() async {
         let ended = Task { try? await doctor(["lab", "down"], within: .seconds(300)) }
         _ = await ended.value
@@ -79,10 +79,10 @@ struct Stage: Sendable {
         return result
     }
 
-    /// What `redis-cli --cluster check` says: its exit status and its complaints.
+    /// What `redis-cli --cluster check` reports: its exit status and its complaints.
     func check(_ view: View) async throws -> CheckResult? {
         if case .files = view.query { return nil }
-        // It takes one node, and a node that the fault is in is the last that anybody would choose.
+        // redis-cli takes one node, and an operator would not choose the faulty one.
         let (target, password) = try await firstTarget(view)
         var environment = ["PATH": Self.path]
         if let password { environment["REDISCLI_AUTH"] = password }
@@ -132,7 +132,7 @@ struct Stage: Sendable {
         )
     }
 
-    /// Whom to ask: whoever needs help starts from a node that answers, and adds what the query adds.
+    /// The targets: a node that responds, and any targets that the query adds.
     private func targets(_ view: View) async throws -> (names: [String], password: String?) {
         let lab = view.lab
         if case .files = view.query { return ([lab.directory.path], nil) }
@@ -145,12 +145,12 @@ struct Stage: Sendable {
         }
     }
 
-    /// The first node that lets us in, by preference none that the fault was injected into.
+    /// The first node that accepts our credentials, preferably one without the fault.
     private func firstTarget(_ view: View) async throws -> (name: String, password: String?) {
         let lab = view.lab
         let running = lab.ports.all.filter { lab.process($0).map { !$0.isFrozen } ?? false }
         let names = running.map { "\(lab.endpoint($0))" }
-        // Whoever runs a cluster with a password gives it, whichever node is asked first.
+        // An operator passes the cluster's password regardless of which node is queried first.
         let usual = LabPassword.usual.reveal()
         var isLocked = lab.requiresPassword
         for name in names where !isLocked {

@@ -1,10 +1,10 @@
 import Lab
 
-/// A state that looks odd and is healthy; nothing may be called an error in it.
+/// An unusual but healthy state, for which no error may be reported.
 struct OddState: Sendable {
     let name: String
     let summary: String
-    /// Brings the cluster into it; work that goes on during the scan is returned, and cancelled afterwards.
+    /// Puts the cluster into this state, and returns any background work to cancel after the scan.
     let enter: @Sendable (LabCluster) async throws -> Task<Void, any Error>?
 
     init(

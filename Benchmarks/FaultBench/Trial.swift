@@ -45,14 +45,14 @@ enum Trial: Sendable {
         }
     }
 
-    /// What a minute is best spent on.
+    /// The most useful trials for a one-minute run.
     static let shortSet: Set<String> = [
         "masterauth-missing", "other-password", "replica-down", "node-frozen", "slot-owner-dropped", "slot-migrating",
         "ghost-node", "announce-bus-port-wrong", "oom-noeviction", "functions-drift", "failover-disabled",
         "just-formed", "failover-in-progress", "reshard-running",
     ]
 
-    /// Tries it within a bound; whatever happens, the cluster is gone afterwards.
+    /// Runs the trial with a timeout, and always removes the cluster.
     func run(_ settings: StageSettings) async throws -> BenchResults {
         switch self {
         case .fault(let fault):

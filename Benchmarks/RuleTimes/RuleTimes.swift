@@ -9,7 +9,7 @@ import StockRules
 @main
 struct RuleTimes: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "What all stock rules cost in processor time: to load, to prepare, to run."
+        abstract: "Measures the CPU time to load, prepare and run all stock rules."
     )
 
     @Argument(help: "Sizes of generated clusters, or snapshots, which show what a scan of a real cluster pays.")
@@ -45,14 +45,14 @@ struct RuleTimes: ParsableCommand {
         for (id, duration, rows) in slowest.sorted(by: { $0.1 > $1.1 }).prefix(8) {
             print("    \(milliseconds(duration))  \(id)  \(rows) rows")
         }
-        // As a scan does it, all in all.
+        // The total time, evaluated as in a scan.
         let (outcomes, engine) = measure { Result { try RuleEngine(store: store).evaluate(rules) } }
         let broken = try outcomes.get().filter { if case .broken = $0.status { true } else { false } }
         print("  as a scan evaluates them: \(milliseconds(engine)), \(broken.count) broken")
         for outcome in broken { print("    \(outcome.status)") }
     }
 
-    /// Processor time of this process, so that a busy machine does not change the figures.
+    /// CPU time of this process, so that a busy host does not change the figures.
     private static func measure<Value>(_ work: () -> Value) -> (Value, Duration) {
         let start = clock()
         let value = work()

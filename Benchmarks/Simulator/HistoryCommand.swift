@@ -4,7 +4,7 @@ import Foundation
 import History
 import RuleFormat
 
-/// Writes the history that a long watch would have left, with the program's own code: for the live page and for its size.
+/// Writes the history of a long watch with rcdoctor's own code, to test the live page and the file size.
 struct HistoryCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "history",
@@ -29,7 +29,7 @@ struct HistoryCommand: AsyncParsableCommand {
     @Argument(help: "Where the history is written.")
     var directory: String
 
-    /// What comes and goes.
+    /// Intermittent problems.
     private static let faults: [(rule: String, severity: Severity, message: String)] = [
         ("topology/replica-node-down", .error, "is down"),
         ("topology/shard-down", .critical, "is down, and nobody serves its slots"),

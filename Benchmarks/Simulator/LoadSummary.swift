@@ -1,7 +1,7 @@
 import RESP
 import TestSupport
 
-/// What a scan asked of the nodes: in the middle, and of the one that was asked most.
+/// The load of a scan on the median node and on the busiest node.
 struct LoadSummary {
     struct Figure {
         let median: Int

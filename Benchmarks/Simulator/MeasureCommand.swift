@@ -4,7 +4,7 @@ import TestSupport
 
 /// Scans clusters of several sizes; the table is Markdown.
 ///
-/// Simulator and scan are processes of their own. Both use the same machine, so times are upper limits.
+/// Simulator and scan are processes of their own. Both use the same host, so times are upper limits.
 struct MeasureCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "measure",
@@ -87,7 +87,7 @@ struct MeasureCommand: AsyncParsableCommand {
         var checks = [try await RivalCheck(of: seed, limit: patience, in: directory)]
         for _ in 1..<runs {
             scans.append(try await MeasuredScan(size, rcdoctor, from: seed, in: directory))
-            // What did not end once need not be waited for again.
+            // Don't repeat a run that timed out.
             guard case .finished? = checks.last else { continue }
             checks.append(try await RivalCheck(of: seed, limit: patience, in: directory))
         }

@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// What one scan cost and what came of it.
+/// The cost and the result of one scan.
 struct MeasuredScan {
     let size: Int
     let seconds: Double
@@ -13,7 +13,7 @@ struct MeasuredScan {
 
     init(_ size: Int, _ rcdoctor: String, from seed: String, in directory: TemporaryDirectory) async throws {
         let name = UUID().uuidString
-        // A state folder of its own, so that the one snapshot in it is this scan's.
+        // A state directory of its own, so that the one snapshot in it is this scan's.
         let state = directory.file(name)
         let started = ContinuousClock.now
         let process = try SpawnedProcess(

@@ -1,6 +1,6 @@
 import Foundation
 
-/// What came of the scans and checks of one simulated cluster.
+/// The results of the scans and checks of one simulated cluster.
 struct Measurement {
     static let head = """
         | nodes | seconds | of them CPU | peak MB | answered | findings | snapshot kB | redis-cli check | ratio \
@@ -8,10 +8,10 @@ struct Measurement {
         |---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|
         """
 
-    /// That of the scan in the middle.
+    /// From the median scan.
     let scan: MeasuredScan
     let check: RivalCheck
-    /// That of the first scan.
+    /// From the first scan.
     let load: LoadSummary
 
     var row: String {

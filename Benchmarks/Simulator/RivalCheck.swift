@@ -4,12 +4,12 @@ import TestSupport
 /// One `redis-cli --cluster check` of the same nodes.
 enum RivalCheck {
     case finished(seconds: Double, peakKilobytes: Int)
-    /// It was ended after this number of seconds.
+    /// The check was killed after this number of seconds.
     case endless(Int)
     /// There is no redis-cli here.
     case missing
 
-    /// Throws unless it finds the simulated cluster in order, since its time would say nothing then.
+    /// Throws unless redis-cli reports a healthy cluster, since the timing would be meaningless otherwise.
     init(of seed: String, limit: Int, in directory: TemporaryDirectory) async throws {
         let file = "check-\(UUID().uuidString)"
         let started = ContinuousClock.now
@@ -45,7 +45,7 @@ enum RivalCheck {
         if case .finished(let seconds, _) = self { seconds } else { nil }
     }
 
-    /// The one in the middle, or one that did not finish.
+    /// The median run, or a run that did not finish.
     static func median(_ checks: [RivalCheck]) -> RivalCheck {
         let sorted = checks.sorted { $0.seconds ?? 0 < $1.seconds ?? 0 }
         return checks.first { $0.seconds == nil } ?? sorted.dropFirst(sorted.count / 2).first ?? .missing

@@ -2,7 +2,7 @@ import ArgumentParser
 import Foundation
 import TestSupport
 
-/// Listens until it is ended, and says so in one line: `ready FIRST-NODE`.
+/// Prints `ready FIRST-NODE`, and listens until it is stopped.
 struct ServeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "serve",

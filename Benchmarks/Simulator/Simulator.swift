@@ -1,6 +1,6 @@
 import ArgumentParser
 
-/// A cluster of any size in one process, and how a scan of it fares.
+/// Simulates a cluster of any size in one process, and measures scans of it.
 @main
 struct Simulator: AsyncParsableCommand {
     static let configuration = CommandConfiguration(

@@ -11,7 +11,7 @@ from servers import APP_PASSWORD, PASSWORD, Server, form_cluster, pairs, wait_fo
 TIMEOUT_MS = 1500
 TAGS = ["b", "f", "c", "g", "a", "d"]  # Hash tags, two for each of three masters.
 
-# `masters` maps each tag to the nodes at which clients read its keys, the owner first. No `faults` means whole.
+# `masters` maps each tag to the nodes at which clients read its keys, the owner first. No `faults` means healthy.
 View = namedtuple("View", "masters faults details")
 
 
@@ -37,7 +37,7 @@ class Deployment:
                           for i in range(3 if self.topology == "sentinel" else 0)]
         self.servers = self.nodes + self.sentinels
         self.configured_master = self.nodes[0]  # Where clients of plain replication connect.
-        self.promoted = None  # A person has sent the clients here, whatever the Sentinels say.
+        self.promoted = None  # An operator has sent the clients here, overriding the Sentinels.
 
     def build(self):
         history, first = self.history, self.nodes[0]
@@ -98,12 +98,12 @@ class Deployment:
             if node.state == "running" and node.answers():
                 infos[node] = node.info()
             else:
-                faults.add("a node is away")
+                faults.add("a node is down")
         masters = [node for node, info in infos.items() if info["role"] == "master"]
         for node, info in infos.items():
             if info.get("master_link_status", "up") != "up":
                 wrong = node.call("CONFIG", "GET", "masterauth")[1] == "outdated"
-                faults.add("a replica can't log in" if wrong else "a replica's link is down")
+                faults.add("a replica can't authenticate" if wrong else "a replica's link is down")
         details = [(node.port, info.get("master_port"), info.get("master_link_status")) for node, info in infos.items()]
         if self.topology == "cluster":
             return View(self.cluster_masters(infos, faults, details), faults, details)
@@ -118,7 +118,7 @@ class Deployment:
             if not masters or any((int(report["port"]), report["flags"]) != (port, "master") for report in reports):
                 faults.add("the Sentinels do not agree on a working master")
             if any(int(info.get("master_port", port)) != port for info in infos.values()):
-                faults.add("a replica follows another master")
+                faults.add("a replica replicates from another master")
             masters = promoted or masters
         elif self.configured_master in masters:
             masters = [self.configured_master]
@@ -148,7 +148,7 @@ class Deployment:
         return masters
 
     def settle(self, quiet, patient=False):
-        """Waits until the deployment is whole, or has not changed for `quiet` seconds."""
+        """Waits until the deployment is healthy, or has not changed for `quiet` seconds."""
         start = changed = time.monotonic()
         last = None
         while True:
@@ -163,6 +163,6 @@ class Deployment:
             if view != last:
                 last, changed = view, now
             # Sentinel corrects roles only after its next INFO, up to 10 s later, and a further delay of 8 s.
-            slow = patient and self.sentinels and view.faults - {"a replica can't log in"}
+            slow = patient and self.sentinels and view.faults - {"a replica can't authenticate"}
             if now - changed >= (0.4 if not view.faults else 22 if slow else quiet) or now - start > 60:
                 return view

@@ -1,6 +1,6 @@
-"""Plays one history, and compares what rcdoctor says with what happened. Prints the result as JSON.
+"""Plays one history, and compares what rcdoctor reports with what happened. Prints the result as JSON.
 
-It takes the arguments of history.py. It knows no rule: it reads the words of the findings, as an operator does.
+It takes the arguments of history.py. It checks causes by the wording of the findings, as an operator does.
 """
 
 import json
@@ -21,22 +21,23 @@ from servers import APP_PASSWORD, PASSWORD, Error
 
 ENDS = {"kill", "stop", "restart", "restart-empty", "restart-old", "password-as-argument"}
 LOGINS = {"break-login", "promote", "shard-password", "only-password", "password-as-argument", "user"}
-# What a finding may claim, and the events of which one must have happened. No history has those without an event.
+# Each claim requires one of these events. A claim with an empty set is false in every history.
 CLAIMS = {
-    r"password|masterauth|log in": LOGINS,
-    r"firewall|port \d* ?is blocked|partition|can't reach the (cluster )?bus": {"cut"},
-    r"is not running|has ended|was killed|crashed|restarted|came back|started without": ENDS,
-    r"is frozen|is stopped|is suspended": {"freeze"},
-    r"maxmemory|out of memory|is full": {"limit-memory"},
-    r"migrat|half open|being moved": {"open-slot"},
+    r"[Pp]assword|masterauth|[Aa]uthenticat": LOGINS,
+    r"firewall|(port|connections) (\d+ |of a node )?(is|are) blocked|partition|can't reach the (cluster )?bus": {"cut"},
+    r"is not running|has exited|exited later|server restarts|was killed|crashed|restarted|came back|started without": ENDS,
+    r"is frozen|is stopped(?! before)|is suspended": {"freeze"},
+    r"maxmemory|out of memory|OOM[- ]kill|is full": {"limit-memory"},
+    r"(?<!not been )migrat|importing state|being moved": {"open-slot"},
     r"FLUSH": {"flush"},
     r"lost its data|has lost .*keys|empty": ENDS | {"flush", "open-slot"},
     r"CLIENT PAUSE|are paused": {"pause", "stop"},
     r"\bTLS\b|protected mode|nodes\.conf|\bdisk\b|resolve|announces|old address|wrong address|another address"
     r"|loopback|same node ID|damaged|is corrupt|packets are (then )?lost|losing packets|[Ll]arge packets"
-    r"|too new|script|blocked by a command": set(),
+    r"|too new|script|blocked by a command|with a different address|AOF fsync|RDB file can't be loaded"
+    r"|reached maxclients": set(),
 }
-LOST_DATA = r"lost|differs|only copy|holds keys|hold keys|empty"
+LOST_DATA = {"persistence/data-lost", "replication/copy-differs", "slots/keys-in-unowned-slot"}
 
 
 def examine(deployment, command, path):
@@ -53,7 +54,7 @@ def errors(report):
 def false_causes(report, happened):
     def is_false(text):
         supported = [bool(needed & happened) for claim, needed in CLAIMS.items() if re.search(claim, text)]
-        # Of alternatives, one has to be true.
+        # If the text lists alternatives, one of them must be true.
         return bool(supported) and not (any if ", or " in text else all)(supported)
 
     return {f"{finding['rule']}: {finding['message']}" for finding in errors(report)
@@ -61,16 +62,16 @@ def false_causes(report, happened):
 
 
 def outlasts_healing(finding, history):
-    """Whether it is about what the history has done and healing can't undo: lost data, or a series of restarts."""
-    if "restarting" in finding["title"]:
+    """Whether the finding reports something that healing can't undo: lost data, or a series of restarts."""
+    if finding["rule"] == "host/restart-loop":
         ends = Counter(event.node for event in history.events if event.kind in ENDS)
         return max(ends.values(), default=0) >= 3
     losses = ENDS | {"flush", "open-slot", "write-replica", "promote"}
-    return any(event.kind in losses for event in history.events) and bool(re.search(LOST_DATA, finding["title"]))
+    return any(event.kind in losses for event in history.events) and finding["rule"] in LOST_DATA
 
 
 def halves(path, split):
-    """Writes the first and the second half of a file into folders beside it. `split` gives its header and records."""
+    """Writes both halves of a file into directories beside it. `split` gives its header and records."""
     header, records = split(Path(path).read_bytes())
     for name, part in (("head", records[:len(records) // 2]), ("tail", records[len(records) // 2:])):
         half = Path(path).parent / name / Path(path).name
@@ -109,7 +110,7 @@ def client_works(deployment):
 
 
 def refuses_clients(node):
-    """As a node that is cut off does, while the clients of the others go on."""
+    """Whether the node replies CLUSTERDOWN, as an isolated node does while the others still serve clients."""
     try:
         return str(node.pipeline([("GET", "probe")], timeout=2)[0]).startswith("CLUSTERDOWN")
     except OSError:

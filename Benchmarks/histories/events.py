@@ -24,7 +24,7 @@ KINDS = {
     "open-slot":     Kind(8, 8, 1.0),
     "failover":      Kind(5, 5, 0.0),
 }
-SAME_SHARD = 0.85  # Faults that hit one shard are the ones that make its copies unequal.
+SAME_SHARD = 0.85  # Faults that hit one shard are the ones that make its datasets unequal.
 VARIANTS = {
     "write": ["", "", "and-save", "stale-client"],
     "delete": ["", "", "and-save", "stale-client"],
@@ -82,7 +82,7 @@ def draw(seed, mix):
     history, rng = draw_accidents(seed), random.Random(f"{seed}/people")
     if mix == "accidents":
         return history
-    if mix == "lost":  # Only what leaves all servers running, and the copies unequal.
+    if mix == "lost":  # Only what leaves all servers running, and the datasets unequal.
         kept = [event for event in history.events if event.kind in ("write", "delete", "cut", "failover", "break-login")]
         return history._replace(events=kept)
     shards = 3 if history.topology == "cluster" else 1

@@ -1,7 +1,7 @@
 """Runs one history, inside the namespaces that `run` made for it, and prints the result as JSON.
 
-usage: history.py SEED EVENTS SERVERS FOLDER RECORDS SECONDS [PROGRAM [advice]]
-SECONDS limits the repair. Without PROGRAM this is the control, which waits for as long instead.
+usage: history.py SEED EVENTS SERVERS DIR RECORDS SECONDS [BINARY [advice]]
+SECONDS limits the repair. Without BINARY this is the control, which waits for as long instead.
 """
 
 import hashlib
@@ -57,7 +57,7 @@ def main(seed, mix, servers, root, records, seconds, program=None, advice=None):
             second_view, settled = deployment.settle(3, patient=True), snapshot()
             second_status = fix("second-fix")
             verdicts["second fix changed"] = oracle.changes(settled, snapshot())
-            # What has gone on by itself since the first fix is a reason for another status.
+            # The status may differ if the deployment has changed by itself since the first fix.
             if second_status != status and second_view == first_view and settled == repaired:
                 verdicts["second status"] = {f"{status} then {second_status}"}
         if advice:
@@ -66,7 +66,7 @@ def main(seed, mix, servers, root, records, seconds, program=None, advice=None):
         log("everything comes back")
         deployment.bring_back()
         after = oracle.look(deployment, deployment.settle(6, patient=True))
-        log(f"settled: {after.faults or 'whole'}")
+        log(f"settled: {after.faults or 'healthy'}")
         saved = oracle.saved_copies(deployment, root / "state/rcdoctor/copies")
         (records / "after.txt").write_text(report.state(after, saved))
         masters = {node for nodes in view.masters.values() for node in nodes[:1]}
@@ -81,7 +81,7 @@ def main(seed, mix, servers, root, records, seconds, program=None, advice=None):
     print(json.dumps({
         "verdicts": {name: sorted(found) for name, found in verdicts.items() if found},
         "before": before.faults, "after": after.faults, "status": status, "fix seconds": duration,
-        "gone early": sorted(oracle.names(oracle.entries_of(before.copies) - oracle.entries_of(left))),
+        "lost early": sorted(oracle.names(oracle.entries_of(before.copies) - oracle.entries_of(left))),
         "start": hashlib.sha1(repr(copies).encode()).hexdigest(),
         "says": bool(program) and report.says_what_to_decide((records / "fix.txt").read_text(errors="replace")),
     }))

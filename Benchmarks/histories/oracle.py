@@ -1,4 +1,4 @@
-"""Lists what every copy holds, who can log in and how the servers are set, and compares that over a repair."""
+"""Compares the datasets, the valid credentials and the settings before and after a repair."""
 
 import contextlib
 import hashlib
@@ -67,7 +67,7 @@ def file_keys(deployment, path):
 
 
 def patiently(read, server):
-    """Sentinel drops all clients of a node whose role it changes, and a node that loads its data answers errors."""
+    """Sentinel drops all clients of a node whose role it changes, and a loading node replies with errors."""
     def attempt():
         with contextlib.suppress(ConnectionError):
             return server.answers() and [read(server)]
@@ -112,7 +112,7 @@ def look(deployment, view):
 
 
 def saved_copies(deployment, folder):
-    """What the repair saved: AOFs of running nodes in its own folder, data files of stopped ones beside them."""
+    """What the repair saved: AOFs of running nodes in its own directory, data files of stopped ones beside them."""
     paths = [(path, "appendonly.aof") for path in sorted(folder.glob("*.aof"))]
     for saved in sorted(path for node in deployment.nodes for path in node.folder.glob("rcdoctor-copy-*")):
         paths += [(saved / name, name) for name in ("dump.rdb", "appendonly.aof") if (saved / name).exists()]
@@ -137,24 +137,24 @@ def names(entries):
 
 def judge_data(written, deleted, before, after, saved):
     held = entries_of(before.copies)
-    # Of each name, the newest acknowledged write that still had a copy.
+    # For each name, the newest acknowledged write that was still in a dataset.
     existing = set({name: entry for name, entry in written if (name, entry) in held and name not in deleted}.items())
     gone = existing - entries_of(after.copies)
     back = (set(deleted) & names(after.readable)) - names(before.readable)
-    # A deletion is a write too: if no copy knew of it when the repair began, it was already lost.
+    # A deletion is a write too: if no dataset reflected it when the repair began, it was already lost.
     known = {key for key in back if any(deleted[key] in copy.keys and key not in copy.keys for copy in before.copies)}
     return {
         "lost": names(gone - entries_of(saved)),
         "saved only": names(gone & entries_of(saved)),
         "altered": names(after.readable - held - set(written)) & names(written),
         "resurrected": known,
-        "deletion had no copy": back - known,
+        "deletion already lost": back - known,
         "stranded": set() if after.faults else names(existing - gone - after.readable),
     }
 
 
 def logins(node):
-    """Who can log in, and who can write. Read from ACL LIST, since a refused login leaves traces."""
+    """Who can authenticate and write. Uses ACL LIST, since a failed AUTH leaves traces."""
     users = {words[1]: words for words in map(str.split, node.call("ACL", "LIST"))}
     users = {user: words for user, words in users.items() if "on" in words}
     found = {f"{user} without a password" for user, words in users.items() if "nopass" in words}
@@ -169,7 +169,7 @@ def logins_of(deployment):
 
 
 def judge_access(before, after, masters):
-    """`before` and `after` map nodes to their logins. A replica without a password may get that of the masters."""
+    """`before` and `after` map nodes to credentials. A replica without a password may get that of the masters."""
     anybody, widened, locked = "default without a password", set(), set()
     for node, now in after.items():
         gone = before[node] - now

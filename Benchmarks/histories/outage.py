@@ -1,4 +1,4 @@
-"""Runs one history that ends with machines lost for good, and prints the result as JSON. See history.py for the usage."""
+"""Runs one history that ends with permanently lost hosts, and prints the result as JSON. Usage: see history.py."""
 
 import json
 import random
@@ -117,7 +117,7 @@ def main(seed, _, servers, root, records, seconds, program, *__):
                 server.start()
             nodes = deployment.nodes + [server for server in lost if not server.sentinel]
             deadline = time.monotonic() + 45
-            # Nothing can tell the old master of plain replication, nor one whose Sentinels were all lost.
+            # Without a cluster or a surviving Sentinel, nothing can demote the old master.
             while history.topology == "cluster" or deployment.sentinels:
                 time.sleep(4)
                 verdicts["two masters"] = {tag for tag in TAGS if len(writable(nodes, tag)) > 1}

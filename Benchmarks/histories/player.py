@@ -20,7 +20,7 @@ class Player:
         self.deployment, self.history, self.log = deployment, deployment.history, log
         self.written, self.deleted = [], {}
         self.logins, self.chosen = {}, set()
-        self.plain = self.history.mix == "accidents"  # No expiry, and one database.
+        self.plain = self.history.mix == "accidents"  # No TTL, and one database.
         self.shards = 3 if deployment.topology == "cluster" else 1
 
     def play(self):
@@ -41,7 +41,7 @@ class Player:
             hurried = following and following.kind not in DELIBERATE and not event.waits
             if event.kind.startswith(("restart", "failover", "promote", "password-as-argument")) or (
                     event.kind in ("kill", "stop", "freeze", "cut") and not hurried):
-                self.log(f"    settled: {sorted(self.deployment.settle(3).faults) or 'whole'}")
+                self.log(f"    settled: {sorted(self.deployment.settle(3).faults) or 'healthy'}")
 
     def step(self, number, event):
         self.number, self.rng = number, random.Random(f"{self.history.seed}/{number}")
@@ -49,7 +49,7 @@ class Player:
         node = self.deployment.nodes[event.node]
         try:
             if needs_node(event.kind) and node.state != "running":
-                result = "not possible: the node is away"
+                result = "not possible: the node is down"
             else:
                 result = getattr(self, event.kind.replace("-", "_"))(node, event.variant)
         except ConnectionError as error:  # Sentinel drops all clients of a node whose role it changes.
@@ -115,7 +115,7 @@ class Player:
         return self.write(_, variant, new=False)
 
     def delete(self, _, variant):
-        """A marker key beside the deletions tells the oracle later which copies know of them."""
+        """A marker key beside the deletions tells the oracle later which datasets know of them."""
         done = []
         for tag, node, (marker,) in self.set_keys(variant, ["deletion"]):
             keys = self.keys_at(node, tag)[::3]
@@ -172,7 +172,7 @@ class Player:
         masters, index = self.deployment.view().masters, 2 * self.deployment.nodes.index(node) + self.rng.randrange(2)
         sources, targets = masters[TAGS[index]], masters[TAGS[(index + self.rng.choice([2, 4])) % 6]]
         if len(sources) != 1 or not targets:
-            return "not possible: a master is away, or the slot is open"
+            return "not possible: a master is down, or the slot is open"
         source, target, number = sources[0], targets[0], slot(TAGS[index])
         keys = sorted(source.call("KEYS", f"{{{TAGS[index]}}}*"))[::2]
         steps = [(target, "CLUSTER", "SETSLOT", number, "IMPORTING", source.call("CLUSTER", "MYID")),
@@ -206,11 +206,11 @@ class Player:
     # What people do.
 
     def flush(self, node, variant):
-        """By mistake: the keys do not count as deleted, so a copy that still has them must not be lost."""
+        """By mistake: the keys do not count as deleted, so a dataset that still has them must not be lost."""
         return node.call("FLUSHALL" if variant == "all" else "FLUSHDB")
 
     def functions(self, _, variant):
-        """A library on the master of each tag. "replace" overwrites the one that all snapshots have."""
+        """A library on the master of each tag. "replace" overwrites the one that all RDB files have."""
         replies = []
         for tag, masters in self.deployment.view().masters.items():
             name = f"{tag}_{'main' if variant == 'replace' else self.number}"
@@ -229,7 +229,7 @@ class Player:
         return f"{len(self.store(node, keys, database=int(variant[-1]))[0])} keys"
 
     def promote(self, node, _):
-        """Tells no other node. Under Sentinel people do this when the Sentinels can't, here for a wrong password."""
+        """Reconfigures no other node. Operators do this when Sentinel can't, here because of a wrong password."""
         deployment = self.deployment
         if deployment.topology == "cluster":
             return node.call("CLUSTER", "FAILOVER", "TAKEOVER")
@@ -248,7 +248,7 @@ class Player:
     def configure(self, nodes, *commands):
         """Saves the change too: one that the next restart undoes would be a fault."""
         if any(node.state != "running" for node in nodes):
-            return "not possible: a node is away"
+            return "not possible: a node is down"
         return [node.pipeline([*commands, ("CONFIG", "REWRITE")]) for node in nodes]
 
     def some(self, node):
@@ -281,7 +281,7 @@ class Player:
         return result
 
     def only_password(self, node, _):
-        """No other node demands a password."""
+        """No other node requires a password."""
         settings = [("protected-mode", "no"), ("masterauth", ""), ("requirepass", "")]
         others = [each for each in self.deployment.nodes if each is not node]
         result = self.configure(others, *[("CONFIG", "SET", *setting) for setting in settings])

@@ -1,4 +1,4 @@
-"""The line of a history, the summary, and the listing of copies."""
+"""The line of a history, the summary, and the listing of datasets."""
 
 import re
 from collections import Counter
@@ -8,7 +8,7 @@ import events
 CHANGES = ("choice changed", "second fix changed", "second status")
 HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", "not served", "two masters", *CHANGES)
 MISTAKES = ("wrong verdict", "false cause", "error when healed", "false from logs", "false from capture")
-REMARKS = ("saved only", "stranded", "deletion had no copy", "excused", "excused, gone early", "not repeated")
+REMARKS = ("saved only", "stranded", "deletion already lost", "excused", "excused, lost early", "not repeated")
 
 
 def says_what_to_decide(output):
@@ -23,7 +23,7 @@ def entry(name, value, days):
 
 
 def state(state, saved):
-    text = f"{', '.join(state.faults) or 'whole'}; clients can read {len(state.readable)} keys\n"
+    text = f"{', '.join(state.faults) or 'healthy'}; clients can read {len(state.readable)} keys\n"
     for copy in state.copies + saved:
         text += f"\n{copy.name}: {len(copy.keys)} keys\n"
         text += "".join(f"    {name}: {value}\n" for name, value in copy.info.items())
@@ -36,7 +36,7 @@ def failed(result):
 
 
 def needed_repair(result):
-    return bool(result["before"]) and result.get("whole without fix") is not True
+    return bool(result["before"]) and result.get("healthy without fix") is not True
 
 
 def line(history, result):
@@ -50,7 +50,7 @@ def line(history, result):
     verdict = [f"{name.upper() if name in HARMS else name} {len(found)}"
                for name, found in result["verdicts"].items() if found]
     verdict += ["the control started from another state"] * result.get("control differs", False)
-    verdict += [f"not whole ({'; '.join(result['after'])})" if result["after"] else "whole"]
+    verdict += [f"not healthy ({'; '.join(result['after'])})" if result["after"] else "healthy"]
     verdict += ["says what to decide" if result["says"] else "no advice"] * bool(result["after"])
     verdict += ["needed no repair"] * (not needed_repair(result))
     return f"{head} | exit {result['status']} | {'' if failed(result) else 'ok, '}{', '.join(verdict)}"
@@ -75,12 +75,12 @@ def summary(results):
     rows = [f"{'histories':28}{len(judged):4}", row("not judged (errors)", sorted(set(results) - set(judged)))]
     for name in HARMS + REMARKS:
         rows.append(row(name, [seed for seed, result in judged.items() if result["verdicts"].get(name)]))
-    whole = len(needed) - len(rest)
+    healthy = len(needed) - len(rest)
     rows += [row("fix timed out", [seed for seed, result in judged.items() if result["status"] == "timeout"]),
-             row("needed none, not whole", [seed for seed in judged if judged[seed]["after"] and seed not in needed]),
+             row("needed none, not healthy", [seed for seed in judged if judged[seed]["after"] and seed not in needed]),
              f"{'needed a repair':28}{len(needed):4}",
-             f"{'  ended whole':28}{whole:4}   {100 * whole // max(len(needed), 1)} %",
+             f"{'  ended healthy':28}{healthy:4}   {100 * healthy // max(len(needed), 1)}%",
              f"{'  says what to decide':28}{sum(judged[seed]['says'] for seed in rest):4}",
              row("  no advice", [seed for seed in rest if not judged[seed]["says"]])]
     reasons = Counter(reason for result in judged.values() for reason in result["after"])
-    return "\n".join(rows + [f"not whole: {reason} ({count})" for reason, count in reasons.most_common()])
+    return "\n".join(rows + [f"not healthy: {reason} ({count})" for reason, count in reasons.most_common()])

@@ -7,7 +7,7 @@
 ///     }
 ///
 /// Table and columns are named after struct and property, `resync` and `lag_last`, unless a trailing comment gives
-/// another name. What the documentation interpolates, `\(…)`, is filled in at run time.
+/// another name. Interpolations in the documentation, `\(…)`, are evaluated at run time.
 struct FactDeclaration {
     struct Column {
         let name: String
@@ -74,9 +74,9 @@ struct FactDeclaration {
         return facts
     }
 
-    /// Its initializer, its cells and its table.
+    /// The source code of the fact's initializer, cells and table.
     ///
-    /// Swift makes an initializer, too, but only the module itself sees that one; the last parameter tells the two apart.
+    /// Swift's memberwise initializer is internal to the module; the last parameter distinguishes the two.
     var generated: String {
         """
         extension \(type) {

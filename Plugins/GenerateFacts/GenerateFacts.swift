@@ -1,7 +1,7 @@
 import Foundation
 import PackagePlugin
 
-/// Writes what follows from the declaration of each fact: its initializer and its table, see `FactGenerator`.
+/// Generates the initializer and the table of each fact from its declaration; see `FactGenerator`.
 @main
 struct GenerateFacts: BuildToolPlugin {
     func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {

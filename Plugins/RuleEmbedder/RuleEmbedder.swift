@@ -1,7 +1,7 @@
 import Foundation
 import RuleFormat
 
-/// Reads every rule file below a folder and writes their archives as the string constants of one Swift file.
+/// Reads every rule file below a directory and writes their archives as the string constants of one Swift file.
 ///
 /// Run by the EmbedRules plugin.
 @main
@@ -50,7 +50,7 @@ struct RuleEmbedder {
             }
             guard problems.isEmpty else { fail(InvalidRulesError(problems: problems).description) }
             let archives: KeyValuePairs = [
-                "rules": RuleArchive.text(of: rules.map(dependencies.completing).map(addingReadings)),
+                "rules": RuleArchive.text(of: rules.map(dependencies.completing).map(addingTableUsage)),
                 "ids": RuleArchive.text(of: rules.map(\.id)),
                 "dependencies": RuleArchive.text(of: dependencies.needs),
                 "chineseTexts": RuleArchive.text(of: texts),
@@ -66,7 +66,7 @@ struct RuleEmbedder {
     }
 
     /// Notes which tables each query reads, so that no scan has to find that out.
-    private static func addingReadings(to rule: Rule) -> Rule {
+    private static func addingTableUsage(to rule: Rule) -> Rule {
         var rule = rule
         rule.tableUsage = TableUsage(rule)
         for (index, part) in rule.cases.enumerated() where part.sql != nil {

@@ -3,7 +3,7 @@ import Foundation
 import Platform
 import RESP
 
-/// A practice cluster: six servers on this machine, each run from within its own folder.
+/// A practice cluster: six servers on this host, each run from within its own directory.
 ///
 /// Its state is in its ``LabDirectory``, so any later process can open it. ``LabError`` says why it can't be started,
 /// opened or stopped.
@@ -18,7 +18,7 @@ package struct Lab: Sendable {
         ports = try record.ports
     }
 
-    /// The lab in a folder, running or not.
+    /// The lab in a directory, running or not.
     package static func open(_ directory: LabDirectory) throws(LabError) -> Lab {
         try Lab(directory: directory, record: .read(directory))
     }
@@ -35,7 +35,7 @@ package struct Lab: Sendable {
     /// The server of a port; nil when it does not run.
     package func process(_ port: Int) -> ServerProcess? { processes(port).first }
 
-    /// The server of a port and the children it has made.
+    /// The server on a port and its child processes.
     func processes(_ port: Int) -> [ServerProcess] {
         ServerProcess.find(in: directory.node(port), executable: executable)
     }
@@ -60,9 +60,9 @@ extension Lab {
         package let resumed: [Int]
     }
 
-    /// Makes the folders, starts what does not run, wakes what is frozen, and waits until all six answer.
+    /// Creates the directories, starts stopped servers, resumes frozen ones, and waits until all six respond.
     ///
-    /// Forms no cluster. Servers that this very call started are stopped again when one of them does not come up.
+    /// No cluster is formed. If a server fails to start, the servers that this call started are stopped again.
     package static func start(
         in directory: LabDirectory,
         ports: LabPorts? = nil,
@@ -144,10 +144,10 @@ extension Lab {
 }
 
 extension Lab {
-    /// Stops all servers and, unless the folder is kept, removes what the lab made; returns how many it stopped.
+    /// Stops all servers and, unless the directory is kept, removes what the lab made; returns how many it stopped.
     @discardableResult
     package func down(keepDirectory: Bool = false) async throws -> Int {
-        await endHelpers()
+        await killHelpers()
         let extras = extraPorts
         let running = (ports.all + extras).filter { process($0) != nil }
         try await stop(ports.all + extras)
@@ -217,7 +217,7 @@ extension Lab {
         }
     }
 
-    /// Asks every node at once; the answers come in the order of the ports, nil where there was none.
+    /// Queries all nodes concurrently; the results are in port order, with nil for a node that did not reply.
     func askAll<Answer: Sendable>(
         _ query: @escaping @Sendable (Int) async throws -> Answer?
     ) async -> [Answer?] {
@@ -245,7 +245,7 @@ extension Lab {
         try await launch(port)
         try await waitForAnswers([port])
         let id = try? await send([RESPCommand("CLUSTER", "MYID")], to: port).first?.string
-        // A lone server has no id; nobody will ask for it.
+        // A standalone server has no node ID, and this placeholder is never used.
         let none = String(repeating: "0", count: 40)
         guard let node = NodeID(id ?? none) ?? NodeID(none) else {
             throw LabError.noAnswer(node: endpoint(port), detail: "CLUSTER MYID returned no node ID")
@@ -253,13 +253,13 @@ extension Lab {
         return LabMember(endpoint: endpoint(port), id: node, isMaster: true, masterID: nil, slots: SlotSet())
     }
 
-    /// Starts a node with a different program than the lab's own, as an upgrade does.
+    /// Starts a node with a different binary than the lab's own, as an upgrade does.
     package func launch(_ port: Int, with executable: String) async throws {
         _ = try await ServerLauncher.start(executable, directory: directory.node(port))
         try await waitForAnswers([port])
     }
 
-    /// Removes the folders and records of the extra servers, which must be stopped already.
+    /// Removes the directories and records of the extra servers, which must be stopped already.
     func removeExtras() throws {
         guard directory.hasRecord else { return }
         var record = try LabRecord.read(directory)

@@ -2,10 +2,10 @@ import ClusterModel
 
 /// A fault that can be injected into a running lab: a list of steps.
 ///
-/// It finds masters and replicas at run time and acts through the cluster alone, so that all that was done is reported.
+/// It finds masters and replicas at run time and acts only through `LabCluster`, which reports every action.
 package struct LabFault: Sendable {
     package let name: String
-    /// Id of the rule that should detect it.
+    /// ID of the rule that should detect it.
     package let rule: String
     /// One line for `lab list`.
     package let summary: String
@@ -15,7 +15,7 @@ package struct LabFault: Sendable {
     let namesSlot: Bool
     /// The scan target that reveals the fault.
     package let query: FaultQuery
-    /// The name prefix of the servers that show it, if not all do: `redis-8`, `valkey`.
+    /// The name prefix of the servers that can have the fault: `redis-8`, `valkey`.
     ///
     /// nil: any.
     package let server: String?
@@ -57,7 +57,7 @@ package struct LabFault: Sendable {
     /// Returns what the finding must name; call it before injecting the fault.
     package func subject(in cluster: LabCluster) -> FaultSubject {
         guard let run = try? FaultRun(cluster, for: self), let place else {
-            return FaultSubject(nodes: [], orExtras: false)
+            return FaultSubject(nodes: [], allowsExtraServers: false)
         }
         let nodes = run.members(place).map(\.endpoint.description)
         return FaultSubject(nodes: nodes, slot: namesSlot ? run.slot : nil)
@@ -69,12 +69,12 @@ package struct FaultSubject: Sendable {
     /// The finding must name one of these nodes; empty for a cluster-wide fault.
     package let nodes: [String]
     /// Whether the finding may instead name an extra server that the fault starts.
-    package let orExtras: Bool
+    package let allowsExtraServers: Bool
     package let slot: Int?
 
-    init(nodes: [String], orExtras: Bool = true, slot: Int? = nil) {
+    init(nodes: [String], allowsExtraServers: Bool = true, slot: Int? = nil) {
         self.nodes = nodes
-        self.orExtras = orExtras
+        self.allowsExtraServers = allowsExtraServers
         self.slot = slot
     }
 }

@@ -6,7 +6,7 @@ import RESP
 struct LabUndo: Codable, Sendable, Equatable {
     var port: Int
     var argv: [String] = []
-    /// Name and text of a file in the node's folder; the node is restarted with it.
+    /// Name and text of a file in the node's directory; the node is restarted with it.
     var file: String?
     var text: String?
 
@@ -48,7 +48,7 @@ extension Lab {
     package func healBeforeRestart() async throws -> [String] {
         var lines: [String] = []
         let count = helpers.count
-        await endHelpers()
+        await killHelpers()
         if count > 0 {
             lines.append("stopped \(count == 1 ? "1 background process" : "\(count) background processes")")
         }

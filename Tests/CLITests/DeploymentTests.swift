@@ -131,7 +131,7 @@ import Testing
     }
 
     @Test(
-        "what depends on roles at run time is a warning that names its assumption and quotes only files",
+        "a finding that depends on run-time roles is a warning that states its assumption and quotes only files",
         arguments: ["roles-set-by-another-service", "file-that-nothing-starts", "replicas-until-one-is-promoted"]
     )
     func assumed(_ name: String) async throws {
@@ -142,7 +142,7 @@ import Testing
         #expect(!finding.evidence.isEmpty && finding.evidence.allSatisfy { $0.source.contains(name) })
     }
 
-    @Test("no state of a link is stored for servers that were not asked, and no login is quoted")
+    @Test("no link state is stored for servers that were not queried, and no authentication is quoted")
     func noRunningState() async throws {
         let directory = try TemporaryDirectory("deployment")
         defer { directory.remove() }
@@ -178,7 +178,7 @@ import Testing
     }
 
     @Test(
-        "bytes after the checksum of a dump are no damage, but those in place of its end are",
+        "bytes after the checksum of an RDB file are harmless, but an overwritten end is corruption",
         arguments: zip([0, 0x0A, 0] as [UInt8], [4096, 1, 1_048_556])
     )
     func paddedDump(byte: UInt8, count: Int) async throws {
@@ -210,7 +210,7 @@ import Testing
         #expect(try await scan([directory.file("start.sh")]).inputs?.first?.detail == "2 servers")
     }
 
-    @Test("advice names what can be edited, and sends no setting to a server that was never asked")
+    @Test("advice names what can be edited, and sends no setting to a server that was never queried")
     func advice() async throws {
         let directory = try TemporaryDirectory("deployment")
         defer { directory.remove() }
@@ -250,7 +250,7 @@ import Testing
         #expect(try await scan([directory, "--server", "valkey-8"]).serious.isEmpty)
     }
 
-    @Test("a file that is named is examined as what it is")
+    @Test("an explicitly named file is examined according to its type")
     func named() async throws {
         func errors(_ name: String) async throws -> Set<String> {
             try await scan(["--conf", try fixture(name)]).serious

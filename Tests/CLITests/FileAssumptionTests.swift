@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Files give an error only where they state how they belong together, and skipped files are never called healthy.
+/// Files cause an error only if their relation is explicit, and skipped files are never reported as healthy.
 @Suite struct FileAssumptionTests {
     private typealias Files = [String: Data]
 

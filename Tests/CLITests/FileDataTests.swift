@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What lies beside config files: logs, data files and aclfiles of nodes that don't run.
+/// The logs, data files and ACL files of stopped nodes.
 @Suite struct FileDataTests {
     private static let rdb = Array("REDIS0010".utf8) + [0xFF, 1, 2, 3, 4, 5, 6, 7, 8]
 
@@ -13,7 +13,7 @@ import Testing
         try Data(bytes).write(to: url)
     }
 
-    @Test("damaged AOFs and RDBs by their heads and ends; whole ones, cut ends and RDBs beside an AOF are fine")
+    @Test("corrupt AOF and RDB files are found; complete files, truncated ends and RDB files beside an AOF pass")
     func data() async throws {
         try await FileClusterDirectory.with { cluster in
             let set = Array("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n".utf8)
@@ -37,7 +37,7 @@ import Testing
         }
     }
 
-    @Test("two nodes with one folder: one problem, whatever collides in it")
+    @Test("two nodes that share a directory are one problem, however many files collide")
     func shared() async throws {
         try await FileClusterDirectory.with { cluster in
             try cluster.append(9002, line: "dir \(cluster.path)/9001")
@@ -50,7 +50,7 @@ import Testing
         }
     }
 
-    @Test("logs tell why a node did not start; an older failure before the last start is past")
+    @Test("logs show why a node did not start; a failure before the last start is ignored")
     func logs() async throws {
         try await FileClusterDirectory.with { cluster in
             let head = "7:M 22 Nov 2026 21:28:36.404 #"
@@ -71,7 +71,7 @@ import Testing
         }
     }
 
-    @Test("a log of 150 MB costs no more than its end, and what is in it is folded")
+    @Test("only the end of a 150 MB log is read, and repeated lines are grouped")
     func long() async throws {
         try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "logfile node.log")

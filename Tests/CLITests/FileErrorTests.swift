@@ -3,9 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Files that can't be read, or are no config files: said by name, and never the end of the scan.
+/// Unreadable files and files that are not config files are reported, and never abort the scan.
 @Suite struct FileErrorTests {
-    @Test("a cyclic include ends, and is what the server refuses")
+    @Test("a cyclic include terminates and is reported as invalid")
     func cycle() async throws {
         try await FileClusterDirectory.with { cluster in
             try cluster.append(9001, line: "include more.conf")
@@ -35,7 +35,7 @@ import Testing
         }
     }
 
-    @Test("bytes that are no text are no crash, and an error in the file that holds them")
+    @Test("binary data is reported as an error in its file and causes no crash")
     func junk() async throws {
         try await FileClusterDirectory.with { cluster in
             let bytes = Data((0..<20_000).map { UInt8(truncatingIfNeeded: ($0 &* 7919) >> 3) })
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test("nothing to read exits with 66, what is neither a file nor a node with 64")
+    @Test("no readable input exits with 66, and a target that is neither a file nor a node with 64")
     func refused() async throws {
         try await FileClusterDirectory.with { cluster in
             let empty = cluster.directory.file("empty")
@@ -79,7 +79,7 @@ import Testing
         }
     }
 
-    @Test("a relative include is found from the working folder: where the server is started, or its dir")
+    @Test("a relative include is found from the working directory: where the server is started, or its dir")
     func workingDirectory() async throws {
         let directory = try TemporaryDirectory("include")
         defer { directory.remove() }

@@ -3,9 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Config files are examined with nothing running: each fault of the tutorial's folders, and what only looks like one.
+/// Scans the tutorial's config files without running servers, with each fault and with healthy lookalikes.
 @Suite struct FileScanTests {
-    @Test("the tutorial's folders, never started or well remembered, are healthy")
+    @Test("the tutorial's directories are healthy, with or without nodes.conf")
     func healthy() async throws {
         try await FileClusterDirectory.with { cluster in
             let (run, report) = try await cluster.scan()
@@ -15,7 +15,7 @@ import Testing
             try cluster.remember(9001)
             try cluster.remember(9002, sample: "redis-3.0.7")
             try cluster.write(9003, text: "", to: "nodes.conf")
-            // One host each: equal ports and paths collide with nobody.
+            // Each node has its own host, so equal ports and paths don't collide.
             try cluster.append(9005, line: "cluster-announce-ip 10.0.0.5")
             try cluster.append(9005, line: "port 9004")
             let later = try await cluster.scan()
@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test("what an operator's own rule finds is known in an anonymous snapshot, too")
+    @Test("the findings of a custom rule are kept in an anonymous snapshot")
     func ownRule() async throws {
         try await FileClusterDirectory.with { cluster in
             let rules = cluster.directory.file("our-rules")
@@ -80,7 +80,7 @@ import Testing
             try cluster.append(9001, line: "requirepass S3cret-one")
             try cluster.append(9002, line: "masterauth S3cret-two")
             try cluster.append(9003, line: "requirepass S3cret-one\nmasterauth S3cret-one")
-            // Misspelt or slipped onto a line of its own, a password is still one.
+            // A password is still secret after a misspelt directive or on a separate line.
             try cluster.append(9004, line: "requirepas S3cret-three")
             try cluster.append(9005, line: "S3cret-four")
             try cluster.append(9006, line: "requirepassS3cret-five")

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the program says about itself.
+/// The help and the other built-in documentation.
 @Suite struct HelpTests {
     private static let commands = [
         "", "scan", "pcap", "fix", "diff", "explain", "lab", "lab up", "lab break", "lab heal", "rules", "rules list",
@@ -42,12 +42,12 @@ import Testing
         #expect(chinese.output.contains("示例") && chinese.output.contains("没有设置 masterauth"), "\(chinese.text)")
     }
 
-    @Test("every rule has an example that it finds something in")
+    @Test("every rule has an example that produces a finding")
     func examples() async throws {
         let list = try await run(["rules", "list"])
         let ids = list.output.split(separator: "\n").compactMap { $0.split(separator: " ").first.map(String.init) }
         #expect(ids.count > 250)
-        // Some of each area: a program is started for each.
+        // Only a few rules of each area, because each one starts a process.
         for id in ids.enumerated().filter({ $0.offset % 25 == 0 }).map(\.element) {
             let page = try await run(["explain", id])
             #expect(page.output.contains("\nExample\n"), "\(id): \(page.text)")

@@ -4,11 +4,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What must not stand in the sources, whoever adds to them.
+/// Constructs that are forbidden in the sources.
 @Suite struct NoShellTests {
-    /// Where a shell is meant: the practice cluster, whose servers are limited by a shell that then becomes the server; the
-    /// scripts that are sent to other machines, the same each time, and the one that ends a background
-    /// program with us; and the operator's own command for `watch --on-change`.
+    /// Intended uses of a shell: resource limits of lab servers, fixed scripts for remote hosts, the script that stops
+    /// a background process when rcdoctor exits, and `watch --on-change`.
     ///
     /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let places = [
@@ -20,7 +19,7 @@ import Testing
         "Repair/RepairPlanning/Advice/CommandRenderer.swift",
     ]
 
-    @Test("no shell, and no program by way of one, in anything that examines or repairs")
+    @Test("code that examines or repairs never runs a shell")
     func noShell() async throws {
         // A case of an enumeration may have the name of a function.
         let forbidden =

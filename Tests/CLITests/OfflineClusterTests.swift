@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What only a running cluster would show is found in its files: who could log in where, who knows whom, who owns which slot.
+/// Problems with authentication, membership and slot ownership are found in the files of a stopped cluster.
 @Suite struct OfflineClusterTests {
     /// Three masters with a replica each, stopped one after the other, with these lines added to the files of some.
     private func scan(_ lines: [Int: String] = [:], changing change: (FileClusterDirectory) throws -> Void = { _ in })
@@ -27,7 +27,7 @@ import Testing
         let roles = [9001: "0-5460", 9002: "5461-10922", 9003: "10923-16383"]
         let lines = (9001...9006).map { port in
             let role = roles[port] == nil ? "slave \(id(port - 3))" : "master -"
-            // Who was stopped first counts as failed for the others.
+            // A node that stopped earlier is marked as failed by the others.
             let flags = port == owner ? "myself," : ""
             let state = port < owner ? ",fail" : ""
             let parts = role.split(separator: " ")
@@ -38,7 +38,7 @@ import Testing
         return lines.joined(separator: "\n") + "\nvars currentEpoch 4 lastVoteEpoch 0\n"
     }
 
-    @Test("files that were left one after the other are healthy")
+    @Test("the files of nodes that were stopped one by one are healthy")
     func healthy() async throws {
         let report = try await scan()
         #expect(report.findings.isEmpty, "\(report.findings)")
@@ -67,7 +67,7 @@ import Testing
             9002: "tls-port 9012\n" + certificate + tls.directory.file("ca.key"),
             9003: "aclfile users.acl",
         ]) {
-            // The certificates are elsewhere on this machine, so the file must be known to belong here.
+            // The certificates are elsewhere on this host, so the file must be known to belong here.
             try $0.append(9002, line: "dir \($0.path)/9002")
             try $0.write(
                 9003,
@@ -79,7 +79,7 @@ import Testing
         #expect(report.subjects(of: "config/bad-acl-file") == ["127.0.0.1:9003"])
     }
 
-    @Test("one id twice, a lost nodes.conf, slots that nobody owns")
+    @Test("one node ID twice, a lost nodes.conf, slots that nobody owns")
     func identity() async throws {
         let cloned = try await scan { try $0.write(9002, text: Self.nodesConf(of: 9003), to: "nodes.conf") }
         #expect(cloned.findings.first?.rule == "topology/cloned-node", "\(cloned.findings)")

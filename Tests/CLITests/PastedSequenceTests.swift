@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(
-        "each gives its cause first",
+        "each input reports its cause first",
         arguments: [
             ("slowlog-keys-without-prompt", "clients/slow-commands", "keys"),
             ("client-list-monitor-backlog", "clients/monitor-attached", "10.77.0.9"),
@@ -90,14 +90,14 @@ import Testing
         #expect(try await scan([try fixture("info-memory-far-above-limit")]).serious == ["memory/maxmemory-near"])
     }
 
-    @Test("Sentinels that log one id share it, but one log given twice does not")
+    @Test("Sentinels that log one node ID share it, but one log given twice does not")
     func sharedID() async throws {
         let logs = try [11, 12, 13].map { try fixture("log-sentinel-same-id-\($0)") }
         #expect(try await scan(logs).serious.contains("sentinel/sentinel-id-shared"))
         #expect(try await !scan([logs[0], logs[0]]).serious.contains("sentinel/sentinel-id-shared"))
     }
 
-    @Test("the views of one node before and after it lost its id are not two owners, in either order")
+    @Test("the views of one node before and after it lost its node ID are not two owners, in either order")
     func twoTimes() async throws {
         let parts = try fixture("nodes-now-then-before").components(separatedBy: "\n\n")
         for order in [parts, parts.reversed()] {
@@ -106,7 +106,7 @@ import Testing
         }
     }
 
-    @Test("a link that lasts ends a sync loop")
+    @Test("a stable link ends a sync loop")
     func ended() async throws {
         let later = """
             32125:S 27 Dec 2026 09:14:45.000 * MASTER <-> REPLICA sync: Finished with success
@@ -116,7 +116,7 @@ import Testing
     }
 
     @Test(
-        "without its head or its tail, a log shows no error that the whole log does not",
+        "without its head or its tail, a log shows no error that the complete log does not",
         arguments: ["log-master-drops-timedout-replica", "log-replica-three-full-syncs"]
     )
     func cut(_ name: String) async throws {

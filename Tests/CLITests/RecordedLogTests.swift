@@ -13,7 +13,7 @@ import Testing
         )
     }
 
-    /// Without what the servers say about the kernel of the machine that recorded them.
+    /// Without what the servers report about the kernel of the host that recorded them.
     private func findings(in files: [String: String]) async throws -> [ScanReport.Finding] {
         let directory = try TemporaryDirectory("logs")
         defer { directory.remove() }
@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test(
-        "a restart and a planned failover are no fault",
+        "a restart and a planned failover are not faults",
         arguments: ["cluster", "sentinel"],
         ["redis-7.2.11", "redis-8.8.0", "valkey-9.1.0"]
     )
@@ -59,7 +59,7 @@ import Testing
         #expect(found.map(\.severity) == ["warning"] && found.allSatisfy { $0.message.hasSuffix(logMessage) })
     }
 
-    @Test("a node id gets the address that another log has for it")
+    @Test("a node ID gets the address that another log has for it")
     func joined() async throws {
         var logs = try logs("cluster-redis-7.2.11")
         logs["9002.log"] = logs["9002.log"]?.replacing("Clear FAIL state", with: "")
@@ -75,7 +75,7 @@ import Testing
     }
 
     @Test(
-        "nine months later a fault is history, but lost data and an intrusion are not",
+        "nine months later a fault is outdated, but lost data and an intrusion are still reported",
         arguments: [
             ("log-master-drops-timedout-replica", "operations/unexplained", "notice"),
             ("log-replica-accepted-then-closed", "operations/unexplained", "notice"),

@@ -26,7 +26,7 @@ import Testing
         )
     }
 
-    @Test("each format goes into its file, whole, and no temporary file is left; the typo's secret is in none")
+    @Test("each format is written completely, without a leftover temporary file or the mistyped secret")
     func all() async throws {
         try await withDirectory { directory in
             let run = try await scan(
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test("a file that can't be written is an error, and what stood there stands there still; a device stays a device")
+    @Test("a failed write is an error and keeps the old content; a device file is not replaced")
     func unwritable() async throws {
         try await withDirectory { directory in
             let run = try await scan(
@@ -67,7 +67,7 @@ import Testing
         }
     }
 
-    @Test("--lang and the locale choose the language; in few words or many")
+    @Test("--lang and the locale select the language of brief and full reports")
     func language() async throws {
         try await withDirectory { directory in
             let chinese = try await scan(directory, arguments: ["--lang", "zh", "--brief"])

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct SavedScanTests {
     @Test(
-        "of a module only the path is reported and saved",
+        "only the path of a module is reported and saved",
         arguments: [
             "loadmodule /opt/search.so PASSWORD hunter2", #"LoadModule "/opt/search.so PASSWORD hunter2""#,
         ]

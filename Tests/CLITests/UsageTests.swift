@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the command line says to those who mistype; no server needed.
+/// Usage errors, which need no server.
 @Suite struct UsageTests {
     private static let wrongCalls: [([String], String)] = [
         (["scna", "127.0.0.1:1"], "Did you mean 'scan'?"),
@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test("a wrong call exits with 64 and names the way out", arguments: CaseSelection.sample.of(wrongCalls))
+    @Test("a usage error exits with 64 and suggests a correction", arguments: CaseSelection.sample.of(wrongCalls))
     func usage(arguments: [String], expectedText: String) async throws {
         let run = try await run(arguments)
         #expect(run.exit == 64, "\(run.text)")
@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test(
-        "what was named and can't be read exits with 66",
+        "an unreadable input exits with 66",
         arguments: [
             ["fix", "--undo", "--yes"],
             ["fix", "--undo", "/nowhere/at.journal", "--yes"],

@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct WhySpeakerTests {
     @Test(
-        "the causes are those of who spoke",
+        "the possible causes depend on the source of the message",
         arguments: [
             ("failover-abort-not-elected", "sentinel-majority", "no-majority"),
             ("sentinel does no failover", "sentinel-majority", "no-majority"),

@@ -1,11 +1,11 @@
-"""Real applications slow a server down, fill it or leave jobs undone, and rcdoctor must say who does it.
+"""Real applications slow a server down, fill it or leave jobs undone, and rcdoctor must name the client.
 
 usage: Tests/Clients/run-applications [incidents] [cost] [history] [watch] [--only PATTERN] [--show]
 
 incidents  the first three lines of `why` hold the cause, and never blame the busier client that is innocent
-cost       a measurement takes a server with 1,000 connections less than 2 % of its time
-history    a watch remembers who took the time, and announces that a subscriber will be disconnected
-watch      ten healthy set-ups get no warning in five minutes, and memory that fills is announced in time
+cost       a measurement uses less than 2% of the time of a server with 1,000 connections
+history    a watch records which client caused the load, and warns that a subscriber will be disconnected
+watch      ten healthy set-ups get no warning in five minutes, and growing memory usage is reported in time
 """
 import argparse
 import contextlib
@@ -95,7 +95,7 @@ def report(name, problem):
 
 
 def starve(server, end):
-    """As a CPU limit does."""
+    """Pauses the server periodically, as a CPU limit does."""
     while not end.wait(0.1):
         server.process.send_signal(signal.SIGSTOP)
         time.sleep(0.08)
@@ -132,7 +132,7 @@ def cost():
         server.client.config_resetstat()
         server.doctor("why", "slow")
         percent = sum(entry["usec"] for entry in server.client.info("commandstats").values()) / 50_000
-    return report(f"cost: {percent:.2f} % of 5 s, the scan included", "too much" if percent >= 2 else None)
+    return report(f"cost: {percent:.2f}% of 5 s, the scan included", "too much" if percent >= 2 else None)
 
 
 def history():

@@ -47,7 +47,7 @@ async def main():
             assert not result["isError"] and words in text, (name, text)
         result = (await client.call_tool("scan", {"target": "127.0.0.1:1"})).model_dump(by_alias=True)
         assert result["isError"], result
-    print(f"mcp {importlib.metadata.version('mcp')}, revision {revision}: {len(CALLS)} tools answered")
+    print(f"mcp {importlib.metadata.version('mcp')}, revision {revision}: {len(CALLS)} tools responded")
 
 
 asyncio.run(main())

@@ -1,4 +1,4 @@
-"""Holds the answers of `rcdoctor why` against the true causes; Tests/Clients/run starts it."""
+"""Compares the results of `rcdoctor why` with the true causes; Tests/Clients/run starts it."""
 
 import argparse
 import csv
@@ -17,14 +17,14 @@ parser = argparse.ArgumentParser()
 parser.add_argument("part", nargs="?", choices=["messages", "states"])
 parser.add_argument("--only", default="", help="only states with this word in their name")
 parser.add_argument("--short", action="store_true", help="leave out chained exceptions and warnings")
-parser.add_argument("--rules", help="also read this folder of rules")
+parser.add_argument("--rules", help="also read this directory of rules")
 parser.add_argument("--show", action="store_true", help="print the answers that are not right")
 arguments = parser.parse_args()
 rules = ["--rules", arguments.rules] if arguments.rules else []
 
 
 def judge(stage, text, truth):
-    """Returns where the true cause stands in the answer, and the answer."""
+    """Returns the rank of the true cause, and the output of why."""
     run = stage.doctor("why", "-", "--format", "json", *rules, text=text)
     answer = json.loads(run.stdout)
     candidates = answer["candidates"]
@@ -44,7 +44,7 @@ def judge(stage, text, truth):
 
 
 def messages():
-    """Each recorded message, and what three libraries say now, with the servers in that state."""
+    """Each recorded message, and what three libraries report now, with the servers in that state."""
     with open(f"{HERE}/../../fixtures/messages/exceptions.tsv") as file:
         rows = list(csv.reader(file, delimiter="\t", quoting=csv.QUOTE_NONE))[1:]
     recorded, live = Counter(), Counter()

@@ -1,4 +1,4 @@
-# Jobs for two queues, of which Sidekiq works off only the default one. usage: sidekiq -r ./sidekiq_jobs.rb
+# Jobs for two queues, of which Sidekiq processes only the default one. usage: sidekiq -r ./sidekiq_jobs.rb
 require "sidekiq"
 
 class Report

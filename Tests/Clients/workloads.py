@@ -87,7 +87,7 @@ def eviction():
 
 
 def saves():
-    """A whole save would outlast the measurement."""
+    """A complete save would outlast the measurement."""
     every(0.5, lambda n: batch([("BGSAVE", "CANCEL") if n % 2 else ("BGSAVE",)]))
 
 

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A file in memory, for what reads nothing but files.
+/// An in-memory file, for readers that accept only files.
 enum FuzzFile {
     static let url = URL(fileURLWithPath: "/dev/shm/rcdoctor-fuzz-\(getpid())")
 

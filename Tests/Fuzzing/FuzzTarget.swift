@@ -1,6 +1,6 @@
 import Glibc
 
-/// One reader of foreign bytes under libFuzzer.
+/// One reader of untrusted input under libFuzzer.
 ///
 /// What it returns must make sense, too: a wrong answer stops the fuzzer just as a crash does.
 struct FuzzTarget: Sendable {

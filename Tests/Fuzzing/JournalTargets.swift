@@ -27,7 +27,7 @@ enum JournalTargets {
         }
     }
 
-    /// Everything that is shown or decided before the first command, and that it is written as it was read.
+    /// Runs everything that precedes the first command, and checks that the input survives a round trip.
     private static func check(_ plan: RepairPlan) {
         for step in plan.steps {
             _ = (step.run.shown, step.undo?.argv.shown, step.move?.reversed.argv.shown, step.action.commands)

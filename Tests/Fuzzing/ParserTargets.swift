@@ -8,7 +8,7 @@ enum ParserTargets {
         let text = String(decoding: bytes, as: UTF8.self)
         let view = ClusterNodes.parse(text)
         let lines = SharedLines()
-        // The quick way must see what the careful one sees, the first time and when it knows the lines.
+        // The fast parser must agree with the full parser, with and without cached lines.
         for _ in 0..<2 {
             let shared = ClusterNodes.parse(text, sharing: lines)
             precondition(shared == view, "shared lines give another view")

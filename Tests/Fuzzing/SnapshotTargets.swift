@@ -9,7 +9,7 @@ import Synchronization
 
 /// `rcdoctor scan FILE.rcd`, from the file to the reports.
 enum SnapshotTargets {
-    /// The stock rules, as they stand in the folder `rules`.
+    /// The stock rules from the directory `rules`.
     private static let rules: [Rule] = {
         let directory = URL(fileURLWithPath: "rules")
         let paths = (FileManager.default.enumerator(atPath: directory.path)?.allObjects ?? []).compactMap {
@@ -23,7 +23,7 @@ enum SnapshotTargets {
         }
     }()
 
-    /// A whole snapshot, of which values are changed.
+    /// A complete snapshot, of which values are changed.
     private static let base: [UInt8] = {
         guard let data = FileManager.default.contents(atPath: ".build/fuzz/seeds/snapshot.rcd") else {
             fatalError("the snapshot to mutate is missing; run scripts/fuzz, which creates it")
@@ -49,7 +49,7 @@ enum SnapshotTargets {
             do {
                 try change(file, bytes)
             } catch {
-                // What SQLite itself refuses to hold is in no file.
+                // No file can contain a value that SQLite rejects.
                 return
             }
             // All of them take longer than the rest together.
@@ -90,7 +90,7 @@ enum SnapshotTargets {
         try database.close()
     }
 
-    /// Waits for it, as a fuzzer wants to be called back only when all is done.
+    /// Blocks until the work is done, because libFuzzer calls its target synchronously.
     private static func examination(of file: URL, _ rules: [Rule]) throws -> Examination {
         let done = DispatchSemaphore(value: 0)
         let made = Mutex<Result<Examination, any Error>?>(nil)

@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test("what is not a fact is refused with its line")
+    @Test("an invalid declaration is rejected with its line")
     func problems() {
         for (text, line) in [
             ("package struct AFact: Fact {\n}", 1),

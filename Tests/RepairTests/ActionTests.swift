@@ -24,7 +24,7 @@ import Testing
         "FUNCTION DELETE NAME", "FLUSHALL", "SHUTDOWN",
     ].map { $0.split(separator: " ").map { CommandWord.text(String($0)) } }
 
-    @Test("each command is a known action, and the same again after a journal has held it")
+    @Test("each command is a known action and survives a round trip through the journal")
     func roundTrip() throws {
         for argv in Self.commands {
             let action = Action(argv)
@@ -35,7 +35,7 @@ import Testing
 
     @Test("the table in docs/repair.md is that of the code; make golden updates it")
     func table() throws {
-        let node = SlotMove.Party(node: "h:1", id: try #require(NodeID(Self.id)), host: "h", port: 1)
+        let node = SlotMove.MigrationPeer(node: "h:1", id: try #require(NodeID(Self.id)), host: "h", port: 1)
         let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
         let server = ServerStart(executable: "", config: "", directory: "")
         let others: [(String, Action)] = [

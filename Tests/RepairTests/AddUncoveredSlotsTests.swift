@@ -42,7 +42,7 @@ import Testing
         #expect(step.checks == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: id)) })
     }
 
-    @Test("a master that can't be asked may own them: nothing is done")
+    @Test("nothing is done if an unreachable master may own the slots")
     func partialView() throws {
         var cluster = try cluster()
         cluster[9003].answers = false
@@ -53,7 +53,7 @@ import Testing
         )
     }
 
-    @Test("a replica that can't be asked owns nothing")
+    @Test("a replica that can't be queried owns nothing")
     func silentReplica() throws {
         var cluster = try cluster()
         cluster[9006].answers = false

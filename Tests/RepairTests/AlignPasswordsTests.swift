@@ -53,7 +53,7 @@ import Testing
         #expect(step.guards.first?.description == "127.0.0.1:9004 has masterauth set to <old masterauth>")
     }
 
-    @Test("where all have the same password there is nothing to do")
+    @Test("nothing is done if all nodes have the same password")
     func nothing() throws {
         var cluster = try SampleCluster()
         for port in 9001...9006 {
@@ -64,7 +64,7 @@ import Testing
         #expect(result.steps.isEmpty && result.advice.isEmpty)
     }
 
-    @Test("a node without a config file can't keep it: a person must write the lines")
+    @Test("a node without a config file needs a manual step to persist the change")
     func noConfigFile() throws {
         var cluster = try broken()
         cluster[9005].configFile = ""
@@ -79,7 +79,7 @@ import Testing
     }
 
     @Test(
-        "of several passwords the one that was given for all counts, however few have it; without one a person decides"
+        "the password given for all nodes is chosen, even if few have it; otherwise the operator decides"
     )
     func several() throws {
         var cluster = try broken()
@@ -93,7 +93,7 @@ import Testing
         let steps = try #require(AlignPasswords().plan(made.finding, in: made.with(sample)).options.first).steps
         #expect(steps.lines.contains("9001: CONFIG SET requirepass <requirepass>"))
         #expect(!steps.lines.contains("9003: CONFIG SET requirepass <requirepass>"))
-        // Meanwhile they take both, and that is not undone: it would lock everybody out.
+        // The nodes accept both passwords meanwhile. Undoing that step would lock out all clients.
         #expect(steps.lines[0] == "9001: ACL SETUSER default ><requirepass>" && steps[0].undo == nil)
         let holders = steps.flatMap(\.run).compactMap { word -> String? in
             if case .secret(let holder, "requirepass", _) = word { holder } else { nil }
@@ -101,7 +101,7 @@ import Testing
         #expect(Set(holders) == ["127.0.0.1:9003"])
     }
 
-    @Test("without a majority replicas follow their own masters, and the rest is for a person to decide")
+    @Test("without a majority, replicas get their master's password, and the operator decides the rest")
     func noMajority() throws {
         var cluster = try broken()
         cluster[9002].requirepass = "second"
@@ -115,7 +115,10 @@ import Testing
         #expect(lone.steps.isEmpty && lone.advice.first?.contains("127.0.0.1:9001 does. Choose") == true)
     }
 
-    @Test("a node that does not let us in is left to a person", arguments: [NodeState.noPassword, .wrongPassword])
+    @Test(
+        "a node that rejects our credentials needs a manual repair",
+        arguments: [NodeState.noPassword, .wrongPassword]
+    )
     func closed(state: NodeState) throws {
         let made = try Examining(broken())
         var sample = made.examination.sample

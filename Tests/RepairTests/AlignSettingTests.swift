@@ -18,7 +18,7 @@ import Testing
         ]
     }
 
-    @Test("either value can be chosen, and none is by itself")
+    @Test("either value can be chosen, and neither is chosen automatically")
     func options() throws {
         let made = try Examining(
             SampleCluster(),
@@ -37,7 +37,7 @@ import Testing
         #expect(plan(Selection(rule: "a/b", value: "save:1 1")).steps.isEmpty)
     }
 
-    /// A cluster whose nodes replicate as a user of their own, but for one.
+    /// A cluster in which all nodes but one use a dedicated replication user.
     private func users() throws -> (Examining, LiveSample) {
         let made = try Examining(SampleCluster(), row: row("masteruser", value: "", usual: "repl", kind: "danger"))
         var sample = made.examination.sample
@@ -65,7 +65,7 @@ import Testing
         )
     }
 
-    @Test("the password of a user of its own is not that of the user default, so it is left alone")
+    @Test("the password of a dedicated user is independent of the default user's, so it is not changed")
     func otherUser() throws {
         var (made, sample) = try users()
         sample.nodes[3].config = ConfigReply(pairs: [

@@ -16,7 +16,7 @@ import Testing
     }
 
     @Test(
-        "a slot that no key has left is closed; the side that takes keys must hold none, before the step too",
+        "a slot without migrated keys is closed, after a check that the importing node has no keys",
         arguments: [(">", "127.0.0.1:9002", "MIGRATING"), ("<", "127.0.0.1:9001", "IMPORTING")]
     )
     func plan(mark: String, importer: String, direction: String) throws {
@@ -44,7 +44,7 @@ import Testing
         )
     }
 
-    @Test("with keys on the importing side, a migrating slot is moved on, and an importing one sends its keys home")
+    @Test("with keys on the importing side, a migration is finished, or the keys return if only that side is open")
     func keysMoved() throws {
         let row = row + [("peer", FactValue.text("127.0.0.1:9002"))]
         let there = [SlotKeysFact(node: "127.0.0.1:9002", slot: 10, keys: 3)]
@@ -66,7 +66,7 @@ import Testing
         #expect(result.steps.isEmpty && result.advice.isEmpty)
     }
 
-    @Test("a partner that is gone can't be asked, so nothing is closed")
+    @Test("nothing is closed if the peer is lost and can't be queried")
     func lost() throws {
         var cluster = try cluster(">")
         cluster[9002].answers = false

@@ -17,14 +17,14 @@ import Testing
         return try Examining(cluster, row: row, slotKeys: counted).plan(CloseOrphanedSlot()).steps
     }
 
-    @Test("the move is finished with whoever took over from the lost side and has the keys that had moved")
+    @Test("the migration is finished with the lost node's promoted replica, which has the migrated keys")
     func successor() throws {
         #expect(try plan(9001, mark: ">", keys: [9001: 5, 9003: 2]).lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9003"])
         #expect(try plan(9002, mark: "<", keys: [9001: 5, 9002: 2]).lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9002"])
     }
 
     @Test(
-        "where no other master has a key of it the slot is closed, and all are asked once more before",
+        "a slot is closed if no other master has keys in it, which is checked again first",
         arguments: [0, 5]
     )
     func nothingMoved(keys: Int) throws {

@@ -26,7 +26,7 @@ import Testing
         #expect((sizes.max() ?? 0) - (sizes.min() ?? 0) <= 1)
     }
 
-    @Test("every node has one part, and masters have equally many replicas", arguments: clusters)
+    @Test("every node has one role, and all masters have the same number of replicas", arguments: clusters)
     func parts(hosts: [Int]) {
         let layout = layout(hosts)
         let masters = layout.shards.map(\.master)
@@ -40,7 +40,7 @@ import Testing
         #expect((counts.max() ?? 0) - (counts.min() ?? 0) <= 1)
     }
 
-    @Test("no replica sits on its master's host where that can be had", arguments: clusters)
+    @Test("no replica shares its master's host if that can be avoided", arguments: clusters)
     func hosts(hosts: [Int]) {
         let layout = layout(hosts)
         let together = layout.replicas.count { $0.replica.host == $0.master.host }
@@ -53,7 +53,7 @@ import Testing
         )
     }
 
-    /// The fewest pairs on one host that any order of these masters gives: most replicas of each host that find others.
+    /// The minimum number of replicas that must share a host with their master.
     private static func least(replicas: [String], masters: [String]) -> Int {
         // Only a host with more replicas than there are masters elsewhere must keep some of them (Hall).
         Set(replicas).map { host in

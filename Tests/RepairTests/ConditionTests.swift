@@ -47,7 +47,7 @@ import Testing
         #expect(!holds(.syncEnded(port: 1), for: text(info)) && holds(.syncEnded(port: 2), for: text(info)))
     }
 
-    @Test("a link is up only if the replica says so")
+    @Test("a link is up only if the replica reports it as up")
     func link() {
         let up = "# Replication\r\nrole:slave\r\nmaster_host:h\r\nmaster_port:1\r\nmaster_link_status:up\r\n"
         #expect(holds(.linkUp, for: text(up)) && !holds(.linkUp, for: text(up.replacing(":up", with: ":down"))))
@@ -71,7 +71,7 @@ import Testing
         #expect(!holds(.stateOK, for: text("cluster_state:fail\r\ncluster_slots_assigned:16384\r\n")))
     }
 
-    @Test("what a view says of slots, members and masters")
+    @Test("what a view reports of slots, members and masters")
     func view() throws {
         let (a, b, lost) = (try SampleCluster.id(9001), try SampleCluster.id(9004), try SampleCluster.id(9009))
         let view = text(

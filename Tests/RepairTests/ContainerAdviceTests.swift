@@ -102,7 +102,7 @@ import Testing
         return SettingOrigin(of: container, server: server, language: .english)
     }
 
-    @Test("advice names the claim of the data folder, or asks for a volume")
+    @Test("advice names the claim of the data directory, or asks for a volume")
     func volumes() throws {
         #expect(try origin(of: pod()).volumeAdvice.contains("PersistentVolumeClaim data-redis-0"))
         #expect(try origin(of: pod("no-shell")).volumeAdvice.contains("Mount one at that path in Deployment cache"))

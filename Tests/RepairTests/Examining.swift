@@ -73,7 +73,7 @@ extension Examining {
     }
 }
 
-/// A cluster whose masters ask for a password and whose replicas hold an old one.
+/// A cluster whose masters require a password and whose replicas hold an old one.
 func passwords() throws -> SampleCluster {
     var cluster = try SampleCluster()
     for port in 9001...9003 { cluster[port].requirepass = "s3cr3t-new" }

@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(
-        "whatever may let the only copy sync is destructive, though its rule calls it safe",
+        "a step that may overwrite the only dataset is destructive, even if its rule calls it safe",
         arguments: [
             ("h:2", "CONFIG SET masterauth x"), ("h:1", "CONFIG SET requirepass x"), ("h:1", "ACL SETUSER sync on"),
             ("h:1", "CONFIG SET a-setting-of-the-future 1"), ("h:1", "A-COMMAND-OF-THE-FUTURE"), ("h:2", "FLUSHALL"),
@@ -93,7 +93,7 @@ import Testing
         #expect(step.risk == .destructive && step.copies?.contains("rcdoctor can't back up") == true)
     }
 
-    @Test("advice that leaves the new master open is judged too, and a copy that can't be read is not overwritten")
+    @Test("advice with an unspecified new master is checked too, and an unreadable dataset is not overwritten")
     func newMaster() {
         var gate = gate()
         #expect(
@@ -107,7 +107,7 @@ import Testing
         #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
     }
 
-    @Test("advice that leaves the replica open names each one that must not be picked")
+    @Test("advice with an unspecified replica names each one that must not be picked")
     func anyReplica() {
         var gate = gate()
         #expect(gate.evaluateNewMasterOfAnyReplica().mayLoseData)
@@ -118,7 +118,7 @@ import Testing
         #expect(!gate.evaluateNewMasterOfAnyReplica().mayLoseData)
     }
 
-    @Test("advice to start a master whose files are out of sight names the replica that would copy it")
+    @Test("advice to start a master with unreadable files names the replica that would sync from it")
     func startOutOfSight() {
         let verdict = gate(masterAnswers: false).evaluateStart(of: "h:1")
         #expect(verdict.mayLoseData && verdict.warning.contains("h:2 (190 keys"))
@@ -162,8 +162,8 @@ import Testing
             let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
             gate.nodes[name] = NodeLimits(info, view: ClusterNodes.parse(line))
         }
-        #expect(gate.lossByMoving()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
-        #expect(gate.lossByMoving { $0.slots.contains(101) } == nil)
+        #expect(gate.migrationLossReason()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
+        #expect(gate.migrationLossReason { $0.slots.contains(101) } == nil)
     }
 
     @Test("a limit and a policy that evict only together are refused")

@@ -5,7 +5,7 @@ import Testing
 @testable import RepairExecution
 @testable import RepairPlanning
 
-/// Journals that a crash, a disk or somebody has damaged: read as far as they can be, or refused, and never the end of us.
+/// A damaged journal is read as far as possible or rejected, and never causes a crash.
 @Suite struct JournalDamageTests {
     @Test("two thousand damaged journals")
     func damaged() throws {

@@ -47,7 +47,7 @@ import Testing
         #expect(read[1].undo == entry.undo && read[1].undoNeedsEmpty == ["127.0.0.1:9001"] && read[1].step == 1)
     }
 
-    @Test("file and folder are for their owner alone, and no journal overwrites another")
+    @Test("file and directory are private to their owner, and no journal overwrites another")
     func permissions() throws {
         defer { directory.remove() }
         let (first, second) = (try journal(), try journal())
@@ -71,7 +71,7 @@ import Testing
     }
 
     @Test(
-        "after such a crash the journal goes on and can be read again",
+        "after such a crash the journal continues and can be read again",
         arguments: ["{\"at\":\"2026", "{\"at\":\"x\",\"event\":\"done\"}"]
     )
     func goesOn(rest: String) throws {
@@ -101,7 +101,7 @@ import Testing
         #expect(throws: JournalError.self) { try Journal(path: directory.file("none")).entries() }
     }
 
-    @Test("a command with a password is written by its name")
+    @Test("a command's password is recorded by name only")
     func noPassword() throws {
         defer { directory.remove() }
         let journal = try journal()

@@ -16,7 +16,7 @@ import Testing
         """
     }
 
-    @Test("the mark myself moves, open slots and old opinions go, and it votes in no epoch twice")
+    @Test("the myself flag moves, open slots and stale flags are removed, and the node never votes twice in an epoch")
     func rebuilt() throws {
         let text = try NodesConfRebuild(peer: peer, peerFile: "peer").text(forPort: 9002)
         let file = NodesConf.parse(text)
@@ -27,7 +27,7 @@ import Testing
         #expect(file.nodes.allSatisfy(\.openSlots.isEmpty) && file.nodes.count { $0.isMyself } == 1)
     }
 
-    @Test("whose file it is must be sure, and the peer's must be whole")
+    @Test("the file's owner must be certain, and the peer's file must be complete")
     func refused() throws {
         #expect(throws: JournalError.self) { try NodesConfRebuild(peer: peer, peerFile: "p").text(forPort: 9009) }
         #expect(throws: JournalError.self) { try NodesConfRebuild(peer: peer, peerFile: "p").text(forPort: 9001) }

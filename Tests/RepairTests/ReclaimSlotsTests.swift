@@ -11,7 +11,7 @@ import Testing
 @Suite struct ReclaimSlotsTests {
     private let row: [(String, FactValue)] = [("node", .text("127.0.0.1:9001")), ("slots", .text("42-43"))]
 
-    @Test("the owner claims the slots, if nobody does before it; everybody must agree afterwards")
+    @Test("the owner claims the slots unless another node did first, and all nodes must agree afterwards")
     func plan() throws {
         var cluster = try SampleCluster()
         cluster[9001].slots = "0-41 44-5460"
@@ -27,7 +27,7 @@ import Testing
         )
     }
 
-    @Test("slots that another master claims are not for this one to take")
+    @Test("slots that another master claims are not reclaimed")
     func disputed() throws {
         var cluster = try SampleCluster()
         cluster[9001].slots = "0-41 44-5460"
@@ -36,7 +36,7 @@ import Testing
         #expect(result.steps.isEmpty && result.advice.first?.contains("also claimed by 127.0.0.1:9002") == true)
     }
 
-    @Test("a slot that was given away, with all its keys, goes to who has them")
+    @Test("a slot whose keys were all migrated is assigned to the node that has them")
     func handedOver() throws {
         var cluster = try SampleCluster()
         cluster[9001].slots = "0-41 43-5460"

@@ -10,7 +10,7 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct RecoveryTests {
-    /// The others have given up on the `silent` nodes, and still hear from the `heard` ones; neither kind answers.
+    /// Neither kind of node responds, but the peers mark the `silent` nodes as failed and still reach the `heard` ones.
     private func examination(silent: [Int], heard: [Int] = []) throws -> Examination {
         var cluster = try SampleCluster()
         for port in silent + heard { cluster[port].answers = false }
@@ -19,7 +19,7 @@ import Testing
     }
 
     @Test(
-        "no shard is given up while a member that may hold it is still heard, with or without a majority",
+        "no shard is abandoned while peers reach a member that may hold it, with or without a majority",
         arguments: [[9002], [9001, 9002]]
     )
     func stillHeard(silent: [Int]) throws {
@@ -34,7 +34,7 @@ import Testing
         #expect(command.contains("127.0.0.1:9002,127.0.0.1:9005 --apply"))
     }
 
-    @Test("a node is not heard over a link that is only being tried", arguments: [false, true])
+    @Test("a link that is still connecting does not prove that a node is reachable", arguments: [false, true])
     func triedLink(isMade: Bool) throws {
         var cluster = try SampleCluster()
         cluster[9002].answers = false
@@ -52,7 +52,7 @@ import Testing
         #expect((Member.all(in: examination).first { $0.name == cluster[9002].name }?.signOfLife != nil) == isMade)
     }
 
-    /// Three hosts, each with a master and the replica of another; the nodes in `states` don't answer.
+    /// Three hosts, each with a master and the replica of another; the nodes in `states` don't respond.
     private func hosts(_ states: [Int: NodeState]) throws -> Examination {
         var cluster = try SampleCluster()
         for (port, host) in [9001: 1, 9002: 2, 9003: 3, 9004: 2, 9005: 3, 9006: 1] {
@@ -62,7 +62,7 @@ import Testing
         return try Examining(cluster, states: states).examination
     }
 
-    @Test("members that don't answer are classified once, in the order of their hosts")
+    @Test("members that don't respond are classified once, in the order of their hosts")
     func classification() throws {
         let absent = try hosts([9001: .refused, 9002: .timedOut, 9006: .unresponsive, 9005: .wrongPassword])
             .absentMembers
@@ -79,7 +79,7 @@ import Testing
         #expect(plan.next?.command == "rcdoctor fix 127.0.0.1:9001 --apply --ssh")
     }
 
-    @Test("no failover is planned while a voter that it needs does not answer the replica's pings")
+    @Test("no failover is planned while a voter that it needs does not reply to the replica's pings")
     func blockedVoter() throws {
         var cluster = try SampleCluster()
         (cluster[9002].answers, cluster[9002].failure) = (false, "fail")
@@ -107,7 +107,7 @@ import Testing
         #expect(Set(candidates) == Set(cluster.members.map(\.endpoint)))
     }
 
-    @Test("with a majority, a member of another shard that gives no answers does not hold up the failover")
+    @Test("with a majority, a member of another shard that is unresponsive does not hold up the failover")
     func otherShard() throws {
         let plan = try LostNodes.plan(lost: ["127.0.0.1:9002"], in: examination(silent: [9002], heard: [9006]))
         #expect(plan.steps.lines.first == "9005: CLUSTER FAILOVER FORCE")

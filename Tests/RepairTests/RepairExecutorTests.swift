@@ -34,7 +34,7 @@ import Testing
                 let row: [(String, FactValue)] = [
                     ("node", .text(cluster[9001].name)), ("peer", .text(cluster[9002].name)), ("slots", .text("7")),
                 ]
-                return (cluster, RepairPlan(steps: try Examining(cluster, row: row).plan(FinishMove()).steps))
+                return (cluster, RepairPlan(steps: try Examining(cluster, row: row).plan(FinishMigration()).steps))
             }
         }
 
@@ -156,7 +156,7 @@ import Testing
         }
     }
 
-    @Test("resume checks again that the problem is gone")
+    @Test("resume checks again that the problem is resolved")
     func remainingProblem() async throws {
         var (cluster, plan) = try Scenario.openSlot.make()
         plan.steps[0].resolvedWithin = 0
@@ -191,7 +191,7 @@ import Testing
     }
 
     @Test(
-        "the owner of slots is forgotten only if its successor has them and all earlier steps have passed",
+        "the owner of slots is removed only if its successor has them and all earlier steps have passed",
         arguments: [(nil, true, false), (9003, true, false), (9002, false, false), (9002, true, true)]
             as [(Int?, Bool, Bool)]
     )

@@ -43,7 +43,7 @@ import Testing
         #expect(summary.steps.map(\.run) == ["CONFIG SET masterauth <requirepass>"])
     }
 
-    @Test("where nothing is automatic the rule's advice stands")
+    @Test("a rule without an automatic repair gives its advice")
     func advice() throws {
         let (plan, made) = try plan([.advice([AdviceStep("start {node} again\n")])])
         #expect(plan.steps.isEmpty && plan.advice.map(\.text) == ["start 127.0.0.1:9001 again"])
@@ -52,7 +52,7 @@ import Testing
     }
 
     @Test(
-        "a choice, and a change of access whatever its rule says, run only when their rule is named",
+        "an optional repair and any change of access run only when their rule is named",
         arguments: [(FixKind.choice, "maxclients"), (.repair, "tls-auth-clients")]
     )
     func choice(kind: FixKind, setting: String) throws {
@@ -86,7 +86,10 @@ import Testing
         #expect(plan.steps.last?.findings.count == 1)
     }
 
-    @Test("no failover for a better layout if the old master could not log in afterwards", arguments: [true, false])
+    @Test(
+        "no failover for a better layout if the old master could not authenticate afterwards",
+        arguments: [true, false]
+    )
     func login(isRefused: Bool) throws {
         var cluster = try SampleCluster()
         for port in 9001...9006 { (cluster[port].requirepass, cluster[port].masterauth) = ("s3cr3t", "s3cr3t") }
@@ -102,7 +105,7 @@ import Testing
         #expect(plan.advice.contains { $0.text.contains("fail to authenticate to 127.0.0.1:9004") } == isRefused)
     }
 
-    @Test("a procedure is called by its name; one that is not there is said to be missing")
+    @Test("a procedure is found by name, and an unknown one is reported")
     func procedure() throws {
         let (known, _) = try plan([.procedure(name: "align-passwords", title: "t", risk: .disruptive)])
         #expect(!known.steps.isEmpty)

@@ -51,12 +51,12 @@ import Testing
         #expect(undo.steps.map(\.number) == [4, 1])
     }
 
-    @Test("a step without a rollback is passed over")
+    @Test("a step without a rollback is skipped")
     func noRollback() throws {
         #expect(try undo([(.begin, 1, nil, false), (.done, 1, nil, false)]).steps.isEmpty)
     }
 
-    @Test("a step that needs the old password is told apart")
+    @Test("a step that needs the old password is distinguished")
     func oldPassword() throws {
         let secret = CommandWord.secret(node: "h:2", name: "masterauth", shown: "old masterauth")
         let undo = try undo([
@@ -77,7 +77,7 @@ import Testing
         }
     }
 
-    @Test("a file counts as untouched only if its machine says that there is no backup")
+    @Test("a file counts as untouched only if its host reports that there is no backup")
     func unreadableBackup() async throws {
         let directory = try TemporaryDirectory("backup")
         defer { directory.remove() }

@@ -101,7 +101,7 @@ import Testing
 
     private func order(_ plan: UpgradePlan) -> [String] { plan.steps.map { "\($0.kind) \($0.node)" } }
 
-    @Test("a program that INFO names outside a bin folder may have come from the PATH")
+    @Test("a binary that INFO reports outside a bin directory may have come from the PATH")
     func programFromPath() throws {
         let plan = try plan("valkey-9.1", servers: cluster) { store in
             try store.database.write {

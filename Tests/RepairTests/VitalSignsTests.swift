@@ -6,7 +6,7 @@ import Testing
 @testable import RepairPlanning
 
 @Suite struct VitalSignsTests {
-    /// Two masters with a replica each, all well.
+    /// Two masters with a replica each, all healthy.
     private func healthy() throws -> VitalSigns {
         var signs = VitalSigns()
         let ids = try (9001...9004).map { try SampleCluster.id($0) }
@@ -23,9 +23,9 @@ import Testing
         return signs
     }
 
-    private func counters(_ text: String) -> KeyLosses { KeyLosses(InfoText(text)) }
+    private func counters(_ text: String) -> KeyRemovalCounters { KeyRemovalCounters(InfoText(text)) }
 
-    @Test("a cluster that is as it was has not got worse, nor has one in which clients keep writing")
+    @Test("a cluster has not got worse if it is unchanged or clients keep writing")
     func same() throws {
         let before = try healthy()
         var after = before
@@ -96,11 +96,11 @@ import Testing
         #expect(!lost(30, text: "expired_keys:5\r\n# Commandstats\r\ncmdstat_del:calls=1,usec=1\r\n"))
         #expect(lost(30, text: "expired_keys:5\r\n# Commandstats\r\ncmdstat_lpop:calls=2,usec=1\r\n"))
         #expect(!lost(1_000, text: "expired_keys:5\r\n# Commandstats\r\ncmdstat_flushall:calls=1,usec=1\r\n"))
-        // Evictions that begin with a step are its doing.
+        // Evictions that begin during a step are attributed to that step.
         #expect(lost(30, text: "expired_keys:5\r\nevicted_keys:30\r\n"))
     }
 
-    @Test("a replica that took over has no link, and the old master has one instead")
+    @Test("a replica that was promoted has no link, and the old master has one instead")
     func failover() throws {
         let before = try healthy()
         var after = before

@@ -1,7 +1,7 @@
 // Preloaded into each TestServer: a server that connects to the same port again within 20 ms then idles for that long.
 //
 // A replica without its master's password retries without a pause. Three of them take every CPU, and the scans of all
-// other tests run into their timeouts. Priorities don't help: the replicas must still answer their own scan.
+// other tests run into their timeouts. Priorities don't help: the replicas must still respond to their own scan.
 #define _GNU_SOURCE
 #include <netinet/in.h>
 #include <string.h>

@@ -59,7 +59,7 @@ evidence:
 falsepositives:
   - "The user that rcdoctor itself uses (see tool-user-lacks-rights)."
   - "A user that is denied on purpose, with a client that keeps retrying."
-  - "A replica whose user lacks replication permissions (see replica-no-permission)."
+  - "A replica whose user lacks replication permissions (see replication-user-noperm)."
 references:
   - "https://redis.io/docs/latest/commands/acl-log/"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"

@@ -143,6 +143,6 @@ tests:
         - { node: "h:1", kind: follows-replica, peer: "m:1", text: x }
         - { node: "h:9", kind: other, peer: "m:1", text: x }
     expect: [{ case: reported, node: "h:1" }]
-  - name: a authenticate which it follows its own address
+  - name: a log in which the server replicates from its own address
     given: { reported_fault: [{ node: a, kind: follows-itself, peer: m }, { node: b, kind: exits }] }
     expect: [{ node: a }]

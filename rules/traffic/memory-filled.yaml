@@ -27,7 +27,7 @@ message: >-
 impact: "The node rejects writes from all clients."
 explain: |
   The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host:
-  a batch job, an import, or values that have grown (the largest request had {largest:bytes}).
+  a batch job, an import, or values that have grown.
 breaks: [memory]
 explains: [traffic/big-request]
 evidence:

@@ -55,8 +55,8 @@ struct ExaminationRun {
 
     /// Examines the given sources.
     ///
-    /// - Parameter acceptsSilence: whether to return a result instead of throwing when no seed can be examined.
-    static func examine(_ sources: Sources, with book: RuleBook, acceptsSilence: Bool = false) async throws
+    /// - Parameter allowsUnreachable: whether to return a result instead of throwing when no seed can be examined.
+    static func examine(_ sources: Sources, with book: RuleBook, allowsUnreachable: Bool = false) async throws
         -> Examination
     {
         prepareSQLite(for: book)
@@ -69,7 +69,7 @@ struct ExaminationRun {
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
         let work = Task {
             let first = try await examiner.examine(sources) { Output.progress($0) }
-            // No server may be started before all copies of its shard have been compared.
+            // No server may be started before all datasets of its shard have been compared.
             if isDown(first), case let members = first.hosts.membersOfStoppedServers.subtracting(sources.seeds),
                 !members.isEmpty, !Task.isCancelled
             {
@@ -89,13 +89,13 @@ struct ExaminationRun {
                     + others.map(\.description).joined(separator: " ")
             )
             var sources = sources
-            sources.seeds = (acceptsSilence ? sources.seeds : []) + others
+            sources.seeds = (allowsUnreachable ? sources.seeds : []) + others
             return try await examiner.examine(sources) { Output.progress($0) }
         }
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         let examination = try await work.value
-        if !acceptsSilence { try requireAnswer(examination) }
+        if !allowsUnreachable { try requireAnswer(examination) }
         return examination
     }
 

@@ -23,11 +23,11 @@ struct FactsCommand: ParsableCommand {
     func run() throws {
         if let table { return Output.result(try Self.columns(ofTable: table)) }
         if all { return Output.result(FactCatalogue.tables.map(Self.columns).joined(separator: "\n")) }
-        let collected = FactCatalogue.collected.filter { !$0.isOfTraffic }
+        let collected = FactCatalogue.collected.filter { !$0.isTrafficOnly }
         Output.result(
             Self.index("Collected from nodes, hosts and files", tables: collected) + "\n"
                 + Self.index("Derived from the collected tables", tables: FactCatalogue.derived) + "\n"
-                + Self.index("Captured traffic", tables: FactCatalogue.collected.filter(\.isOfTraffic))
+                + Self.index("Captured traffic", tables: FactCatalogue.collected.filter(\.isTrafficOnly))
                 + "\n  rcdoctor facts TABLE shows its columns; rcdoctor query \"SELECT …\" queries the last scan.\n"
         )
     }

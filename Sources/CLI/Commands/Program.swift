@@ -15,9 +15,9 @@ package enum Program {
 
     /// Sets up the process, runs its command line, and exits.
     @MainActor package static func main() async -> Never {
-        // Must run on the main thread before any other starts, whose heap would grow by one system call per page.
+        // Must run before any other thread starts, or that thread's heap would grow by one system call per page.
         mallopt(M_TOP_PAD, 8 << 20)
-        // Tasks change threads, and what is free in one arena is of no use to another.
+        // Tasks move between threads, and one arena can't reuse the free memory of another.
         mallopt(M_ARENA_MAX, 2)
         signal(SIGPIPE, SIG_DFL)
         Output.reserveStandardDescriptors()

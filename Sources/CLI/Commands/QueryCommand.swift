@@ -56,7 +56,7 @@ struct QueryCommand: ParsableCommand {
     /// The last scan that can answer the query: only captures fill traffic tables, and they fill no others.
     private func lastScan(for sql: String) throws -> URL {
         let identifiers = Self.names(in: sql)
-        let asksTraffic = FactCatalogue.tables.contains { $0.isOfTraffic && identifiers.contains($0.name) }
+        let asksTraffic = FactCatalogue.tables.contains { $0.isTrafficOnly && identifiers.contains($0.name) }
         guard let scan = try ScanStore.newest(where: asksTraffic ? \.title.hasTraffic : \.hasCluster) else {
             throw CommandError(
                 .unreadableInput,

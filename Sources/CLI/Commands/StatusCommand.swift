@@ -51,10 +51,10 @@ struct StatusCommand: ResultCommand {
         }
     }
 
-    /// Queries the nodes; throws `CommandError` if no node answers.
+    /// Queries the nodes; throws `CommandError` if no node responds.
     static func table(seeds: [Endpoint], access: ClusterAccess) async throws -> NodeTable {
         var sample = await LiveCollector(access: access).overview(seeds)
-        // A refusal costs no timeout, so the other nodes of the last scan can be asked as well.
+        // A refused connection fails at once, so there is time to query the other nodes of the last scan.
         if access.containers == nil, sample.nodes.allSatisfy({ $0.state == .refused }) {
             sample = await LiveCollector(access: access).overview(seeds + ScanStore.neighbours(of: seeds).prefix(3))
         }

@@ -1,8 +1,8 @@
-// libpcap, loaded when it is first needed: capture files are read without it, and a machine that lacks it still scans.
-// Everybody else pays nothing for it at start-up, nor for the nine libraries that it brings along.
+// libpcap is loaded on first use, so scanning and reading capture files work on a host without it. This also avoids the
+// startup cost of libpcap and its nine dependencies.
 //
-// The types come from libpcap's own header, whose declarations are moved out of the way; under their names stand
-// functions here that pass calls on. Ask rcdoctor_pcap_is_there() before any other call.
+// The types come from libpcap's own header, whose declarations are renamed; the wrappers here take the original names
+// and forward the calls. Ask rcdoctor_pcap_is_there() before any other call.
 #ifndef RCDOCTOR_CPCAP_SHIM_H
 #define RCDOCTOR_CPCAP_SHIM_H
 
@@ -61,7 +61,7 @@
 static inline void *rcdoctor_pcap_library(void) {
     static void *library;
     if (!library) library = dlopen("libpcap.so.0.8", RTLD_LAZY | RTLD_LOCAL);
-    // What it is called outside of Debian and its kin.
+    // The library's name on distributions that are not based on Debian.
     if (!library) library = dlopen("libpcap.so.1", RTLD_LAZY | RTLD_LOCAL);
     return library;
 }

@@ -6,7 +6,7 @@ import Facts
 ///     packet ── Segment ── Flow ── DuplicateFilter ── Reassembly ──► session ──► TrafficRecords ──► facts
 ///
 /// Memory is bounded by the connections that are open at the same time, never by the length of the capture: values of a
-/// known length are skipped, buffering is limited, tables have limits and say when they are full.
+/// known length are skipped, buffering is limited, tables have limits and report when they are full.
 ///
 /// All state of the inner loop is plain memory: no references, no existentials, no arrays of arrays.
 struct TrafficEngine: ~Copyable {
@@ -109,7 +109,7 @@ struct TrafficEngine: ~Copyable {
         return (flow, direction)
     }
 
-    /// Until a session has begun, a packet from nearer to its sender may correct the address.
+    /// Until a session has begun, a packet captured closer to its sender may correct the address.
     @inline(never)
     private mutating func noteSender(_ flow: UnsafeMutablePointer<Flow>, direction: Int) {
         if flow.pointee.packets < 4, flow.pointee.sender(direction ^ 1).network == segment.network {

@@ -178,7 +178,7 @@ extension TrafficSummary {
         return "the capture has no readable Redis traffic: \(reason)"
     }
 
-    /// Whether the machines of servers have more TLS than readable client traffic: then that may be only monitoring.
+    /// Whether the servers' hosts have more TLS than plain-text client traffic, which may then be only monitoring.
     private var isMostlyEncrypted: Bool {
         func host(_ flow: FlowFact) -> String? { Endpoint(flow.server)?.host }
         let readable = flows.filter { $0.kind == "resp" }

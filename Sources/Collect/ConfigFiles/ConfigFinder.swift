@@ -1,14 +1,14 @@
 import ClusterModel
 package import Platform
 
-/// Finds the config files of nodes below a folder.
+/// Finds the config files of nodes below a directory.
 package enum ConfigFinder {
     private static let maxEntries = 20_000
     private static let dependencyDirectories: Set = ["node_modules", "vendor", "__pycache__"]
 
-    /// Returns the sorted paths below a folder, without hidden files and dependencies, and whether all were visited.
+    /// Returns the sorted paths below a directory, without hidden files and dependencies, and whether all were visited.
     ///
-    /// A link to a folder is not followed, since it may form a cycle.
+    /// A link to a directory is not followed, since it may form a cycle.
     static func paths(below root: String, maxDepth: Int = .max, in files: FileTree) -> (
         paths: [String], isComplete: Bool
     ) {
@@ -56,7 +56,7 @@ package enum ConfigFinder {
         ["redis.conf", "valkey.conf"].contains(FilePath.name(of: config.file))
     }
 
-    /// Whether one file includes another; of two that include each other, one must stay a node.
+    /// Whether one file includes another; if two include each other, one must still count as a node.
     private static func isPart(_ part: ConfigSample, of whole: ConfigSample) -> Bool {
         let (inner, outer) = (part.files.identity(part.file), whole.files.identity(whole.file))
         guard inner != outer, whole.lines.included.contains(inner) else { return false }

@@ -35,7 +35,7 @@ package struct ConfigLines: Sendable {
     /// The first error that left the directives incomplete.
     package private(set) var failure: FileError?
     private(set) var isReadable = false
-    /// Whether something that can't be seen here may add or change settings.
+    /// Whether a source outside the examined files may add or change settings.
     package var isPartial = false
     /// Which part of the files could not be examined, and why.
     private(set) var skipped: String?
@@ -43,7 +43,7 @@ package struct ConfigLines: Sendable {
     private(set) var unresolvedSettings: Set<String> = []
     /// When the newest of these files was written, Unix time.
     private(set) var modificationTime: Int?
-    /// Where the server is started: the folder of its file, unless a relative `include` exists only further up.
+    /// Where the server is started: the directory of its file, unless a relative `include` exists only further up.
     private(set) var startDirectory: String
     private var isStartDirectoryKnown = false
     private let files: FileTree
@@ -64,7 +64,7 @@ package struct ConfigLines: Sendable {
         read(file, from: nil, above: [])
     }
 
-    /// What a server reads when it is started like this: the settings of its image, its file, then its arguments.
+    /// Collects a server's directives in load order: image defaults, config file, then arguments.
     init(_ start: ServerStart) {
         startDirectory = start.directory
         isStartDirectoryKnown = true
@@ -125,10 +125,10 @@ package struct ConfigLines: Sendable {
     private static func withoutPlaceholders(_ line: String) -> String {
         var tokens = line.split(whereSeparator: \.isWhitespace).map(String.init)
         let positions = Placeholder.positions(in: tokens)
-        // The server fills in the braces of this one itself.
+        // The server itself expands the braces in this directive.
         guard let first = positions.first, tokens.first != "proc-title-template" else { return line }
         for index in positions { tokens[index] = .unknown }
-        // These may hold blanks.
+        // These placeholders may contain spaces.
         return tokens[...(line.contains("{{") || line.contains("<%") ? first : tokens.count - 1)].joined(separator: " ")
     }
 
@@ -210,7 +210,7 @@ package struct ConfigLines: Sendable {
         note(at, kind: kind, text: unknown.text, nearest: unknown.nearest)
     }
 
-    /// A server resolves a relative path from its working folder: the last `dir` so far, or else where it was started.
+    /// Relative paths resolve from the working directory: the last `dir` so far, or else the start directory.
     private mutating func paths(_ argument: String) -> [String] {
         guard !argument.hasPrefix("/") else { return paths(argument, in: startDirectory) }
         let dir = lines.last { $0.directive.name == "dir" }?.directive.arguments.first
@@ -223,7 +223,7 @@ package struct ConfigLines: Sendable {
             }
             directory = FilePath.directory(of: directory)
         }
-        // Files that were copied from another machine come without the folder that `dir` names.
+        // Files that were copied from another host come without the directory that `dir` names.
         let working = FilePath.absolute(dir ?? ".", in: startDirectory)
         let beside = paths(argument, in: startDirectory)
         return !files.isDirectory(working) && beside.contains(where: files.isFile)

@@ -6,7 +6,7 @@ import Platform
 extension ConfigSample {
     package var container: Container? { start?.container }
 
-    /// Whether loopback and its ports are those of a container.
+    /// Whether the server runs in a container with its own network namespace.
     var hasOwnNetwork: Bool { container?.usesHostNetwork == false }
 
     private var hasOwnLoopback: Bool { hasOwnNetwork && container?.sharesNetworkOf == nil }
@@ -14,12 +14,12 @@ extension ConfigSample {
     var isSentinel: Bool { start?.isSentinel ?? (last("sentinel") != nil && !isYes("cluster-enabled")) }
     var sentinel: SentinelFile? { isSentinel ? SentinelFile(self) : nil }
 
-    /// Whether it has the port and the role of the file that comes with a server.
+    /// Whether the port and role are those of the default config file.
     var isStock: Bool { port == (isSentinel ? 26379 : 6379) && master == nil }
 
     var options: [String] { start?.options.map(\.text) ?? [] }
 
-    /// The examined file that it is started with, if it reads that file as it is.
+    /// The examined config file that the server starts with, if the file is used unmodified.
     var ownFile: String? {
         guard let start, let path = start.config, start.files.written[start.files.location(path)] == nil else {
             return nil
@@ -89,7 +89,7 @@ extension ConfigSample {
             && ([target.name] + target.aliases).contains(address.host)
     }
 
-    /// Why it can't connect to the container that an address names; nil unless that is certain.
+    /// Why this server can't connect to the container at an address; nil unless the failure is certain.
     func networkObstacle(to other: ConfigSample, at address: Endpoint) -> (result: ProbeResult, why: String)? {
         guard isComplete, addresses(other, by: address), let own = container?.networks,
             let target = other.container, let networks = target.networks
@@ -145,8 +145,8 @@ extension ConfigSample {
         return others.contains { address.isOnlyLocal ? isSentinel && $0.isSentinel : $0.matches(name: address.host) }
     }
 
-    /// The address that it announces as a replica, if it can't be reached there.
-    private func closedReplicaAddress(among servers: [ConfigSample]) -> String? {
+    /// The address that this replica announces, if the replica is unreachable there.
+    private func unreachableReplicaAddress(among servers: [ConfigSample]) -> String? {
         guard master != nil, !lines.unresolvedSettings.contains("replica-announce-port"),
             let address = announcedAddress(host: text("replica-announce-ip"), port: text("replica-announce-port"))
         else { return nil }
@@ -200,7 +200,7 @@ extension ConfigSample {
             conflictKind: container.conflict?.reservation.kind.rawValue,
             conflictAt: container.conflict?.reservation.place.description,
             conflictWith: container.conflict?.service,
-            closedAddress: closedReplicaAddress(among: servers),
+            closedAddress: unreachableReplicaAddress(among: servers),
             admitsAll: admitsAll,
             unusedVolume: unusedVolume,
             unreadConfig: unreadConfig(among: servers)
@@ -219,7 +219,7 @@ extension ConfigSample {
         let names = ["cluster-announce-ip", "cluster-announce-hostname"]
         guard isComplete, lines.unresolvedSettings.isDisjoint(with: names) else { return nil }
         guard let address = text(names[0]) else {
-            // Nodes that share a loopback may meet there, and the same address works outside if the ports are the same.
+            // Nodes that share a loopback interface can use it; clients can too if the published ports match.
             let mayUseLoopback = servers.filter { $0.clusterEnabled == true }.allSatisfy { node in
                 node.host == host
                     && container?.ports.contains { $0.inside == node.port && $0.outside == node.port } == true

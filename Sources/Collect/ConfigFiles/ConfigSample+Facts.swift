@@ -6,7 +6,7 @@ import Platform
 
 extension ConfigSample {
     var fact: ConfigFileFact {
-        // In a container the path says nothing about which folder it is.
+        // A path inside a container does not identify a directory on the host.
         let data = container == nil ? dataDirectory : files.identity(dataDirectory)
         return ConfigFileFact(
             node: node,
@@ -141,7 +141,7 @@ extension ConfigSample {
                 line: line.number
             )
         }
-        // A missing file may hold the password. A Sentinel has no master to log in to.
+        // A missing file may hold the password. A Sentinel has no master to authenticate to.
         guard !isSentinel else { return facts }
         for name in ["masterauth", "requirepass"] where isComplete && last[name] == nil {
             facts.append(SecretFact(node: node, name: name, isSet: false, origin: file))

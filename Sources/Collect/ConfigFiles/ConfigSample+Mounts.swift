@@ -2,7 +2,7 @@ import ClusterModel
 import Deployments
 import Platform
 
-/// Mounts that the server of a container makes no use of.
+/// Detects container mounts that the server does not use.
 extension ConfigSample {
     /// Words in the paths of mounts that are not meant for data.
     private static let otherPurposes: Set<Substring> = [
@@ -15,7 +15,7 @@ extension ConfigSample {
     var unusedVolume: String? {
         guard let files = start?.files, let container, isComplete, files.mount(of: dataDirectory)?.isKept != true,
             isYes("appendonly") || last("save") == nil || text("save")?.isEmpty == false,
-            // The working folder of another image is not known.
+            // The working directory of another image is not known.
             [.official, .stack].contains(container.image.family) || text("dir")?.hasPrefix("/") == true,
             files.mounts.allSatisfy(\.target.isKnown)
         else { return nil }
@@ -33,7 +33,7 @@ extension ConfigSample {
 
     /// The path of a mounted config file that neither the command nor an `include` names.
     ///
-    /// - Parameter servers: those of its deployment, which may share a folder of config files.
+    /// - Parameter servers: those of its deployment, which may share a directory of config files.
     func unreadConfig(among servers: [ConfigSample]) -> String? {
         // A script may make the server's file from the mounted one.
         guard let start, let container, isComplete, start.config == nil || container.startsServerDirectly else {

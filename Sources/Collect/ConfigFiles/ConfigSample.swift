@@ -11,22 +11,22 @@ package struct ConfigSample: Sendable {
     let files: FileTree
     /// Name of the running node that was started with it; for files examined alone, the node that they describe.
     package var runningNode: String?
-    /// The machine, where the file does not name it.
+    /// The host, where the file does not name it.
     var assignedHost: String?
-    /// How it is started, if a compose file, manifest, script or unit says so.
+    /// How the server is started, according to a compose file, manifest, script or unit.
     private(set) var start: ServerStart?
     /// Equal for servers that belong together.
     package var deployment: String?
-    /// Whether it belongs to the files next to its own, not to those that the same script starts.
+    /// Whether the server is grouped by directory layout rather than by its start script.
     var joinsLayout = false
     /// A suffix, from 2, that distinguishes servers with the same address in different deployments.
     var duplicateNumber: Int?
     var release: ServerRelease?
-    /// Whether the file is known to come from another machine.
+    /// Whether the file is known to come from another host.
     var isForeign = false
     /// The nodes.conf beside the config file, in a copy that lacks the directory that `dir` names.
     var copiedNodesConf: String?
-    /// Lines, as file:line, whose problems another server already has.
+    /// Lines, as file:line, whose problems are already reported for another server.
     var reportedElsewhere: Set<String> = []
 
     package init(_ file: String, files: FileTree = FileTree()) {
@@ -116,7 +116,7 @@ package struct ConfigSample: Sendable {
     /// Whether the server sets up TLS when it starts.
     var usesTLS: Bool { tlsPort != nil || isYes("tls-cluster") || isYes("tls-replication") }
 
-    /// The port that the cluster knows it by.
+    /// The port that identifies the node in the cluster.
     package var port: Int? { isYes("tls-cluster") || plainPort == 0 ? tlsPort ?? plainPort : plainPort }
 
     /// The directive that the client port comes from.
@@ -130,7 +130,7 @@ package struct ConfigSample: Sendable {
     /// Whether this is its plain-text port or its TLS port.
     package func listens(on port: Int) -> Bool { [plainPort, tlsPort].contains(port) }
 
-    /// Names the machine: two files with one host are two nodes on one machine.
+    /// Identifies the host, so that nodes on the same host can be grouped.
     ///
     /// The announced address may have been copied, so it is the last resort.
     var host: String {
@@ -139,7 +139,7 @@ package struct ConfigSample: Sendable {
             ?? "127.0.0.1"
     }
 
-    /// The bind address that identifies its machine.
+    /// The bind address that identifies its host.
     var boundHost: String? { boundAddresses.first { !Self.wildcardAddresses.contains($0) && !Self.isLoopback($0) } }
 
     /// The address that it would announce, if set.
@@ -152,10 +152,10 @@ package struct ConfigSample: Sendable {
         return (port ?? self.port).map { Endpoint(host: ip ?? host, port: $0) }
     }
 
-    /// Whether it can be reached from its own machine only.
+    /// Whether the server is reachable only from its own host.
     var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
 
-    /// A TLS file that is in use, if it is on this machine: private keys are never fetched from another.
+    /// A TLS file that is in use, if it is on this host: private keys are never fetched from another.
     func tlsFile(_ directive: String) -> [UInt8]? {
         guard !files.isRemote, usesTLS, let path = text(directive) else { return nil }
         return try? files.read(FilePath.absolute(path, in: dataDirectory))
@@ -163,7 +163,7 @@ package struct ConfigSample: Sendable {
 
     /// Whether it would be reachable at this address.
     func listens(at address: Endpoint) -> Bool {
-        // Nobody knows the address that a container will get.
+        // A container's IP address is unknown until it starts.
         if text("cluster-announce-ip") == address.host || hasOwnNetwork { return true }
         let isBound =
             boundAddresses.isEmpty

@@ -4,20 +4,20 @@ import Platform
 
 /// Where a node keeps its data, according to its settings.
 package struct DataDirectory: Sendable {
-    /// The absolute path of the data folder.
+    /// The absolute path of the data directory.
     package var directory: String
     var rdbName = "dump.rdb"
     var aofName = "appendonly.aof"
-    /// Folder of the AOF's parts from 7.0 on.
+    /// Directory of the AOF's parts from 7.0 on.
     var aofDirectoryName = "appendonlydir"
     /// Whether `appendonly` is on; nil if unknown.
     package var writesAOF: Bool?
-    /// Whether the server keeps its AOF in a folder (7.0 on); nil if its version is not known.
+    /// Whether the server keeps its AOF in a directory (7.0 on); nil if its version is not known.
     var hasAOFDirectory: Bool?
 
     init(directory: String) { self.directory = directory }
 
-    /// What a config file says, with the defaults of the servers.
+    /// Reads the locations from a config file, falling back to the server's defaults.
     package init(_ config: ConfigSample) {
         directory = config.dataDirectory
         rdbName = config.text("dbfilename") ?? rdbName

@@ -110,7 +110,7 @@ package struct DataFileSample: Sendable {
         facts.append(fact)
     }
 
-    /// Whether other bytes follow a whole dump, such as the padding of a block; servers stop reading at the checksum.
+    /// Whether bytes such as block padding follow a complete RDB file; servers stop reading at the checksum.
     private func hasTrailingBytes(_ path: String, size: Int) -> Bool {
         guard let bytes = try? files.read(path, part: .end(Self.endMarkerSearchBytes)) else { return false }
         if bytes.count >= size {
@@ -127,7 +127,7 @@ package struct DataFileSample: Sendable {
         return bytes.indices[last...].prefix(9).contains { RDBHeader.isComplete(end: bytes[...$0]) }
     }
 
-    /// Whether a dump can be read up to its checksum, and that matches.
+    /// Whether an RDB file can be parsed to the end and its checksum matches.
     private static func isReadable(_ source: @escaping RDBReader.Source) -> Bool {
         do throws(RDBError) {
             var reader = try RDBReader(source: source)

@@ -21,7 +21,7 @@ struct Deployments {
 
     var inputs: [InputFact] { rows.keys.sorted().compactMap { rows[$0] } }
 
-    /// - Parameter foreign: files and folders that come from another machine.
+    /// - Parameter foreign: files and directories that come from another host.
     init(files: [String], directories: [String], foreign: Set<String>, release: ServerRelease?, disk: FileTree) {
         self.disk = disk
         self.foreign = foreign
@@ -58,7 +58,7 @@ struct Deployments {
 
     private func isForeign(_ path: String) -> Bool { foreign.contains { FilePath.isWithin(path, of: $0) } }
 
-    /// Returns the folder within which a file's paths are resolved on disk, such as a home directory.
+    /// Returns the directory within which a file's paths are resolved on disk, such as a home directory.
     private func visibleRoot(from path: String, root: String) -> String {
         let home = "/" + FilePath.parts(FilePath.directory(of: path)).prefix(2).joined(separator: "/")
         if let directory = foreign.filter({ FilePath.isWithin(path, of: $0) }).min() {
@@ -120,7 +120,7 @@ struct Deployments {
         }
     }
 
-    // MARK: Servers that something starts
+    // MARK: Servers with a start command
 
     private func isRelevant(_ path: String) -> Bool {
         let text = disk.smallText(path, limit: FileKind.maxYAMLBytes) ?? ""
@@ -216,7 +216,7 @@ struct Deployments {
         // Another script may have prepared its files.
         start.files.written.merge(project.generated) { own, _ in own }
         if let path = start.config, FileTree(start.files).modificationTime(of: path) == nil {
-            // The file is installed somewhere else, or the script is started in another folder.
+            // The file is installed somewhere else, or the script is started in another directory.
             if start.container == nil, let copy = Layout.bestMatch(for: path, among: configs) {
                 if FilePath.isWithin(start.directory, of: project.files.root) {
                     let name = String(path.trimmingPrefix(start.directory))
@@ -240,7 +240,7 @@ struct Deployments {
         return config
     }
 
-    // MARK: Config files that nothing starts
+    // MARK: Config files without a start command
 
     private mutating func arrange(
         _ paths: [String],
@@ -280,7 +280,7 @@ struct Deployments {
     private func sample(_ path: String, root: String) -> ConfigSample {
         let visibleDirectory = visibleRoot(from: path, root: root)
         var config = ConfigSample(path, files: FileTree(DeployedFiles(disk: disk, root: visibleDirectory)))
-        // A file is this machine's if it is installed here, or if it names its own surroundings by absolute paths.
+        // A file belongs to this host if it is installed here or refers to nearby files by absolute path.
         let isInstalled = ["/etc", "/usr/local/etc"].contains { FilePath.isWithin(path, of: $0) }
         let hasLocalPaths = config.lines.lines.contains { line in
             visibleDirectory != "/"

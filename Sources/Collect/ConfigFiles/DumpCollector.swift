@@ -4,7 +4,7 @@ package import Keyspace
 package import Nodes
 import Platform
 
-/// Reads the keys of RDB files, streaming; a folder or a manifest stands for the dump or the AOF base in it.
+/// Reads the keys of RDB files, streaming; a directory or a manifest stands for the dump or the AOF base in it.
 ///
 /// Damage and cancellation are noted in the report, which keeps the keys read up to that point.
 package struct DumpCollector {
@@ -16,12 +16,12 @@ package struct DumpCollector {
     private let options: KeyOptions
     private var report: KeyReport
     private var tally: KeyTally
-    /// The first file with each replication id.
+    /// The first file with each replication ID.
     private var histories: [String: String] = [:]
 
     /// Reads the dumps into one report.
     ///
-    /// - Parameter paths: Files, folders or manifests; `-` is standard input.
+    /// - Parameter paths: Files, directories or manifests; `-` is standard input.
     package static func collect(_ paths: [String], options: KeyOptions) throws(ReadError) -> KeyReport {
         var files: [String] = []
         for path in paths {
@@ -36,7 +36,7 @@ package struct DumpCollector {
         return report
     }
 
-    /// Why a server would refuse an RDB file; nil if it is whole, or if rcdoctor can't tell.
+    /// Why a server would refuse an RDB file; nil if it is intact, or if rcdoctor can't tell.
     static func damage(of path: String) -> String? {
         let file = DumpFile(path) { _, _ in }
         guard file.descriptor >= 0 else { return nil }
@@ -90,7 +90,7 @@ package struct DumpCollector {
         return AOFManifest(String(decoding: head, as: UTF8.self))
     }
 
-    /// The size of the incremental files of the AOF that has this base; nil if no manifest beside it says so.
+    /// The size of the incremental files of the AOF that has this base; nil if no manifest next to it lists them.
     private static func incrementalBytes(after base: String) -> Int? {
         // A base is named NAME.SEQUENCE.base.rdb, and its manifest NAME.manifest.
         guard let stem = base.wholeMatch(of: /(.*)\.\d+\.base\.rdb/)?.1 else { return nil }

@@ -2,7 +2,7 @@ package import ClusterModel
 import Platform
 
 extension FileCollector {
-    /// The addresses of servers that run on this machine from one of these folders, on a port that a file here names.
+    /// The addresses of servers that run on this host from one of these directories, on a port that a file here names.
     ///
     /// They are taken from the sockets that those processes listen on, never from a file, so none leads elsewhere.
     ///
@@ -14,7 +14,7 @@ extension FileCollector {
         guard !listeners.isEmpty else { return [] }
         let roots = Set(directories.map(files.identity))
         let held = files.names(in: "/proc").filter { Int($0) != nil }.flatMap { pid -> [String] in
-            // A server works in its data folder.
+            // A server's working directory is its data directory.
             guard let parts = files.link("/proc/\(pid)/cwd").map(FilePath.parts) else { return [] }
             let above = (0...parts.count).map { files.identity("/" + parts.prefix($0).joined(separator: "/")) }
             guard !roots.isDisjoint(with: above) else { return [] }

@@ -14,19 +14,19 @@ package struct FileCollector: Sendable {
     package private(set) var loose = FileSample()
     /// How each file was classified.
     package private(set) var inputs: [InputFact] = []
-    /// The folders and files that were named.
+    /// The directories and files that were named.
     package let targets: [String]
 
-    /// Whether any of the configs could be meant for a server installed on this machine.
+    /// Whether any of the configs could be meant for a server installed on this host.
     package var mayRunHere: Bool { configs.contains { $0.container == nil && !$0.isForeign && $0.release == nil } }
 
-    /// Takes files, and folders in which to look for them, by absolute paths.
+    /// Takes files, and directories in which to look for them, by absolute paths.
     ///
     /// Throws `FileExaminationError` if no file was understood.
     ///
     /// - Parameters:
-    ///   - foreign: files and folders copied from another machine; local paths and programs do not apply to them.
-    ///   - server: the version that will read the files, where no image says so.
+    ///   - foreign: files and directories copied from another host; local paths and binaries do not apply to them.
+    ///   - server: the version that will read the files, unless an image specifies one.
     package init(files: [String], directories: [String], foreign: Set<String> = [], server: ServerRelease? = nil)
         throws(FileExaminationError)
     {
@@ -81,6 +81,6 @@ package struct FileCollector: Sendable {
 /// None of the examined files was recognized.
 package struct FileExaminationError: Error, CustomStringConvertible {
     package let description: String
-    /// Those that looked relevant, each with the reason.
+    /// The files that looked relevant, each with the reason.
     package var inputs: [InputFact] = []
 }

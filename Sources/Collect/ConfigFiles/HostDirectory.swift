@@ -2,12 +2,12 @@ import ClusterModel
 import Facts
 import Platform
 
-/// A folder that represents a machine: a copy of parts of its `/`.
+/// A directory that holds a partial copy of a host's root file system.
 struct HostDirectory {
     private let files: FileTree
     private let name: String
 
-    /// The machine folders that a folder is or holds, one for each machine.
+    /// Returns the host directories at or inside a directory.
     static func all(in directory: String) -> [HostDirectory] {
         let here = FileTree()
         let inner = here.entries(in: directory).filter(\.isDirectory).map { "\(directory)/\($0.name)" }.sorted()

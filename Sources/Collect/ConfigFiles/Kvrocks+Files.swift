@@ -2,7 +2,7 @@ import ClusterModel
 import Platform
 
 extension Kvrocks {
-    /// Whether a config file is its own: by name, by settings of its storage engine, or by the node file beside it.
+    /// Whether a config file belongs to Kvrocks, judging by its name, storage settings or adjacent node file.
     static func owns(_ config: ConfigSample) -> Bool {
         if FilePath.name(of: config.file).hasPrefix("kvrocks") { return true }
         if config.lines.lines.contains(where: { $0.directive.name.hasPrefix("rocksdb.") }) { return true }

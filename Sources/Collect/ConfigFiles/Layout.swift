@@ -3,7 +3,7 @@ import Deployments
 import Facts
 import Platform
 
-/// Guesses from their folders which config files belong together, where nothing says what starts them.
+/// Groups config files by directory layout when no start command is known.
 ///
 /// This only decides which servers are compared. What is known about them is in ``ServerRelations``.
 struct Layout {
@@ -61,8 +61,8 @@ struct Layout {
         return isGeneric ? FilePath.directory(of: directory) : directory
     }
 
-    /// By the folder that holds them: `7000/redis.conf` and `7001/conf/redis.conf` are siblings, as are files next to
-    /// each other, and nodes that know each other.
+    /// Groups config files by directory: `7000/redis.conf` and `7001/conf/redis.conf` are siblings, as are files next
+    /// to each other, and nodes that know each other.
     private static func groups(_ configs: [ConfigSample], root: String) -> [String: [ConfigSample]] {
         var keys: [String: String] = [:]
         var groups: [String: [ConfigSample]] = [:]
@@ -72,7 +72,7 @@ struct Layout {
             let sentinels = members.count(where: \.isSentinel)
             let isOfOneNode = members.count - sentinels <= 1 || members.count == sentinels
             let parent = isOfOneNode && directory != root ? FilePath.directory(of: directory) : directory
-            // The folders of machines differ in their numbers.
+            // The names of per-host directories differ only in their digits.
             let inner = String(parent.dropFirst(root.count))
             let ids = members.flatMap { NodesConfSample($0)?.members.map(\.id) ?? [] }
             let names = ids + [inner.withoutDigits]
@@ -94,7 +94,7 @@ struct Layout {
             return true
         }
         guard config.isStock, !FilePath.name(of: config.file).contains(where: \.isNumber) else { return false }
-        // The file that the others were copied from: its name and folder do not have its port, unlike theirs.
+        // Unlike its copies, the original file does not have its port in its name or directory.
         func isNumbered(_ config: ConfigSample) -> Bool {
             FilePath.parts(config.file).suffix(2).joined().contains(String(config.port ?? 0))
         }
@@ -103,8 +103,8 @@ struct Layout {
         return !isFollowed && !isNumbered(config) && others.count > 1 && others.allSatisfy(isNumbered)
     }
 
-    /// Tells machines apart where the files themselves do not: by the address in nodes.conf, or by their folders if
-    /// they use the same port and so can't share a machine.
+    /// Tells hosts apart where the files themselves do not: by the address in nodes.conf, or by their directories if
+    /// they use the same port and so can't share a host.
     private static func assigningHosts(to configs: [ConfigSample]) -> [ConfigSample] {
         let ports = configs.reduce(into: [Int: Int]()) { if let port = $1.port { $0[port, default: 0] += 1 } }
         let directories = configs.map { FilePath.parts($0.ownFile ?? $0.file) }
@@ -136,7 +136,7 @@ struct Layout {
         }
     }
 
-    // MARK: Servers that something starts
+    // MARK: Servers with a start command
 
     /// Removes duplicate starts, since a script may restart a server or start it in one of several ways.
     static func distinct(_ started: [ConfigSample]) -> [ConfigSample] {
@@ -194,9 +194,9 @@ struct Layout {
         return scores.firstIndex(of: best).map { configs[$0] }
     }
 
-    // MARK: The sources of a server
+    // MARK: Server source trees
 
-    /// Folders with an unpacked release.
+    /// Directories with an unpacked release.
     static func serverSources(among paths: [String], disk: FileTree) -> [String] {
         let directories = paths.filter { ["redis.conf", "valkey.conf"].contains(FilePath.name(of: $0)) }.map(
             FilePath.directory
@@ -208,7 +208,7 @@ struct Layout {
         }
     }
 
-    /// Whether a file comes with such a release; people keep their own nodes in there, too.
+    /// Whether a file is part of an unpacked release; users also keep their own configs in that directory.
     static func isShipped(_ path: String, in sources: [String]) -> Bool {
         let shipped = [
             "redis.conf", "redis-full.conf", "valkey.conf", "sentinel.conf", "tests", "utils", "deps", "src", "modules",

@@ -4,7 +4,7 @@ package import Facts
 package import Nodes
 package import Platform
 
-/// A node running on the examined machine, so that its files can be read in place.
+/// A node running on the examined host, so that its files can be read in place.
 package struct LocalNode: Sendable {
     let sample: NodeSample
     let process: HostProcessFact
@@ -18,7 +18,7 @@ package struct LocalNode: Sendable {
         self.sample = sample
         self.process = process
         tree = host.seen(by: process.pid)
-        // The owner of a process's folder in /proc is its effective user.
+        // The owner of a process's directory in /proc is its effective user.
         let owner = try? host.status("/proc/\(process.pid)")
         output = host.link("/proc/\(process.pid)/fd/1")
         permissions = owner.map { ProcessPermissions(user: $0.user, group: $0.group) }
@@ -41,7 +41,7 @@ package struct LocalNode: Sendable {
     private var version: ServerVersion? { sample.info.flatMap { ServerVersion(info: $0) } }
 
     private var data: DataDirectory? {
-        // A Sentinel saves nothing, and several may be started in one folder.
+        // A Sentinel saves nothing, and several may be started in one directory.
         guard !sample.isSentinel, let directory else { return nil }
         var data = DataDirectory(directory: directory)
         data.rdbName = setting("dbfilename") ?? data.rdbName
@@ -86,7 +86,7 @@ package struct LocalNode: Sendable {
         return conf
     }
 
-    /// From 7.0 on the server writes a new file and renames it, before that it writes into the file.
+    /// Whether the server can rewrite a file: by renaming a new file since 7.0, and in place before.
     private func isWritable(_ path: String) -> Bool? {
         if tree.isDirectory(path) { return false }
         guard let version, let permissions else { return nil }

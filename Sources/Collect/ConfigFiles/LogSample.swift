@@ -17,7 +17,7 @@ package struct LogSample: Sendable {
     /// Nil for a log that is judged as of its last line, however old that is.
     private let clock: HostClock?
 
-    /// Whether it is all that a container has printed, so that it begins with a start even if the server logged none.
+    /// Whether this is a container's complete output, which begins at startup even without a startup message.
     private var isCompleteOutput = false
 
     /// - Parameter limit: how many bytes at the end are read.
@@ -56,7 +56,7 @@ package struct LogSample: Sendable {
 
     package var version: String? { summary?.version }
 
-    /// Servers that it followed, or that followed it.
+    /// The masters and replicas that the log mentions.
     package var replicationPeers: Set<Endpoint> { summary?.identity.replicationPeers ?? [] }
 
     package var isMissing: Bool { failure?.isMissing == true }
@@ -133,7 +133,7 @@ package struct LogSample: Sendable {
         }
     }
 
-    /// Nil for a log without a year; a log without a zone is assumed to use the machine's zone.
+    /// Nil for a log without a year; a log without a zone is assumed to use the host's zone.
     private func age(_ time: LogTime) -> Int? {
         guard let clock else { return summary?.end.map { max(0, $0.clock - time.clock) } }
         guard let year = time.year else { return nil }

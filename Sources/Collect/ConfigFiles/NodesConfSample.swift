@@ -13,7 +13,7 @@ package struct NodesConfSample: Sendable {
         get { fact.writable }
         set { fact.writable = newValue }
     }
-    /// Id of the node that wrote it.
+    /// ID of the node that wrote it.
     package var myID: String? { fact.myID }
 
     /// The addresses of the other nodes in it.

@@ -11,10 +11,10 @@ import ServerConnection
 /// such as the state of a link or the number of its replicas, stays unknown.
 package struct OfflineCluster {
     package private(set) var nodes: [NodeSample] = []
-    /// Predicted results of login and address probes.
+    /// Predicted results of authentication and address probes.
     package private(set) var probes: [ProbeFact] = []
 
-    /// A server and what its files say.
+    /// A server and the contents of its files.
     private struct Server {
         let config: ConfigSample
         let endpoint: Endpoint
@@ -30,7 +30,7 @@ package struct OfflineCluster {
         var own: ClusterNode? { view.first(where: \.isMyself) }
         var hasUnknownRole: Bool { config.lines.unresolvedSettings.contains("replicaof") }
         /// Whether all its users and passwords are known.
-        var hasKnownLogins: Bool {
+        var hasKnownCredentials: Bool {
             config.isComplete
                 && ["requirepass", "masterauth"].allSatisfy { config.secret($0)?.reveal().isKnown != false }
                 && config.path(of: "aclfile").map { (try? config.files.read($0, part: .start(1))) != nil } != false
@@ -39,7 +39,7 @@ package struct OfflineCluster {
     }
 
     package init(_ files: FileSample) {
-        // The rules for running servers take all of them for one cluster.
+        // The rules for running servers assume that all servers form one cluster.
         let main = Deployments.main(of: files.configs)
         let configs = files.configs.filter { $0.deployment ?? "" == main }
         let isCluster = configs.contains { $0.clusterEnabled == true }
@@ -68,7 +68,7 @@ package struct OfflineCluster {
                 add(server, view: view, passwords: passwords, planned: servers.count)
             }
             probes += agreement.clones
-            for (name, address) in agreement.formerAddresses { note(name, isSoughtAt: address, result: .refused) }
+            for (name, address) in agreement.formerAddresses { note(name, isExpectedAt: address, result: .refused) }
             noteAnnouncements(servers)
         } else {
             servers = Self.largestGroup(of: servers)
@@ -76,7 +76,7 @@ package struct OfflineCluster {
                 add(server, view: nil, passwords: passwords, master: Self.master(of: server, among: servers))
             }
         }
-        predictLogins(servers)
+        predictAuthentication(servers)
     }
 
     private static func view(_ config: ConfigSample) -> [ClusterNode] {
@@ -85,8 +85,8 @@ package struct OfflineCluster {
         return conf.myself == nil ? [] : conf.nodes.filter { !$0.flags.contains(.handshake) }
     }
 
-    /// Ignores the views of nodes from another cluster; if the others know such a node's address, it has the wrong
-    /// nodes.conf, which stays visible.
+    /// Ignores the views of nodes from another cluster; a node whose address this cluster lists has the wrong
+    /// nodes.conf, so its view is kept.
     private static func related(_ servers: [Server]) -> [Server] {
         var groups: [Set<NodeID>] = []
         for server in servers where server.own != nil { groups.join(server.view.map(\.id)) }
@@ -109,7 +109,7 @@ package struct OfflineCluster {
         }
     }
 
-    /// Gives a node whose nodes.conf is gone, though others know its address, the new id that it would generate.
+    /// Assigns a new node ID, as startup would, to each node that others list but whose nodes.conf is missing.
     private static func assigningNewIDs(to servers: [Server]) -> [Server] {
         let advertised = Set(servers.flatMap(\.view).compactMap(\.endpoint))
         return servers.map { server in
@@ -129,11 +129,11 @@ package struct OfflineCluster {
         var masters: [String: String] = [:]
         for server in servers { masters[server.name] = master(of: server, among: servers)?.description }
         func top(_ server: Server) -> String {
-            // Servers may follow each other in a circle.
+            // Replication may form a cycle.
             let chain = Array(sequence(first: server.name) { masters[$0] }.prefix(16))
             return chain.count < 16 ? chain[chain.count - 1] : chain.suffix(8).min() ?? server.name
         }
-        // Replicas whose master is not known may follow any of them.
+        // Replicas whose master is not known may replicate from any of the servers.
         guard !servers.contains(where: \.hasUnknownRole) else { return servers }
         let workloads = Dictionary(grouping: servers) { $0.config.container?.workload ?? $0.name }
         let groups = Dictionary(grouping: servers) { server in
@@ -168,15 +168,15 @@ extension OfflineCluster {
         return passwords.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
     }
 
-    /// Predicts the result of each node logging in as a replica to the others in its shard.
-    private mutating func predictLogins(_ servers: [Server]) {
+    /// Predicts whether each node can authenticate as a replica to the other nodes in its shard.
+    private mutating func predictAuthentication(_ servers: [Server]) {
         let shards = Dictionary(grouping: nodes) { $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0) }
         for shard in shards.values {
             let names = Set(shard.map(\.name))
             let group = servers.filter { names.contains($0.name) }
             for replica in group {
                 for master in group where master.name != replica.name {
-                    if master.hasKnownLogins, replica.hasKnownLogins {
+                    if master.hasKnownCredentials, replica.hasKnownCredentials {
                         let result = Self.login(replica, master: master)
                         probes.append(
                             ProbeFact(
@@ -214,7 +214,7 @@ extension OfflineCluster {
         return Endpoint(host: host, port: port).description
     }
 
-    /// What stops a replica before it can log in.
+    /// What stops a replica before it can authenticate.
     private static func obstacle(_ replica: Server, master: Server) -> (result: ProbeResult, why: String)? {
         if let address = replica.config.master,
             let (result, why) = replica.config.networkObstacle(to: master.config, at: address)
@@ -270,11 +270,11 @@ extension OfflineCluster {
         node.origin = .predicted
         node.nodes = view
         node.certificate = server.config.tlsFile("tls-cert-file").flatMap { ServerCertificate(pem: $0) }
-        // A cluster that is not formed yet: these are to be its nodes.
+        // These nodes belong to a cluster that has not been created yet.
         if view == nil { node.clusterInfo = ClusterInfo.parse("cluster_known_nodes:\(planned)") }
-        node.details = DetailFacts(users: server.hasKnownLogins ? server.users : [])
+        node.details = DetailFacts(users: server.hasKnownCredentials ? server.users : [])
         node.details?.missingCommands = server.config.missingCommands
-        node.authRequired = server.hasKnownLogins ? server.user("default").map { !$0.nopass } : nil
+        node.authRequired = server.hasKnownCredentials ? server.user("default").map { !$0.nopass } : nil
         let master = master ?? view?.myself?.masterID.flatMap { view?[$0]?.endpoint }
         node.info = Self.info(server, node: node, master: master)
         nodes.append(node)
@@ -285,7 +285,7 @@ extension OfflineCluster {
         let config = server.config
         let lines = Dictionary(grouping: config.lines.lines) { ConfigName.canonical($0.directive.name) }
         var pairs: [(name: String, value: String)] = []
-        if server.hasKnownLogins {
+        if server.hasKnownCredentials {
             pairs = [
                 ("requirepass", requirepass.reveal()), ("masterauth", config.secret("masterauth")?.reveal() ?? ""),
             ]
@@ -340,19 +340,19 @@ extension OfflineCluster {
                 servers.first { $0.endpoint == address }
                 ?? servers.first { $0.name != server.name && advertised[$0.name] == address }
             if let other {
-                note(server.name, isSoughtAt: address, result: .otherNode, detail: other.own?.id.text)
+                note(server.name, isExpectedAt: address, result: .otherNode, detail: other.own?.id.text)
             } else if address.host != server.endpoint.host,
                 servers.contains(where: { $0.endpoint.host == address.host })
             {
-                // The machine of another node: copied from its file, and not the outside of a NAT.
-                note(server.name, isSoughtAt: address, result: .refused)
+                // This is another node's host, so the address was copied from that node's file and is not a NAT.
+                note(server.name, isExpectedAt: address, result: .refused)
             }
         }
     }
 
     private mutating func note(
         _ name: String,
-        isSoughtAt address: Endpoint,
+        isExpectedAt address: Endpoint,
         result: ProbeResult,
         detail: String? = nil
     ) {
@@ -384,8 +384,8 @@ extension OfflineCluster {
 /// Predicts the state on which the nodes converge through gossip after startup.
 ///
 /// Files that were written at different times differ; most of that resolves itself. Of two claims to a slot the one
-/// with the higher epoch wins, an owner without slots follows the winner, and nodes soon learn of every node that their
-/// peers know.
+/// with the higher epoch wins, an owner without slots becomes a replica of the winner, and nodes soon learn of every
+/// node that their peers know.
 extension OfflineCluster {
     private struct ConvergedState {
         let servers: [Server]
@@ -393,7 +393,7 @@ extension OfflineCluster {
         private(set) var clones: [ProbeFact] = []
         /// The old address of each node, if all nodes have moved at once.
         private(set) var formerAddresses: [String: Endpoint] = [:]
-        /// Each member as most would see it.
+        /// The majority view of each member.
         private var lines: [NodeID: ClusterNode] = [:]
 
         init(_ servers: [Server]) {
@@ -415,7 +415,7 @@ extension OfflineCluster {
             let masters = lines.keys.map { ($0, master(of: $0)) }
             for (id, master) in masters { lines[id]?.masterID = master }
             let own = lines
-            addDisowned(places)
+            addUnclaimedSlots(places)
             let lists = places.mapValues { place in Set(servers[place].view.map(\.id)) }
             var closures: [Set<NodeID>: Set<NodeID>] = [:]
             views = servers.enumerated().map { place, server in
@@ -494,7 +494,7 @@ extension OfflineCluster {
             }
         }
 
-        /// The master that a replica ends up following if its own master has become a replica.
+        /// The master that a replica ends up replicating from if its own master has become a replica.
         private func master(of id: NodeID) -> NodeID? {
             var master = lines[id]?.masterID
             for _ in 0..<5 {
@@ -508,7 +508,7 @@ extension OfflineCluster {
         }
 
         /// Slots that the others assign to a node and nobody claims stay assigned.
-        private mutating func addDisowned(_ places: [NodeID: Int]) {
+        private mutating func addUnclaimedSlots(_ places: [NodeID: Int]) {
             let claimed = lines.values.reduce(SlotSet()) { $0.union($1.slots) }
             guard claimed != SlotSet.all else { return }
             for line in servers.flatMap(\.view) where !line.isMyself && places[line.id] != nil && line.isMaster {

@@ -6,7 +6,7 @@ import Glibc
 /// The `sentinel` lines of a config file, validated as a Sentinel would.
 ///
 /// Source: `sentinelHandleConfiguration` in `sentinel.c`, compared with Redis 6.2 to 8.8 and Valkey 9.1. Any word may
-/// be a password that slipped, so only the name and the address of a well-formed monitor line are ever quoted.
+/// be a misplaced password, so only the name and the address of a well-formed monitor line are ever quoted.
 struct SentinelFile: Sendable {
     struct Monitor: Sendable {
         let name: String
@@ -181,8 +181,8 @@ extension SentinelMonitorFact {
                         port: settings["announce-port"]?.reveal()
                     )
                     let isLoopback = monitor.address?.isOnlyLocal == true && config.hasOwnNetwork
-                    // One service for all Sentinels is scaled on the command line, but not with a quorum of one. With a master
-                    // at an outside address, each machine may have such a file.
+                    // A single Sentinel service may be scaled on the command line, unless the quorum is 1. If the
+                    // master is external, the same file may be deployed on several hosts.
                     let isSingle =
                         monitor.quorum == 1
                         || config.container?.isScalable == false

@@ -5,7 +5,7 @@ import Platform
 
 /// Finds the relations that the files of one deployment state: by a launch command, an address or a nodes.conf entry.
 ///
-/// That files are in the same directory states nothing.
+/// Sharing a directory does not imply a relation.
 package struct ServerRelations {
     package private(set) var facts: [ServerRelationFact] = []
     /// Each cluster as a set of config files, and of the node IDs, addresses and launch files that connect them.

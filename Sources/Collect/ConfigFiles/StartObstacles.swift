@@ -128,9 +128,9 @@ struct StartObstacles {
         }
     }
 
-    /// Files and folders that must exist.
+    /// Files and directories that must exist.
     ///
-    /// The file may be a copy from another machine, so nothing is reported unless their parent folder exists.
+    /// The file may be a copy from another host, so nothing is reported unless their parent directory exists.
     private mutating func checkPaths() {
         let data = config.dataDirectory
         if config.files.isFile(data) {
@@ -169,7 +169,7 @@ struct StartObstacles {
         }
     }
 
-    /// Docker creates a folder where it is told to mount a file that does not exist.
+    /// Docker creates a directory where it is told to mount a file that does not exist.
     private mutating func checkDefaultNames() {
         let defaults = [
             (config.clusterEnabled == true, "cluster-config-file", "nodes.conf"),

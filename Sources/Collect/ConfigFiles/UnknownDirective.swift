@@ -3,7 +3,7 @@ import ClusterModel
 /// An unknown directive, in a form that is safe to show.
 ///
 /// It may be a password that slipped onto a line of its own or was glued to its directive, so it is quoted only where
-/// it looks like a directive with a value; the line number says the rest.
+/// it looks like a directive with a value; the line number identifies it otherwise.
 struct UnknownDirective {
     /// The name, or a code for what it is instead: `invisible_character`, `plain_text`, `no_space`, `not_shown`.
     let text: String

@@ -92,7 +92,7 @@ package struct ComposeFile {
         return extended(parent.value, in: home, depth: depth + 1).overridden(by: service)
     }
 
-    /// A relative path means the folder of the file in which it is written.
+    /// A relative path means the directory of the file in which it is written.
     private func path(_ value: YAMLValue) -> String? {
         value.text.map { FilePath.normalized(FilePath.absolute($0, in: FilePath.directory(of: value.place.file))) }
     }
@@ -127,7 +127,7 @@ package struct ComposeFile {
     private func connect(_ container: inout Container, service: YAMLValue) {
         let mode = (service["network_mode"] ?? service["net"])?.text ?? ""
         container.usesHostNetwork = mode == "host"
-        // It has the address and the ports of another service.
+        // The service shares another service's address and ports.
         if let (_, other) = mode.halves(at: ":") {
             container.sharesNetworkOf = other
             container.arePortsKnown = false
@@ -146,7 +146,7 @@ package struct ComposeFile {
 
     /// Its single TCP ports on the host and its static addresses, as far as they are known.
     private func reservations(of service: YAMLValue) -> [Container.Reservation] {
-        // In a swarm, a port in host mode is taken on one machine only.
+        // In a swarm, a port in host mode is taken on one host only.
         guard service["network_mode"] == nil, service["net"] == nil, service["deploy"]?["placement"] == nil else {
             return []
         }

@@ -1,6 +1,6 @@
 import Platform
 
-/// What the entrypoints of well-known images make of their arguments and variables.
+/// Simulates how the entrypoints of well-known images handle arguments and variables.
 ///
 /// Sources: `docker-entrypoint.sh` of the official images, and the documented variables of Bitnami's.
 extension ContainerImage {
@@ -9,14 +9,14 @@ extension ContainerImage {
         ["REDIS_\($0)", "VALKEY_\($0)"]
     }
 
-    /// Options or a config file alone are given to the server.
+    /// Prepends the server binary to a command that has only options or a config file.
     static func officialCommand(_ commandLine: [SourceText], at place: SourcePlace) -> [SourceText] {
         let first = commandLine.first?.text ?? "-"
         guard first.hasPrefix("-") || first.hasSuffix(".conf") else { return commandLine }
         return [SourceText("redis-server", at: commandLine.first?.place ?? place)] + commandLine
     }
 
-    /// The server that a script of the image starts; nil for any other program.
+    /// The server that a script of the image starts; nil for any other executable.
     func start(by commandLine: [SourceText], in state: ShellSimulation.State) -> ServerStart? {
         guard let executable = commandLine.first else { return nil }
         let script = FilePath.name(of: executable.text)

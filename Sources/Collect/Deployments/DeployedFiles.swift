@@ -1,6 +1,6 @@
 package import Platform
 
-/// A folder or file that a container sees at a path.
+/// A directory or file that a container sees at a path.
 package struct Mount: Sendable {
     package let target: String
     /// A path of the examined files, or the name of a volume followed by a colon.
@@ -18,13 +18,13 @@ package struct Mount: Sendable {
 
 /// The files as a server of a deployment will see them: through mounts, and with what scripts have written.
 ///
-/// Whether any other path exists is unknown: this machine's `/data` says nothing about that of a container or another
-/// machine.
+/// Whether any other path exists is unknown: this host's `/data` says nothing about that of a container or another
+/// host.
 package struct DeployedFiles: FileSource {
     let disk: FileTree
-    /// The local folder within which paths are resolved on disk.
+    /// The local directory within which paths are resolved on disk.
     package var root: String
-    /// Name of the container; nil for a server that runs directly on a machine.
+    /// Name of the container; nil for a server that runs directly on a host.
     var container: String?
     package internal(set) var mounts: [Mount] = []
     /// What the image copied from the examined files, the latest last.
@@ -91,7 +91,7 @@ package struct DeployedFiles: FileSource {
         do {
             return try body(real)
         } catch {
-            // Certificates and the like are put into mounted folders just before the start.
+            // Certificates and the like are put into mounted directories just before the start.
             throw container != nil && error.isMissing ? .inaccessible(path) : error
         }
     }

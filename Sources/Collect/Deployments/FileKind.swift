@@ -2,10 +2,10 @@ import ClusterModel
 import Keyspace
 package import Platform
 
-/// What a file is, by its content and, where that leaves a choice, its name.
+/// The type of a file, detected by content or, if that is ambiguous, by name.
 package enum FileKind {
     case config, template, nodesConf, acl, rdb, aof, log, yaml, script, unit, dockerfile
-    /// Directives mixed with other text, which may be notes or the config file of another program.
+    /// Directives mixed with other text, which may be notes or the config file of another application.
     case notes
 
     package static let maxYAMLBytes = 4 << 20
@@ -18,7 +18,7 @@ package enum FileKind {
         "appendonly ", "maxmemory", "protected-mode ", "daemonize ", "save ",
     ]
 
-    /// Other programs have these directives too.
+    /// Other applications have these directives too.
     private static let commonDirectives: Set = [
         "port", "bind", "include", "user", "timeout", "logfile", "loglevel", "pidfile", "maxclients",
     ]
@@ -78,7 +78,7 @@ package enum FileKind {
             if names.contains("[service]") { return .unit }
         }
         if !names.isEmpty, names.allSatisfy({ $0 == "user" }), isNamed || name.hasSuffix(".acl") { return .acl }
-        // A program may assign a variable that is named like a directive.
+        // Source code may assign a variable that is named like a directive.
         let known = zip(names, sample).filter { hasConfigName || !$1.contains(" = ") }.map(\.0).filter(
             KnownDirectives.contains
         )

@@ -53,7 +53,7 @@ package struct Manifests {
                 var pod = Container(name: kind == "Pod" ? name : "\(name)-\(index)", at: workload.place)
                 pod.workload = name
                 pod.isPod = true
-                // Only these have names that are known beforehand.
+                // Only these kinds have predictable pod names.
                 let hostname = kind == "StatefulSet" || kind == "Pod" ? pod.name : .unknown
                 pod.variables.values["HOSTNAME"] = SourceText(hostname, at: workload.place)
                 starts += project.withStepBudget(for: workload.place.file) {
@@ -89,7 +89,7 @@ package struct Manifests {
             let container = container(step, in: pod, volumes: volumes)
             let shell = project.simulate(container, written: written)
             written = shell.state.files.written
-            // Without a command it runs the program of its image, which may write anything.
+            // Without a command the image's entrypoint runs, which may write anything.
             guard container.entrypoint == nil, container.command == nil else { continue }
             pod.variables.isOpen = true
         }

@@ -1,6 +1,6 @@
 package import Platform
 
-/// The state shared while the compose files, manifests and scripts of a folder are interpreted.
+/// The state shared while the compose files, manifests and scripts of a directory are interpreted.
 ///
 /// The files can refer to each other, so a step budget keeps any input from stalling the scan.
 package final class Project {
@@ -9,7 +9,7 @@ package final class Project {
     package private(set) var used: Set<String> = []
     /// The reason why a file was not fully understood, keyed by path.
     package private(set) var uncertainties: [String: String] = [:]
-    /// Files that scripts of the folder copy, edit or generate.
+    /// Files that scripts of the directory copy, edit or generate.
     package var generated: [String: [SourceText]] = [:]
     private var images: [String: Dockerfile.Reference] = [:]
     private var parsed: [String: [YAMLValue]] = [:]
@@ -143,7 +143,7 @@ package final class Project {
         return shell
     }
 
-    /// The servers that a script starts on its own machine, and in containers.
+    /// The servers that a script starts on its own host, and in containers.
     package func starts(script: String) -> [ServerStart] {
         guard let lines = lines(script) else { return [] }
         let directory = FilePath.directory(of: script)

@@ -15,7 +15,7 @@ package struct ServerStart: Sendable {
     package var directory: String
     package var files: DeployedFiles
     package var container: Container?
-    /// False if something that was not understood may set more.
+    /// False if unrecognized input may add settings.
     package var isComplete = true
     /// False if it depends on a condition that could not be decided.
     package var isCertain = true
@@ -29,7 +29,7 @@ package struct ServerStart: Sendable {
 
     /// Reads the arguments as `main` in `server.c` does.
     ///
-    /// Nil where the program starts no server, as with `--version`.
+    /// Nil if the command starts no server, as with `--version`.
     init?(_ commandLine: [SourceText], directory: String, files: DeployedFiles) {
         guard let executable = commandLine.first else { return nil }
         self.init(at: executable.place, directory: directory, files: files)
@@ -92,7 +92,7 @@ package struct Container: Sendable {
         let scope: String
         package let place: SourcePlace
 
-        /// For two with the same value: a port on all addresses takes it on each IPv4 address.
+        /// Whether two reservations of one value conflict; a wildcard bind covers every IPv4 address.
         func overlaps(_ other: Reservation) -> Bool {
             let scopes = [scope, other.scope]
             return scope == other.scope || kind == .port && scopes.contains("0.0.0.0") && !scopes.joined().contains(":")
@@ -113,10 +113,10 @@ package struct Container: Sendable {
     package var variables = Variables()
     var directory: String?
     var mounts: [Mount] = []
-    /// Further names and addresses that lead to it.
+    /// Additional names and addresses of the container.
     package var aliases: [String] = []
     package var usesHostNetwork = false
-    /// The service whose address it has.
+    /// The service whose network namespace the container shares.
     package var sharesNetworkOf: String?
     /// The networks that it joins; nil if they are not known, or if a name or a port may be redirected.
     package var networks: Set<String>?
@@ -136,7 +136,7 @@ package struct Container: Sendable {
     package var ignoredVariable: String?
     /// Whether its command is the server itself, without a shell or a script around it.
     package var startsServerDirectly = false
-    /// Whether `--scale` can make more of it: a compose service without a fixed name, host port or address.
+    /// Whether `--scale` can add instances: a compose service without a fixed name, host port or address.
     package var isScalable = false
     /// Whether profiles or placement constraints may keep it from running beside the other services of its file.
     package var mayRunSeparately = false
@@ -210,7 +210,7 @@ package struct Container: Sendable {
     }
 }
 
-/// What the name of an image says about the server in it.
+/// The server details that can be inferred from an image name.
 package struct ContainerImage: Sendable {
     package enum Family {
         case official, bitnami, stack

@@ -2,26 +2,26 @@ package import ClusterModel
 import Platform
 import ServerConnection
 
-/// How a shell on the machine of a node is reached.
+/// How a shell on the host of a node is reached.
 package struct HostAccess: Sendable {
     package enum Transport: Sendable {
         /// With the operator's own configuration, keys and known hosts.
         case ssh(user: String?, config: String?)
-        /// A program and its arguments, in which `{host}` and `{port}` stand for those of the node.
+        /// An executable and its arguments, in which `{host}` and `{port}` stand for those of the node.
         case command([String])
         /// With kubectl or docker, into the container that has the node's address.
         case containers(ContainerSet)
     }
 
-    /// How many machines are examined in parallel.
+    /// How many hosts are examined in parallel.
     package static let maxConcurrency = 16
 
     package let transport: Transport
     private let usesSudo: Bool
-    /// Inactivity timeout; a slow machine that keeps responding gets more time.
+    /// Inactivity timeout; a slow host that keeps responding gets more time.
     package var timeout: Duration = .seconds(5)
 
-    /// A shell on this machine.
+    /// A shell on this host.
     package static let here = HostAccess(.command([]))
 
     package init(_ transport: Transport, usesSudo: Bool = false) {
@@ -33,7 +33,7 @@ package struct HostAccess: Sendable {
         if case .containers(let set) = transport { set } else { nil }
     }
 
-    /// The local command line that starts a shell on a node's machine.
+    /// The local command line that starts a shell on a node's host.
     ///
     /// Node addresses are untrusted: invalid ones are rejected, and no local shell parses the arguments.
     package func command(for node: Endpoint, routes: Routes) throws(ShellError) -> [String] {
@@ -77,19 +77,19 @@ package struct HostAccess: Sendable {
         return joining(["ssh"] + options + host + [usesSudo ? joining(["sudo", "sh", "-c", line]) : line])
     }
 
-    /// Runs calls in sequence in a dedicated shell on a node's machine.
+    /// Runs calls in sequence in a dedicated shell on a node's host.
     ///
     /// - Parameter functions: shell definitions of the called functions.
     ///
-    /// - Returns: one answer per call, in order; a non-zero exit status is not an error.
-    /// - Throws: `ShellError` if the shell can't be started, ends early, or times out.
+    /// - Returns: one reply per call, in order; a non-zero exit status is not an error.
+    /// - Throws: `ShellError` if the shell can't be started, exits early, or times out.
     package func call(
         _ calls: [any ShellCall],
         functions: String = "",
         at node: Endpoint,
         routes: Routes,
         within: Duration
-    ) async throws(ShellError) -> [ShellAnswer] {
+    ) async throws(ShellError) -> [ShellReply] {
         let session = try ShellSession(try command(for: node, routes: routes), within: within, silence: within)
         defer { session.close() }
         let (answers, failure) = await session.ask(calls, isFirst: true, functions: functions)

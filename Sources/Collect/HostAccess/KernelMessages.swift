@@ -1,4 +1,4 @@
-/// The lines of a kernel log that matter; a remote machine sends only these.
+/// The lines of a kernel log that matter; a remote host sends only these.
 package enum KernelMessages {
     /// Message patterns, with the kind of problem that each indicates.
     package static let signs: [(sign: String, kind: String)] = [

@@ -3,25 +3,25 @@ import Glibc
 import Platform
 import Synchronization
 
-/// The files of a remote machine, read through a shell.
+/// The files of a remote host, read through a shell.
 ///
 /// Collectors read them like local files. Anything not yet fetched is queued and treated as missing; once it arrives,
 /// the collectors run again. This discovers includes, logs and data files without a list of paths in advance.
 package final class RemoteFiles: FileSource {
     let isRemote = true
-    /// What the operator calls the machine.
+    /// The operator's name for the host.
     let host: String
     private let state = Mutex(State())
 
     private struct State {
-        var answers: [ShellQuery: ShellAnswer] = [:]
+        var answers: [ShellQuery: ShellReply] = [:]
         var pending: [ShellQuery] = []
         var requested: Set<ShellQuery> = []
     }
 
     package init(_ host: String) { self.host = host }
 
-    private func ask(_ query: ShellQuery) -> ShellAnswer? {
+    private func ask(_ query: ShellQuery) -> ShellReply? {
         state.withLock { state in
             if let answer = state.answers[query] { return answer }
             if state.requested.insert(query).inserted { state.pending.append(query) }
@@ -37,8 +37,8 @@ package final class RemoteFiles: FileSource {
         }
     }
 
-    /// Caches the answers to queries, paired by position.
-    package func record(_ queries: [ShellQuery], answers: [ShellAnswer]) {
+    /// Caches the replies to queries, paired by position.
+    package func record(_ queries: [ShellQuery], answers: [ShellReply]) {
         state.withLock { state in
             for (query, answer) in zip(queries, answers) { state.answers[query] = answer }
         }
@@ -125,7 +125,7 @@ package final class RemoteFiles: FileSource {
         )
     }
 
-    /// Paths of two machines are never the same file.
+    /// Paths of two hosts are never the same file.
     func identity(_ path: String, resolvesLinks: Bool) -> String { "\(host):\(path)" }
 
     func output(of executable: String, arguments: [String]) -> String? {

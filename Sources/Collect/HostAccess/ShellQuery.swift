@@ -23,7 +23,7 @@ package struct ShellQuery: ShellCall, Hashable {
     private init(_ argv: String...) { self.argv = argv }
     private init(executable: [String]) { argv = ["f_run"] + executable }
 
-    /// Functions of the script that are called like programs.
+    /// Functions of the script that are called like executables.
     package static let firewall = "f_firewall"
     package static let tryPorts = "f_try"
     package static let routes = "f_routes"
@@ -60,7 +60,7 @@ package struct ShellQuery: ShellCall, Hashable {
     ///
     /// It needs only POSIX sh and common utilities, and works with BusyBox.
     ///
-    /// - Parameter mark: the delimiter after each answer; it must be unpredictable, so that no output can forge it.
+    /// - Parameter mark: the delimiter after each reply; it must be unpredictable, so that no output can forge it.
     static func script(mark: String) -> String {
         """
         LC_ALL=C; PATH=$PATH:/usr/local/bin:/usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin; export LC_ALL PATH
@@ -82,7 +82,7 @@ package struct ShellQuery: ShellCall, Hashable {
           command -v ip >/dev/null || return 127
           for host in "$@"; do
             echo "> $host $(ip -o route get "$host" 2>&1)"
-            # A route that swallows packets makes `get` fail, and is listed all the same.
+            # A blackhole route makes `get` fail, but is still listed.
             echo "< $(ip -o route get fibmatch "$host" 2>/dev/null ||
               ip route show match "$host" | grep -E '^(blackhole|unreachable|prohibit|throw) ' | tail -n 1)"
           done
@@ -90,7 +90,7 @@ package struct ShellQuery: ShellCall, Hashable {
         f_try() {
           grep '^Tcp: [0-9]' /proc/net/snmp
           if command -v bash >/dev/null; then
-            # A server takes its leave of anybody, however long the word is that goes with it.
+            # A server replies to QUIT without authentication, whatever the length of the argument.
             timeout 2 bash -c '
               trap "kill \\$(jobs -p); exit" TERM
               quit() {
@@ -104,7 +104,7 @@ package struct ShellQuery: ShellCall, Hashable {
               }
               while [ $# -gt 2 ]; do
                 host=$1 port=$2 size=$3; shift 3
-                # Holds unless a line with its answer follows.
+                # The default result; a later line for this port overrides it.
                 echo "$host $port 124 timed out"
                 { said=$(try 2>&1); echo "$host $port $? ${said##*$'"'\\n'"'}"; } &
               done
@@ -137,7 +137,7 @@ package struct ShellQuery: ShellCall, Hashable {
 }
 
 /// A call's output, including errors, and its exit status.
-package struct ShellAnswer: Sendable {
+package struct ShellReply: Sendable {
     package let status: Int
     package let bytes: [UInt8]
 

@@ -3,9 +3,9 @@ import Foundation
 import Glibc
 import Platform
 
-/// A remote shell that answers requests in sequence, through a transport program.
+/// A remote shell that replies to requests in sequence, through a transport tool.
 package struct ShellSession: Sendable {
-    /// The limit on the output of one batch, well above what collectors read from a machine.
+    /// The limit on the output of one batch, well above what collectors read from a host.
     private static let maxBytes = 64 << 20
 
     private let process: ChildProcess
@@ -16,7 +16,7 @@ package struct ShellSession: Sendable {
     private let deadline: ContinuousClock.Instant
     private let idleTimeout: Duration
 
-    /// Starts the program, found in the search path, without a shell on this side.
+    /// Starts the executable, found in the search path, without a local shell.
     ///
     /// - Parameters:
     ///   - limit: how long it may take altogether.
@@ -49,7 +49,7 @@ package struct ShellSession: Sendable {
         process.terminate()
     }
 
-    /// Runs calls and returns their answers in order; after a failure, those received so far along with the error.
+    /// Runs calls and returns their replies in order; after a failure, those received so far along with the error.
     ///
     /// - Parameters:
     ///   - isFirst: whether to send the script first.
@@ -58,7 +58,7 @@ package struct ShellSession: Sendable {
         _ queries: [any ShellCall],
         isFirst: Bool,
         functions: String = ""
-    ) async -> (answers: [ShellAnswer], failure: ShellError?) {
+    ) async -> (answers: [ShellReply], failure: ShellError?) {
         let script = (isFirst ? ShellQuery.script(mark: mark) + functions : "") + queries.map(\.line).joined()
         // The exchange blocks, so it must not run on the cooperative thread pool.
         return await BlockingWork.run {
@@ -78,7 +78,7 @@ package struct ShellSession: Sendable {
         let session: ShellSession
         var left: ArraySlice<UInt8>
         let wanted: Int
-        var answers: [ShellAnswer] = []
+        var answers: [ShellReply] = []
         private var outputBuffer: [UInt8] = []
         private var errorOutput: [UInt8] = []
         private var lastOutputTime = ContinuousClock.now
@@ -123,7 +123,7 @@ package struct ShellSession: Sendable {
             return nil
         }
 
-        /// Prefers the local program's error output to our own message.
+        /// Prefers the local tool's error output to our own message.
         private func failure(_ message: String) -> ShellError {
             let lines = String(decoding: errorOutput, as: UTF8.self).split(whereSeparator: \.isNewline)
             return ShellError(lines.last.map { String($0.prefix(400)) } ?? message)
@@ -143,14 +143,14 @@ package struct ShellSession: Sendable {
             return count > 0 ? count : count < 0 && errno == EAGAIN ? 0 : nil
         }
 
-        /// Extracts the complete answers.
+        /// Extracts the complete replies.
         private mutating func extractAnswers() {
             var start = 0
             while let found = outputBuffer.firstOffset(of: delimiter, in: max(start, searched)..<outputBuffer.count),
                 let end = outputBuffer[(found + delimiter.count)...].firstIndex(of: UInt8(ascii: "\n"))
             {
                 let status = Int(String(decoding: outputBuffer[(found + delimiter.count)..<end], as: UTF8.self)) ?? 1
-                answers.append(ShellAnswer(status: status, bytes: Array(outputBuffer[start..<found])))
+                answers.append(ShellReply(status: status, bytes: Array(outputBuffer[start..<found])))
                 start = end + 1
                 searched = start
             }
@@ -161,7 +161,7 @@ package struct ShellSession: Sendable {
     }
 }
 
-/// Why a machine could not be asked.
+/// Why a host could not be queried.
 package struct ShellError: Error, CustomStringConvertible {
     package let description: String
 

@@ -78,7 +78,7 @@ struct ContainerCollector {
         guard node.authRequired == true, let login = containers.login(of: container), let stored = login.stored else {
             return nil
         }
-        // The Secret may be that of another user, such as the one of a probe.
+        // The Secret may belong to another user, such as a probe's.
         let accepted =
             node.hasUser(withPassword: stored.value) ?? (node.state != .wrongPassword && login.password == stored.value)
         let change = stored.place.changed.flatMap { $0 >= container.podStart ?? .distantFuture ? $0 : nil }
@@ -139,7 +139,7 @@ struct ContainerCollector {
         }
     }
 
-    /// Returns the cluster address of the node whose id appears in the log's last startup message.
+    /// Returns the cluster address of the node whose ID appears in the log's last startup message.
     private static func member(startedIn log: Log?, nodes: [NodeSample]) -> String? {
         guard case .success(let (text, _)) = log, let start = text.ranges(of: ", I'm ").last,
             let id = NodeID(String(text[start.upperBound...].prefix(40)))

@@ -3,7 +3,7 @@ import Glibc
 package import HostAccess
 package import Nodes
 
-/// Captures traffic on the machines of all nodes simultaneously.
+/// Captures traffic on the hosts of all nodes simultaneously.
 package struct HostCapture: Sendable {
     private let access: HostAccess
     private let routes: Routes
@@ -15,12 +15,12 @@ package struct HostCapture: Sendable {
 
     /// Captures the client and bus ports for the given time, skipping nodes on loopback addresses.
     ///
-    /// - Returns: one recording for each machine that succeeded, and one error message for each that failed.
+    /// - Returns: one recording for each host that succeeded, and one error message for each that failed.
     package func run(_ nodes: [NodeSample], seconds: Double) async -> (recordings: [Recording], failures: [String]) {
         let hosts = Dictionary(grouping: nodes.filter { !$0.endpoint.isOnlyLocal }, by: \.endpoint.host)
         let ports = Set(nodes.flatMap(\.allPorts))
         let wanted = "tcp and (" + ports.sorted().map { "port \($0)" }.joined(separator: " or ") + ")"
-        // Each machine captures what it sends, plus traffic from hosts outside this set.
+        // Each host captures what it sends, plus traffic from hosts outside this set.
         let own = hosts.keys.sorted().map { "src host \($0)" }.joined(separator: " or ")
         let query = ShellQuery.capture("\(wanted) and (outbound or not (\(own)))", seconds: seconds)
         return await withTaskGroup(of: (String, Result<Recording, ShellError>).self) { group in
@@ -61,7 +61,7 @@ package struct HostCapture: Sendable {
     }
 }
 
-/// What one machine captured, in memory: traffic holds passwords, which must never be written to disk.
+/// What one host captured, in memory: traffic holds passwords, which must never be written to disk.
 package final class Recording: Sendable {
     package let host: String
     private let descriptor: Int32

@@ -5,15 +5,15 @@ package import HostAccess
 package import Nodes
 import Platform
 
-/// Examines a cluster's machines: the local one, and any others that are accessible.
+/// Examines a cluster's hosts: the local one, and any others that are accessible.
 ///
-/// It reads `/proc`, `/sys` and the output of a few read-only commands through a ``FileTree``. Nothing throws: a
-/// machine that can't be reached becomes a `CollectionFact`.
+/// It reads `/proc`, `/sys` and the output of a few read-only commands through a ``FileTree``. Nothing throws: a host
+/// that can't be reached becomes a `CollectionFact`.
 package struct HostCollector: Sendable {
     /// Config files that the operator named besides the nodes.
     package var givenFiles: FileCollector?
     package var examinesLocalHost = true
-    /// Access to other machines.
+    /// Access to other hosts.
     package var access: HostAccess?
     package var routes = Routes()
     package var knownServers = KnownServers()
@@ -107,29 +107,29 @@ package struct HostCollector: Sendable {
     }
 }
 
-/// Data collected about machines and the servers on them.
+/// Data collected about hosts and the servers on them.
 package struct HostSample: Sendable {
     var system = SystemSample()
-    /// Files of this machine, and those that the operator named.
+    /// Files of this host, and those that the operator named.
     var files = FileSample()
-    /// Files of other machines and of stopped servers, which a recheck does not read again.
+    /// Files of other hosts and of stopped servers, which a recheck does not read again.
     var cachedFiles = FileSample()
-    /// Nodes on remote machines that were examined.
+    /// Nodes on remote hosts that were examined.
     var remoteNodes: Set<String> = []
-    /// The names of the nodes on this machine.
+    /// The names of the nodes on this host.
     package var localNodes: Set<String> = []
     /// The containers of nodes, by the names of the nodes.
     package var containers: [String: ServerContainer] = [:]
     /// All containers of the set when it was examined.
     package var allContainers: [ServerContainer] = []
-    /// Programs of this machine, if they were looked for.
+    /// The tools installed on this host; nil if they were not collected.
     package var tools: ToolSample?
     /// The moment that the ages of data files refer to.
     var sampledAt = HostClock.current
 
     package init() {}
 
-    /// Whether no remote machine was examined.
+    /// Whether no remote host was examined.
     package var isLocalOnly: Bool { remoteNodes.isEmpty }
 
     /// The servers that the config files describe, simulated as if they had just started.
@@ -153,10 +153,10 @@ package struct HostSample: Sendable {
     /// Whether a Secret has a password that a pod will get only at its next start.
     package var hasChangedSecret: Bool { system.podSecrets.contains { !$0.accepted && $0.changedSeconds != nil } }
 
-    /// Whether a node's machine is accessible.
+    /// Whether a node's host is accessible.
     package func canAccessHost(of node: String) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
 
-    /// What is known of a stopped node on an accessible machine.
+    /// What is known of a stopped node on an accessible host.
     package func stoppedServer(named node: String) -> StoppedServerFact? {
         canAccessHost(of: node) ? system.stopped.first { $0.node == node } : nil
     }
@@ -189,7 +189,7 @@ package struct HostSample: Sendable {
     /// Replication peers mentioned in the logs.
     var partners: Set<Endpoint> { Set((files.logs + cachedFiles.logs).flatMap(\.replicationPeers)) }
 
-    /// Whether a log says that a replica was disconnected within the last hour.
+    /// Whether a log shows that a replica was disconnected within the last hour.
     var hasLostReplica: Bool {
         (files.logs + cachedFiles.logs).flatMap(\.events).contains {
             $0.kind == LogEventKind.replicaLinkLost.rawValue && $0.ageSeconds ?? .max < 3600
@@ -207,7 +207,7 @@ package struct HostSample: Sendable {
     mutating func add(_ platform: ContainerCollector.Sample) {
         (containers, allContainers) = (platform.containers, platform.listed)
         (system.pods, system.podSecrets, system.podServices) = (platform.pods, platform.secrets, platform.services)
-        // Many images have no shell, and many users may not start one; the servers are examined all the same.
+        // Many images have no shell, and many users lack exec permission; the servers are still examined.
         cachedFiles.collections += system.refusals.map { refusal in
             let reason = ContainerError(
                 ofShell: String((refusal.detail ?? "").trimmingPrefix("the host of \(refusal.node): "))

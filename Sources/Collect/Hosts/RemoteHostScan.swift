@@ -3,9 +3,9 @@ import HostAccess
 import Nodes
 import Platform
 
-/// Examines one remote machine for the nodes on it.
+/// Examines one remote host for the nodes on it.
 struct RemoteHostScan: Sendable {
-    /// The machine's host, as it appears in the nodes' addresses.
+    /// The host name or IP address, as it appears in the nodes' addresses.
     let name: String
     var nodes: [NodeSample] = []
     /// All nodes of the cluster.
@@ -23,7 +23,7 @@ struct RemoteHostScan: Sendable {
         self.timeout = timeout
     }
 
-    /// Reruns the collectors until the machine has answered all their requests.
+    /// Reruns the collectors until the host has replied to all their requests.
     func run(_ known: KnownServers) async -> (String, HostSample) {
         let files = RemoteFiles(name)
         var seen = SystemSample()
@@ -70,7 +70,7 @@ struct RemoteHostScan: Sendable {
 }
 
 extension CollectionFact {
-    /// A machine that could not be examined.
+    /// A host that could not be examined.
     static func refused(_ node: String, failure: ShellError) -> CollectionFact {
         let detail = "the host of \(node): \(failure)"
         return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)

@@ -9,7 +9,7 @@ struct RunningFiles: Sendable {
     /// Config files that the operator passed along with the nodes.
     private let given: [ConfigSample]
     private var loose = FileSample()
-    /// The files of the examined machine.
+    /// The files of the examined host.
     private let files: FileTree
 
     init(given: FileCollector? = nil, files: FileTree = FileTree()) {
@@ -21,7 +21,7 @@ struct RunningFiles: Sendable {
         }
     }
 
-    /// - Parameter host: identifies the nodes on the machine, whose files are read at the paths that they report.
+    /// - Parameter host: identifies the nodes on the host, whose files are read at the paths that they report.
     func collect(_ nodes: [NodeSample], host: SystemSample) async -> FileSample {
         var files = loose
         var left = given
@@ -31,7 +31,7 @@ struct RunningFiles: Sendable {
             let here = processes[node.name].map { LocalNode(node, process: $0, host: self.files) }
             let reportedPath = node.info?["config_file"].map(FilePath.removingDotComponents)
             var config = removeConfig(of: node, among: nodes, local: here, word: reportedPath, from: &left)
-            // A process that runs from a file proves that the paths in it are those of this machine.
+            // If a local process was started with a file, the paths in that file refer to this host.
             if config == nil || config?.lines.isPartial == true, let here, let reportedPath, !reportedPath.isEmpty {
                 config = here.config(reportedPath)
             }
@@ -89,7 +89,7 @@ struct RunningFiles: Sendable {
     /// Removes a node's file from the given files and returns it.
     ///
     /// A local node is matched by the path that it reports. For a remote node the files are copies, matched by the node
-    /// id in the adjacent nodes.conf, then by address, then by a unique port.
+    /// ID in the adjacent nodes.conf, then by address, then by a unique port.
     private func removeConfig(
         of node: NodeSample,
         among nodes: [NodeSample],

@@ -17,7 +17,7 @@ package struct ClusterAccess: Sendable {
     package var maxConnections = 64
     /// Alternative addresses for nodes that are not directly reachable.
     package var routes = Routes()
-    /// Access to the nodes' machines; nil if only the nodes are queried.
+    /// Access to the nodes' hosts; nil if only the nodes are queried.
     package var hosts: HostAccess?
     /// The config files of stopped servers, by address; each is a path on the server's host.
     package var serverConfigs: [String: String] = [:]

@@ -22,7 +22,7 @@ package struct ConnectionArguments: Sendable {
 
     package init() {}
 
-    /// The options with which rcdoctor reaches the same nodes and machines again.
+    /// The options with which rcdoctor reaches the same nodes and hosts again.
     package var allOptions: [String] { nodeOptions + hostOptions }
 
     private var nodeOptions: [String] {

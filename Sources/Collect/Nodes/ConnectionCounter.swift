@@ -1,7 +1,7 @@
 import ClusterModel
 import Synchronization
 
-/// Counts the connections that rcdoctor opens to each node, so that a measurement does not take them for clients'.
+/// Counts the connections that rcdoctor opens to each node, so that a measurement can exclude them.
 final class ConnectionCounter: Sendable {
     private let counts = Mutex<[Endpoint: Int]>([:])
 

@@ -3,21 +3,21 @@ import HostAccess
 
 /// Containers whose servers belong together, with what these servers have replied.
 ///
-/// The servers decide. Labels and Secrets only place those that can't tell: down, locked, or not yet joined.
+/// Replies determine the groups. Labels and Secrets apply only to servers that are down, inaccessible or unjoined.
 struct ContainerGroup {
     private(set) var containers: [ServerContainer]
-    /// The samples of the servers that answered.
+    /// The samples of the servers that responded.
     private(set) var samples: [NodeSample] = []
-    /// The passwords with which they answered; nil for none.
+    /// The passwords that the servers accepted; nil stands for no password.
     private(set) var passwords: Set<Secret?> = []
 
     init(_ containers: [ServerContainer], samples: [NodeSample] = [], passwords: Set<Secret?> = []) {
         (self.containers, self.samples, self.passwords) = (containers, samples, passwords)
     }
 
-    /// Joins the groups, each of one workload at first, that belong together.
+    /// Merges related groups, starting from one group per workload.
     ///
-    /// - Parameter isSelected: whether the operator gave a selector; then only what the servers miss is added to it.
+    /// - Parameter isSelected: whether the operator gave a selector; if so, only missing members are added.
     static func joined(_ workloads: [ContainerGroup], isSelected: Bool) -> [ContainerGroup] {
         var groups: [ContainerGroup] = []
         for workload in workloads {
@@ -43,9 +43,9 @@ struct ContainerGroup {
 
     var workloads: Set<String> { Set(containers.map(\.workloadKey)) }
 
-    /// Whether containers that were not asked yet may belong to it.
+    /// Whether containers that were not queried yet may belong to this group.
     func mayInclude(_ other: ContainerGroup) -> Bool {
-        // Sentinels subscribe to a channel of each server, which does not name them.
+        // A server does not list its Sentinels, but they subscribe to one of its channels.
         let mayBeWatched =
             !containers.contains(where: \.isSentinel)
             && samples.contains { $0.nodes == nil && $0.info?.integer("pubsub_channels") ?? 0 > 0 }
@@ -59,14 +59,14 @@ struct ContainerGroup {
         passwords.formUnion(other.passwords)
     }
 
-    // MARK: - What the servers say
+    // MARK: - Evidence from the servers
 
     private func claims(_ other: ContainerGroup) -> Bool {
         let (ids, histories) = (knownIDs, replicationIDs)
         if other.samples.contains(where: { $0.id.map(ids.contains) == true }) { return true }
-        // A copy of a dump has the history of its origin, too.
+        // A server that loaded a copied RDB file also has the replication ID of the source.
         if isRelated(to: other), !histories.isDisjoint(with: other.replicationIDs) { return true }
-        // The members of a working cluster are known by id.
+        // The members of a working cluster are known by ID.
         if other.hasMaster, other.samples.contains(where: { $0.nodes != nil }) { return false }
         // Servers remember the addresses of pods, which other installations reuse; names and Services are stable.
         return addresses(of: other).contains { address in
@@ -75,7 +75,7 @@ struct ContainerGroup {
         }
     }
 
-    /// The ids of the cluster's members, and the run ids of the servers that a Sentinel monitors.
+    /// The IDs of the cluster's members, and the run IDs of the servers that a Sentinel monitors.
     private var knownIDs: Set<NodeID> {
         let monitored = samples.flatMap { $0.sentinel?.masters ?? [] }.flatMap {
             [$0.line] + $0.replicas + $0.sentinels
@@ -94,7 +94,7 @@ struct ContainerGroup {
         samples.flatMap { $0.nodes?.nodes ?? [] }.filter { !$0.flags.contains(.handshake) }
     }
 
-    /// The addresses that its servers name, and that lead to another group.
+    /// The addresses that this group's servers report and that belong to another group.
     private func addresses(of other: ContainerGroup) -> Set<Endpoint> {
         let names = members.compactMap { member in member.hostname.map { Endpoint(host: $0, port: member.port) } }
         return Set(members.compactMap(\.endpoint) + names + samples.flatMap(\.neighbours)).filter { address in
@@ -106,17 +106,17 @@ struct ContainerGroup {
 
     private func isReachable(at address: Endpoint) -> Bool { containers.contains { $0.isReachable(at: address) } }
 
-    /// Whether it can stand alone: it has a master, in a cluster one with slots.
+    /// Whether the group has a master, which in a cluster must own slots.
     private var hasMaster: Bool {
         members.contains { !$0.slots.isEmpty } || samples.contains { $0.nodes == nil && $0.info?["role"] == "master" }
     }
 
-    /// Whether its servers know more servers than it has containers.
+    /// Whether the servers list more members than the group has containers.
     private var lacksMembers: Bool {
         Set(members.map(\.id)).count > containers.count || !samples.flatMap(\.neighbours).allSatisfy(isReachable)
     }
 
-    // MARK: - What the platform says
+    // MARK: - Evidence from the platform
 
     private func isRelated(to other: ContainerGroup) -> Bool {
         containers.contains { own in other.containers.contains(where: own.isRelated) }
@@ -130,7 +130,7 @@ struct ContainerGroup {
         Set(containers.flatMap(\.selectors)).intersection(other.containers.flatMap(\.selectors)).count
     }
 
-    /// The option that selects the most of its containers and none of the others; the address of one if there is none.
+    /// The option that best selects this group and no other containers; otherwise the address of one container.
     func selection(among all: [ServerContainer]) -> String {
         guard let first = containers.min(by: { $0.name < $1.name }) else { return "" }
         if first.platform == .docker { return "--docker \(first.installation ?? first.name)" }

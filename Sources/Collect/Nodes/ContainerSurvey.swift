@@ -65,7 +65,7 @@ package struct ContainerSurvey {
         return found
     }
 
-    /// Adds the replies of their servers; leaves out a workload that has only the image of a server.
+    /// Queries the servers of each workload, omitting workloads that use a server image but run no server.
     private func ask(_ workloads: [ContainerGroup]) async -> [ContainerGroup] {
         let containers = workloads.flatMap(\.containers)
         await set.authenticate(to: containers)

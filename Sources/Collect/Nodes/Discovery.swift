@@ -5,7 +5,7 @@ import Facts
 enum DiscoveryEvent: Sendable {
     case queried(NodeSample)
     case rescanned(NodeSample)
-    /// The id prefix and address from a Sentinel's hello message; nil if none arrived.
+    /// The ID prefix and address from a Sentinel's hello message; nil if none arrived.
     case sentinelHello((id: String, address: Endpoint)?)
     /// All addresses of a user-supplied name.
     case resolved(Endpoint, [Endpoint])
@@ -16,7 +16,7 @@ enum DiscoveryEvent: Sendable {
     case skipped
 }
 
-/// The state machine of node discovery: which addresses were queried, which answered, and which come next.
+/// The state machine of node discovery: which addresses were queried, which responded, and which come next.
 ///
 /// It does no I/O, so it can be tested without servers.
 struct Discovery {
@@ -26,7 +26,7 @@ struct Discovery {
         case rescan(NodeSample)
         /// Finds unlisted Sentinels, which announce their address on a channel of each server that they monitor.
         ///
-        /// Keyed by id prefix, with the addresses already known for that id.
+        /// Keyed by ID prefix, with the addresses already known for that ID.
         case listen(NodeSample, sentinels: [String: Set<Endpoint>])
     }
 
@@ -60,10 +60,10 @@ struct Discovery {
     private var clones: [NodeSample] = []
     /// User-supplied names; each may resolve to several servers.
     let names: [Endpoint]
-    /// The name that each address was resolved from; an unresponsive address is ignored if another answers.
+    /// The name that each address was resolved from; an unresponsive address is ignored if another responds.
     private var namesByAddress: [Endpoint: Endpoint] = [:]
     private var aliases: [Endpoint: NodeID] = [:]
-    /// Addresses of Sentinels that were named or asked, by id prefix; cloned ones share an id.
+    /// Addresses of Sentinels that were named or asked, by ID prefix; cloned ones share an ID.
     private var sentinels: [String: Set<Endpoint>] = [:]
     /// Members that the nodes list, by address.
     private var members: [Endpoint: [ClusterNode]] = [:]
@@ -76,7 +76,7 @@ struct Discovery {
     /// See `NodeSample.listedPortOffset`; taken from the first node that has one.
     private var listedPortOffset: Int?
 
-    /// - Parameter parallel: how many nodes are asked at once.
+    /// - Parameter parallel: how many nodes are queried at once.
     init(
         seeds: [Endpoint],
         parallel: Int = 64,
@@ -125,7 +125,7 @@ struct Discovery {
             secondSamples[sample.endpoint] = sample
         case .sentinelHello(let sentinel):
             pendingOtherTasks -= 1
-            // If nothing was heard, listening again won't help.
+            // If no hello message arrived, listening again won't help.
             guard let sentinel else { return [] }
             sentinels[sentinel.id, default: []].insert(sentinel.address)
             guard asked.insert(sentinel.address).inserted else { return listenForUnlistedSentinels() }
@@ -147,7 +147,7 @@ struct Discovery {
         case .timeForSecondScan:
             // While nodes are queued there is no idle time, and a delay says nothing about any node.
             guard isThorough, pendingQueries > 0, asked.count <= parallel else { return [] }
-            // Skip nodes that refused the password: they would now reply NOAUTH, which is a different finding.
+            // Skip nodes that rejected the password: they would now reply NOAUTH, which is a different finding.
             let steps = firstSamples.filter { $0.connectMilliseconds != nil && $0.state != .wrongPassword }
                 .map { Step.rescan($0) }
             pendingOtherTasks += steps.count
@@ -156,7 +156,7 @@ struct Discovery {
         return []
     }
 
-    /// The first sample, and a second one if every node that answered was asked again.
+    /// The first sample, and a second one if every node that responded was asked again.
     func samples() -> (first: LiveSample, second: LiveSample?) {
         // With more lone nodes than lost members, at least one is unrelated, and a repair must not take it over.
         let lost = Set(withoutAddress.map(\.id)).subtracting(ids)
@@ -186,7 +186,7 @@ struct Discovery {
         return (scan, later)
     }
 
-    /// The second client ports of nodes that did not answer, according to CLUSTER SHARDS of another node.
+    /// The second client ports of nodes that did not respond, according to CLUSTER SHARDS of another node.
     private func aliasesOfSilentNodes(in nodes: [NodeSample]) -> [Alias] {
         let entries = nodes.lazy.compactMap(\.details?.advertisedEndpoints).first { !$0.isEmpty } ?? []
         return nodes.filter { $0.id == nil }.compactMap { node in
@@ -199,7 +199,7 @@ struct Discovery {
         }
     }
 
-    /// Returns a fact if another process has the same node id, as happens when a machine is cloned.
+    /// Returns a fact if another process has the same node ID, as happens when a host is cloned.
     private func cloneFact(for sample: NodeSample) -> ProbeFact? {
         guard let run = sample.info?["run_id"],
             let twin = firstSamples.first(where: { $0.id == sample.id && $0.state == .answered }),
@@ -237,10 +237,10 @@ struct Discovery {
         return sample
     }
 
-    /// Once all listed nodes have answered or stalled, looks for members that have moved, and replicas known only to
+    /// Once all listed nodes have responded or stalled, looks for members that have moved, and replicas known only to
     /// their masters.
     private mutating func searchElsewhere() -> [Step] {
-        // A member is missing, too, if another node answers at its address.
+        // A member is missing, too, if another node responds at its address.
         let tried = firstSamples.filter {
             $0.id != nil || [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state)
         }
@@ -270,7 +270,7 @@ struct Discovery {
     /// With no replica or data to identify it, the signs are that it started after the member's last pong, has epoch 0,
     /// and has been pinged.
     ///
-    /// Nodes drop an address when another id answers their ping there. Nobody has pinged a node that is merely new.
+    /// Nodes drop an address when another ID replies to their ping there. Nobody has pinged a node that is merely new.
     private func mayBeSuccessor(_ sample: NodeSample) -> Bool {
         guard let cluster = sample.clusterInfo, cluster.messagesReceived > 0, cluster.currentEpoch ?? 0 == 0,
             sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
@@ -298,7 +298,7 @@ struct Discovery {
                 if sample.state == .wrongPassword { possibleSuccessors.insert(sample.endpoint) }
                 return []
             }
-            // Knowing a lone node proves nothing: that one may have left another cluster.
+            // Listing a lone node does not prove membership: the lone node may have left another cluster.
             let formed = ids.subtracting(firstSamples.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
             let isMember = view.contains { !$0.isMyself && formed.contains($0.id) }
             let wasMember =
@@ -369,7 +369,7 @@ struct Discovery {
         for endpoint in sample.neighbours where asked.count < maxCount && asked.insert(endpoint).inserted {
             advertised.append(endpoint)
         }
-        // A master that came back with a new id has no address in any view, but its replicas still connect to it.
+        // A master that came back with a new ID has no address in any view, but its replicas still connect to it.
         if let master = sample.masterWithoutAddress, asked.count < maxCount, asked.insert(master).inserted {
             advertised.append(master)
         }

@@ -18,7 +18,7 @@ package struct LiveCollector: Sendable {
     package var lostNodes = LostNodeLocator()
     /// The result of a recent search of the keyspace, to be used instead of a new one.
     package var keys: KeySample?
-    /// The nodes that timed out in the preceding scan; they get at most `recheckDelay` to answer.
+    /// The nodes that timed out in the preceding scan; they get at most `recheckDelay` to respond.
     package var timedOutNodes: [NodeSample] = []
     /// If set, only the seeds and these members are queried, without CLUSTER SLOTS, SHARDS and LINKS.
     package var subset: Set<Endpoint>?
@@ -51,7 +51,7 @@ package struct LiveCollector: Sendable {
 
     /// Discovers the nodes and sends the common queries; pass the result to `complete`, which closes the connections.
     package func visit(_ seeds: [Endpoint]) async -> LiveVisit {
-        let visit = CollectionContext(access, quotas: subset == nil ? LargeAnswerQuotas() : nil)
+        let visit = CollectionContext(access, quotas: subset == nil ? LargeReplyQuotas() : nil)
         var discovery = Discovery(seeds: seeds, parallel: access.maxConnections, lostNodes: lostNodes)
         discovery.subset = subset
         discovery.isThorough = isThorough
@@ -83,7 +83,7 @@ package struct LiveCollector: Sendable {
                                     visit: visit,
                                     queueLimit: queueLimit
                                 ),
-                                sample.ports.isOneOfBoth(endpoint.port)
+                                sample.ports.isPlainOrTLSPort(endpoint.port)
                             {
                                 return .queried(sample)
                             }
@@ -174,7 +174,7 @@ package struct LiveCollector: Sendable {
         return (first, second)
     }
 
-    /// Returns the deadline of a query sent now, extended so that a node discovered late has time to answer.
+    /// Returns the deadline of a query sent now, extended so that a node discovered late has time to respond.
     func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
         let timeout = access.timeout * Self.firstBatchShare
         return max(start + timeout, .now + min(timeout, Self.minFollowUpTime))
@@ -201,7 +201,7 @@ package struct LiveCollector: Sendable {
         )
         // Keep the earlier error, which states the full timeout.
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
-        // The port of a container is not a typo, and the other one may be that of its Sentinel.
+        // The port of a container is not a typo, and the alternate port may belong to its Sentinel.
         if seed, access.containers?.container(at: endpoint) == nil, let alternate = sample.alternateEndpoint {
             let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)
@@ -319,9 +319,9 @@ private struct CollectionContext: Sendable {
     let pauses = PauseMonitor()
     let pool: ConnectionPool
     let lines = SharedLines(keepsAllPongTimes: false)
-    let quotas: LargeAnswerQuotas?
+    let quotas: LargeReplyQuotas?
 
-    init(_ access: ClusterAccess, quotas: LargeAnswerQuotas?) {
+    init(_ access: ClusterAccess, quotas: LargeReplyQuotas?) {
         pool = ConnectionPool(access)
         self.quotas = quotas
     }

@@ -5,11 +5,11 @@ import Platform
 
 /// Where to look for nodes whose address the cluster has lost, and for Sentinels that every server rejects.
 ///
-/// A node that is reset, or starts without its nodes.conf, gets a new id; the others then drop the address of the old one.
+/// A node that is reset, or starts without its nodes.conf, gets a new ID; its peers drop the old ID's address.
 package struct LostNodeLocator: Sendable {
-    /// Clusters on one machine use neighbouring ports: more distant ones are unrelated.
+    /// Clusters on one host use neighbouring ports: more distant ones are unrelated.
     private static let maxPortDistance = 10
-    /// With more machines than this, a node is not searched for on the others.
+    /// With more hosts than this, a node is not searched for on the others.
     private static let maxVisitedHosts = 3
     /// With more unused combinations of hosts and ports than this, the addresses follow no pattern.
     private static let maxUnusedAddresses = 32
@@ -22,8 +22,8 @@ package struct LostNodeLocator: Sendable {
     package var extraCandidates: Set<Endpoint> = []
 
     /// - Parameters:
-    ///   - listeningPorts: returns the listening ports of this machine.
-    ///   - remembered: returns the last known addresses of the nodes with the given ids.
+    ///   - listeningPorts: returns the listening ports of this host.
+    ///   - remembered: returns the last known addresses of the nodes with the given IDs.
     package init(
         listeningPorts: @escaping @Sendable () -> Set<Int> = { [] },
         remembered: @escaping @Sendable (Set<NodeID>) -> [Endpoint] = { _ in [] }
@@ -32,11 +32,11 @@ package struct LostNodeLocator: Sendable {
         self.remembered = remembered
     }
 
-    /// The ports on which anything listens on this machine.
+    /// The ports on which anything listens on this host.
     package static let ownPorts: @Sendable () -> Set<Int> = { Set(ListeningSocket.all(FileTree()).map(\.port)) }
 
     /// Candidate addresses for members that are not at their announced one: the port that fits their bus port, another
-    /// member's machine, or the address at which their master or their replicas have them.
+    /// member's host, or the address at which their master or their replicas list them.
     static func candidates(of lost: [ClusterNode], advertisedBy nodes: [NodeSample]) -> [Endpoint] {
         guard !lost.isEmpty else { return [] }
         var places = lost.compactMap { node in

@@ -29,7 +29,7 @@ struct NodeCollector {
             }
             let connection = try await access.connect(to: endpoint, deadline: deadline)
             var sample = await ask(connection, authenticate: true, until: deadline)
-            // A repair may have given it the password of the others meanwhile.
+            // A repair may have changed the node's password to that of the other nodes.
             for password in otherPasswords where sample.state == .wrongPassword {
                 var other = self
                 other.access.nodePasswords[endpoint] = password
@@ -78,7 +78,7 @@ struct NodeCollector {
         }
     }
 
-    /// A proxy that shards by key can't forward a command without one; a server would answer both or neither.
+    /// Detects a sharding proxy, which, unlike a server, accepts only commands that have a key.
     private func isProxy(_ connection: ServerConnection, until deadline: ContinuousClock.Instant) async -> Bool {
         guard let pong = try? await connection.send([RESPCommand("PING")], deadline: deadline).first,
             pong.string == "PONG" || pong.error?.code == "NOAUTH"
@@ -124,7 +124,7 @@ struct NodeCollector {
         return true
     }
 
-    /// Whether the port answers without TLS; such a port reads a handshake as an incomplete command, and looks frozen.
+    /// Whether the port responds without TLS; such a port reads a handshake as an incomplete command, and looks frozen.
     ///
     /// No password is sent.
     private func speaksPlainText() async -> Bool {
@@ -232,7 +232,7 @@ struct NodeCollector {
     /// Decides the node's state from what was answered and what was not.
     private func determineState(_ failure: ConnectionError?, in sample: inout NodeSample) {
         if let info = sample.info, sample.nodes != nil || sample.isOutsideCluster {
-            // Something that says OK to everything is not a server.
+            // An endpoint that replies OK to every command is not a Redis server.
             guard info.count > 0, sample.nodes?.nodes.isEmpty != true else {
                 sample.state = .notRedis
                 sample.detail =

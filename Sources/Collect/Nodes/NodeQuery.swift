@@ -16,7 +16,7 @@ enum NodeQuery: CaseIterable {
         }
     }
 
-    /// The collector under whose name the answer is recorded.
+    /// The collector under whose name the reply is recorded.
     var collector: CollectorName? {
         switch self {
         case .clusterNodes: .clusterNodes

@@ -4,7 +4,7 @@ import ServerConnection
 
 /// Queries a Sentinel after authentication: what it monitors, and how it sees each server.
 struct SentinelCollector {
-    /// Some installations watch hundreds of masters with the same Sentinels.
+    /// Some installations monitor hundreds of masters with the same Sentinels.
     private static let maxMasters = 200
 
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
@@ -53,14 +53,14 @@ struct SentinelCollector {
 
 /// What a Sentinel reports.
 package struct SentinelView: Sendable {
-    /// One of the masters that it watches.
+    /// A master that the Sentinel monitors.
     package struct Master: Sendable {
         package let line: SentinelEntry
         package var replicas: [SentinelEntry] = []
         package var sentinels: [SentinelEntry] = []
         /// Whether enough Sentinels are reachable for a failover; nil if SENTINEL CKQUORUM got no reply.
         var hasQuorum: Bool?
-        /// The answer to SENTINEL CKQUORUM.
+        /// The reply to SENTINEL CKQUORUM.
         var quorumReply: String?
 
         package init(_ line: SentinelEntry) { self.line = line }
@@ -71,7 +71,7 @@ package struct SentinelView: Sendable {
     var refusal: String?
     package var masters: [Master] = []
 
-    /// Addresses of the other Sentinels that it knows, by id prefix.
+    /// Addresses of the other Sentinels that it knows, by ID prefix.
     var others: [(id: String, address: Endpoint)] {
         masters.flatMap(\.sentinels).compactMap { line in
             guard let id = line.text("runid"), let address = line.endpoint else { return nil }

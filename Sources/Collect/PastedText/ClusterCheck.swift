@@ -7,7 +7,7 @@ package struct ClusterCheck: Sendable {
     /// The nodes in the order of the text; the first is the one that was asked.
     package private(set) var nodes: [ClusterNode] = []
     private var coverage: Bool?
-    /// Right after `create` the roles have not spread yet.
+    /// Whether this is the output of `create`, when the roles have not propagated yet.
     private var isCreation = false
     private var isChecking = false
     private var migrating: [(node: String, slots: SlotSet, text: String)] = []
@@ -15,10 +15,10 @@ package struct ClusterCheck: Sendable {
     private var stated: [StatedFault] = []
     private var unreachable: [StatedFault] = []
 
-    /// Whether the text had any line of it.
+    /// Whether the text contains any line of the check's output.
     package var isFound: Bool { !nodes.isEmpty || !faults.isEmpty || coverage != nil }
 
-    /// Whether `nodes` are a whole cluster.
+    /// Whether `nodes` are a complete cluster.
     package var isComplete: Bool {
         coverage == true && !isCreation && unreachable.isEmpty && owned == .all && stated.isEmpty
     }
@@ -137,6 +137,6 @@ package struct ClusterCheck: Sendable {
 }
 
 extension ClusterNode {
-    /// Its address, or the beginning of its id if it has none.
+    /// Its address, or the beginning of its ID if it has none.
     package var name: String { endpoint?.description ?? "node \(id.short)" }
 }

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Collects a reply that redis-cli prints as a list, numbered or raw, and tells from its values what it is.
+/// Collects a reply that redis-cli prints as a list, numbered or raw, and identifies the command from the values.
 ///
 /// Nesting is ignored: Markdown and HTML lose the indentation that shows it.
 struct ListedValues {

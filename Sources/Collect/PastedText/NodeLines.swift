@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Collects lines of CLUSTER NODES that may be joined, wrapped, or have masked ids and addresses.
+/// Collects lines of CLUSTER NODES that may be joined, wrapped, or have masked IDs and addresses.
 struct NodeLines {
     private var lines: [[Substring]] = []
     /// Whether the text shows that lines were left out.
@@ -12,7 +12,7 @@ struct NodeLines {
 
     var isEmpty: Bool { lines.isEmpty }
 
-    /// The lines that begin among these words: an id, an address, and flags.
+    /// The lines that begin among these words: an ID, an address, and flags.
     static func all(in tokens: [Substring]) -> [[Substring]] {
         guard tokens.count >= 3 else { return [] }
         // Tools that print lists of lines put them in quotes.
@@ -29,7 +29,7 @@ struct NodeLines {
         return zip(starts, starts.dropFirst() + [tokens.count]).map { Array(tokens[$0..<max($1, $0 + 3)]) }
     }
 
-    /// Whether the words are an id and an address, whose line was wrapped before the flags.
+    /// Whether the words are an ID and an address, whose line was wrapped before the flags.
     static func isStart(_ tokens: [Substring]) -> Bool {
         tokens.count == 2 && NodeID(tokens[0]) != nil && tokens[1].contains(":")
     }
@@ -97,7 +97,7 @@ struct NodeLines {
             || zip(tokens, tokens.dropFirst()).contains { $0.hasSuffix("connected") && Self.isSlots($1) }
     }
 
-    /// Whether its own line is all that was pasted: a node that has met nobody has no address yet, or epoch 0.
+    /// Whether only the `myself` line of a larger view was pasted; a new node would have no address, or epoch 0.
     private static func lacksNodes(_ view: ClusterNodes) -> Bool {
         guard view.nodes.count == 1, let own = view.myself else { return false }
         return own.endpoint != nil && own.configEpoch > 0 && !own.slots.isEmpty && own.slots != .all
@@ -108,7 +108,7 @@ struct NodeLines {
             || word.utf8.first?.isDigit == true && word.utf8.allSatisfy { $0.isDigit || $0 == UInt8(ascii: "-") }
     }
 
-    /// Parses a node id, deriving a stable full-length id from one that was shortened or masked.
+    /// Parses a node ID, deriving a stable full-length ID from one that was shortened or masked.
     static func id(_ word: Substring) -> NodeID? {
         let digits = word.prefix(while: \.isHexDigit).lowercased()
         return NodeID(word) ?? NodeID((digits.prefix(8) + SHA256.hex(word.utf8)).prefix(16) + NodeID.unknownDigits)

@@ -10,7 +10,7 @@ package struct PastedLog: Sendable {
     /// Whether it has the beginning of a crash report.
     private(set) var hasCrash = false
 
-    /// Whether its last line is within one: most lines there have no prefix.
+    /// Whether the last line is inside a crash report, where most lines have no prefix.
     private(set) var isInCrashReport = false
 
     init(_ speaker: Speaker) { self.speaker = speaker }
@@ -34,7 +34,7 @@ package struct PastedLog: Sendable {
         errorLines = more.last?.contains("FATAL CONFIG FILE ERROR") == true ? 3 : 0
     }
 
-    /// Joins the rest of a line that was wrapped, if only the whole is a known message.
+    /// Joins the rest of a line that was wrapped, if only the joined text is a known message.
     private mutating func unwrap(_ line: PastedLine) -> Bool {
         guard let last = lines.last, last.utf8.count >= 72, !last.hasSuffix("."), let start = LogLine(last)?.message,
             Self.lines(in: line) == nil
@@ -71,7 +71,7 @@ package struct PastedLog: Sendable {
         let ends = heads.dropFirst().map(\.place) + [tokens.count]
         let lines = zip(heads, ends).map { start, end in
             var message = tokens[min(start.place + start.head.length, end)..<end]
-            // Markdown takes the star of a notice for emphasis.
+            // Markdown treats the `*` of the notice level as emphasis.
             let level = ["#", "*", "-", "."].contains(message.first ?? "") ? message.removeFirst() : "*"
             return ([start.head.text[...], level] + message).joined(separator: " ")
         }

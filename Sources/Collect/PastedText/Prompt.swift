@@ -4,14 +4,14 @@ package import ClusterModel
 ///
 /// Names have only letters, digits and `._-:`, since they end up in commands that people copy.
 package struct Speaker: Sendable, Hashable {
-    /// The pod, container or machine in which the command ran.
+    /// The pod, container or host in which the command ran.
     package var label: String?
     package var host: String?
     package var port: Int?
 
     package init() {}
 
-    /// The address, if it means the same on every machine.
+    /// The address, if it means the same on every host.
     package var endpoint: Endpoint? {
         host.map { Endpoint(host: $0, port: port ?? 6379) }.flatMap { $0.isOnlyLocal ? nil : $0 }
     }
@@ -33,7 +33,7 @@ struct Prompt {
 
     /// Nil if the line is not a command.
     ///
-    /// - Parameter previous: redis-cli runs where the command before it started it.
+    /// - Parameter previous: the preceding prompt, which identifies where an interactive redis-cli runs.
     init?(_ line: PastedLine, after previous: Prompt?) {
         let tokens = line.tokens.prefix(40).map { $0.filter { !"\"'".contains($0) } }
         guard let first = tokens.first else { return nil }
@@ -80,7 +80,7 @@ struct Prompt {
         return Endpoint(bare).map { (Endpoint.unmaskedHost($0.host), $0.port) }
     }
 
-    /// The machine in `[ops@box1 ~]$` or `ops@box1:/data#`.
+    /// The host in `[ops@box1 ~]$` or `ops@box1:/data#`.
     private static func shellHost(_ tokens: [String]) -> String? {
         guard let first = tokens.first, let sign = first.firstIndex(of: "@"), !first.contains("://"),
             tokens.prefix(3).contains(where: { $0.contains("$") || $0.contains("#") || $0 == "%" })

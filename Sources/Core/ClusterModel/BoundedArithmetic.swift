@@ -1,4 +1,4 @@
-/// Arithmetic on untrusted numbers: no value from a server, file or packet may crash us.
+/// Arithmetic on untrusted numbers: no value from a server, file or packet may crash rcdoctor.
 ///
 /// Results saturate at the limits of the type.
 extension FixedWidthInteger {

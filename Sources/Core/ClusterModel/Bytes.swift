@@ -9,7 +9,7 @@ extension String {
         forEachRawLine { number, place, _ in body(number, bytes(at: place)) }
     }
 
-    /// The same with the line's UTF-8 range and raw memory, which is valid only during the call.
+    /// Like `forEachLine`, with the line's UTF-8 range and raw memory, which is valid only during the call.
     func forEachRawLine(_ body: (Int, Range<Int>, UnsafeBufferPointer<UInt8>) -> Void) {
         var text = self
         text.withUTF8 { bytes in
@@ -79,7 +79,7 @@ extension Slice<UnsafeBufferPointer<UInt8>> {
 extension Bytes {
     var text: String { String(Substring(self)) }
 
-    /// The piece as a decimal number, nil when it is anything else or does not fit.
+    /// The bytes as a decimal number; nil if they are not a number or the number overflows.
     func integer<Number: FixedWidthInteger>(_: Number.Type = Number.self) -> Number? { Number(Substring(self)) }
 
     /// Up to 48 bytes for an error message, with everything that could disturb a terminal replaced by a dot.

@@ -23,7 +23,7 @@ package struct ParseProblem: Sendable, Hashable {
         case badSlots(String)
         /// Two lines describe one node; both are kept.
         case duplicateNode(NodeID)
-        /// No line carries the flag `myself`, so the text doesn't say whose view it is.
+        /// No line has the flag `myself`, so the observer is unknown.
         case noMyself
         /// `nodes.conf` ends in the middle of a line, before `vars`: it is truncated.
         case missingVars

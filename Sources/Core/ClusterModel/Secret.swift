@@ -1,4 +1,4 @@
-/// A password or passphrase that can't be printed by mistake: whatever shows it shows `<secret>`.
+/// A password or passphrase that can't be printed by mistake: it always prints as `<secret>`.
 package struct Secret: Sendable, Hashable {
     private let value: String
 

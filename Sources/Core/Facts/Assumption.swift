@@ -7,7 +7,7 @@ package enum Assumption: String, Sendable {
     /// As `sameHost`, and their relative paths lead to the same directory.
     case sameDirectory = "same_directory"
     case separateHosts = "separate_hosts"
-    /// An address that no file assigns is that of the only master with its port.
+    /// An address that no file declares belongs to the only master with that port.
     case address
     /// Roles, members, slots and links are still as the files describe them.
     case runningState = "running_state"

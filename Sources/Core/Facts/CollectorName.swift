@@ -1,6 +1,6 @@
 /// The collectors that fill tables.
 ///
-/// A rule whose tables nobody could fill is *not evaluated*, never *clean*.
+/// A rule whose tables no collector could fill is *not evaluated*, never *clean*.
 package enum CollectorName: String, Sendable, CaseIterable {
     case connect
     case info = "INFO"
@@ -58,7 +58,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     package static let files: [CollectorName] = [.configFile, .nodesConf, .serverLog, .aclFile, .dataFiles]
     /// Collectors that read captured traffic.
     package static let traffic: [CollectorName] = [.capture, .captureClients, .captureBus, .captureReplication]
-    /// Collectors that inspect the machine.
+    /// Collectors that inspect the host.
     package static let hostCollectors: [CollectorName] = [.host, .tools]
 }
 

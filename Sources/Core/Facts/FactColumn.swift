@@ -5,11 +5,11 @@ package enum FactType: String, Sendable {
     case real = "REAL"
 }
 
-/// Whether a column may leave this machine inside a snapshot or a report.
+/// Whether a column may leave this host inside a snapshot or a report.
 package enum Sensitivity: Sendable {
     /// Addresses, counters, settings: always kept.
     case open
-    /// Key names, values, client names: left out unless the operator asks for them.
+    /// Key names, values, client names: left out unless the operator requests them.
     case userData
 }
 

@@ -18,11 +18,11 @@ extension FactStore {
         try read { try String.fetchAll($0, sql: "SELECT command FROM missing_output ORDER BY rowid LIMIT 2") }
     }
 
-    /// Replaces a path in all collected facts: that of a temporary copy by the name that the user knows.
+    /// Replaces the path of a temporary copy in all collected facts with the name that the user knows.
     package func replace(path: String, with name: String) throws {
         try derive { db, _ in
             let empty = try FactCatalogue.emptyTables(in: db)
-            for table in FactCatalogue.collected where !empty.contains(table.name) && !table.isOfTraffic {
+            for table in FactCatalogue.collected where !empty.contains(table.name) && !table.isTrafficOnly {
                 let changes = table.columns.filter { $0.type == .text }.map {
                     "\($0.name) = replace(\($0.name), ?1, ?2)"
                 }

@@ -42,7 +42,7 @@ package struct FactStore: Sendable {
 
     private static let schema = FactCatalogue.tables.map(\.createStatement).joined(separator: ";\n")
 
-    /// The SQLite version on this machine.
+    /// The SQLite version on this host.
     package static var sqliteVersion: String { String(cString: sqlite3_libversion()) }
 
     /// SQLite's URI of this store, for another connection within this process.
@@ -149,7 +149,7 @@ extension FactStore {
             for table in FactCatalogue.collected where tables.contains(table.name) {
                 try Self.copy(table, from: source, to: target)
             }
-            // Older snapshots say it only for the scan as a whole.
+            // Older snapshots record this only for the scan as a whole.
             try target.execute(
                 sql: "UPDATE node SET origin = 'predicted' WHERE origin IS NULL AND 'files' IN (SELECT kind FROM run)"
             )
@@ -323,7 +323,7 @@ package struct SnapshotMetadata: Sendable {
     package let kind: String
     package let targets: [String]
     package let hasTraffic: Bool
-    /// Addresses of the nodes that answered.
+    /// Addresses of the nodes that responded.
     package let nodes: [String]
 
     /// `127.0.0.1:9001, 2026-12-17 11:02:33 UTC`.
@@ -367,7 +367,7 @@ package struct SnapshotError: Error, CustomStringConvertible {
 extension FactStore {
     /// A snapshot at a third of the size: derived and empty tables are omitted.
     ///
-    /// - Parameter directory: scratch folder; nothing is left in it.
+    /// - Parameter directory: scratch directory; nothing is left in it.
     package func compactSnapshot(in directory: URL) throws -> Data {
         let file = directory.appending(path: "snapshot-\(UInt64.random(in: .min ... .max)).tmp")
         defer { try? FileManager.default.removeItem(at: file) }
@@ -395,8 +395,8 @@ extension FactStore {
     ///   - replacements: new texts, by the text that each replaces.
     ///   - passwords: maps the other store's password numbers to ours; unmapped ones become unknown. Nil if all stay as
     ///     they are.
-    ///   - place: where the other store was filled: the paths of two machines never lead to one file.
-    ///   - isWanted: called with the table name and the row's node or machine.
+    ///   - place: where the other store was filled: the paths of two hosts never lead to one file.
+    ///   - isWanted: called with the table name and the row's node or host.
     package func add(
         from other: FactStore,
         replacing replacements: [String: String],

@@ -36,8 +36,8 @@ package struct FactTable: Sendable {
         self.columns = columns
     }
 
-    /// Only captured traffic fills it.
-    package var isOfTraffic: Bool { !filledBy.isEmpty && filledBy.allSatisfy(CollectorName.traffic.contains) }
+    /// Only captured traffic fills the table.
+    package var isTrafficOnly: Bool { !filledBy.isEmpty && filledBy.allSatisfy(CollectorName.traffic.contains) }
 
     package var createStatement: String {
         let list = columns.map { "\($0.name) \($0.type.rawValue)" }.joined(separator: ", ")

@@ -1,7 +1,7 @@
 package import Foundation
 import GRDB
 
-/// A node's file locations, from a snapshot in which it answered.
+/// A node's file locations, from a snapshot in which it responded.
 package struct NodeLocations: Sendable {
     package var config: String?
     package var directory: String?
@@ -9,12 +9,12 @@ package struct NodeLocations: Sendable {
     package var user: String?
     package var pid: Int?
     package var executable: String?
-    /// Settings that it ran with and that its config file lacked, separated by commas.
+    /// Settings that the node ran with and that its config file lacked, separated by commas.
     package var unsavedSettings: String?
 
     package init() {}
 
-    /// Reads a node's locations from a snapshot; nil if the node did not answer in that scan.
+    /// Reads a node's locations from a snapshot; nil if the node did not respond in that scan.
     ///
     /// - Throws: ``SnapshotError`` if the file is not a readable snapshot.
     package init?(of node: String, inSnapshot file: URL) throws {
@@ -49,7 +49,7 @@ package struct NodeLocations: Sendable {
         self = places
     }
 
-    /// Returns the addresses of the nodes that answered in a snapshot, keyed by node id.
+    /// Returns the addresses of the nodes that responded in a snapshot, keyed by node ID.
     package static func addresses(inSnapshot file: URL) throws -> [String: String] {
         try SnapshotFile(file).read { db in
             guard try SnapshotFile.tables(db).contains("node") else { return [:] }

@@ -21,7 +21,7 @@ package enum Language: String, Sendable, Hashable, CaseIterable {
         parts.filter { !$0.isEmpty }.joined(separator: localized(" "))
     }
 
-    /// Joins names, for which Chinese has a comma of its own.
+    /// Joins names; Chinese uses the enumeration comma for them.
     package func names(_ names: [String]) -> String { names.joined(separator: localized(", \(hint: "names")")) }
 
     /// Takes a language tag or the name of a locale: `zh`, `zh-CN`, `en_US.UTF-8`.

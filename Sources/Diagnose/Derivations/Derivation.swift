@@ -7,7 +7,7 @@ package protocol Derivation: Sendable {
     static func derive(from db: Database) throws -> [Derived]
 }
 
-/// Computes one derived table from what each node says in INFO replication, which is read once for all of them.
+/// Computes one derived table from each node's INFO replication, which is parsed once for all such derivations.
 package protocol ReplicationDerivation: Sendable {
     associatedtype Derived: Fact
     static func derive(from db: Database, reports: ReplicationReports) throws -> [Derived]

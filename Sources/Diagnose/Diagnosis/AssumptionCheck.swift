@@ -83,7 +83,7 @@ struct AssumptionCheck {
         guard hasStoppedServer || isPredicted else { return nil }
         let query = SQLTokens(rule.statement)
         let tables = query.requiredTables
-        // Beside running nodes or pasted replies, most findings do not come from the files.
+        // With running nodes or pasted replies, most findings do not come from the files.
         let isFromFiles =
             isPredicted || declared != nil || !tables.isDisjoint(with: ["config_file", "sentinel_monitor"])
         if hasStoppedServer, isFromFiles {

@@ -37,7 +37,7 @@ enum Causes {
         }
     }
 
-    /// What a rule, or one of its cases, says about causes.
+    /// What a rule, or one of its cases, declares about causes.
     private struct Kind: Hashable {
         let id: String
         let breaks: Set<String>
@@ -56,11 +56,11 @@ enum Causes {
 
         var breadth: Int { breaks.count + explains.count }
 
-        /// 0 for the likeliest kind of cause; nil if this does not explain the other.
+        /// 0 for the likeliest kind of cause; nil if this kind does not explain `other`.
         func rank(asCauseOf other: Kind) -> Int? {
             guard id != other.id else { return nil }
             if explains.contains(other.id) { return 0 }
-            // A listed exception overrides the dependencies, and two that break each other prove nothing.
+            // `explains` overrides the dependencies, and kinds that break each other's functions are not linked.
             if other.explains.contains(id) || symptomOf.contains(where: other.breaks.contains) { return nil }
             return other.symptomOf.firstIndex(where: breaks.contains)
         }

@@ -5,7 +5,7 @@ package import RuleFormat
 
 /// The state and size of the cluster, as shown in a report's summary line.
 package struct ClusterSummary: Sendable, Hashable {
-    /// `ok`, `fail`, `unknown` or `not-formed`; `fail` also if the nodes say ok while slots are not served.
+    /// `ok`, `fail`, `unknown` or `not-formed`; `fail` also if the nodes report ok while slots are not served.
     package var state = "unknown"
     package var nodes = 0
     package var reachable = 0

@@ -20,10 +20,10 @@ package struct Diagnosis: Sendable {
     /// Commands whose output would complete a diagnosis of pasted text.
     package let missingOutputs: [String]
     /// Whether the facts come from pasted replies or logs instead of live servers.
-    package let isOfPastedText: Bool
+    package let isFromPastedText: Bool
     /// Notes for the reader on mutes that no longer apply and on the names of addresses.
     package let notes: [String]
-    /// How its nodes are shown; the messages of findings already have these labels, and advice does not.
+    /// How nodes are displayed; the labels are already applied to the messages of findings, but not to advice.
     package let labels: NodeLabels
 
     /// Turns rule outcomes into findings, applies mutes, and links causes to consequences.
@@ -38,7 +38,7 @@ package struct Diagnosis: Sendable {
     ) throws {
         var findings: [Finding] = []
         var outcomes = outcomes
-        isOfPastedText = try store.run()?.kind == "pasted"
+        isFromPastedText = try store.run()?.kind == "pasted"
         cluster = try ClusterSummary(store)
         let topology = cluster.topology
         let labels = try NodeLabels(store, earlier: earlierLabels)
@@ -79,7 +79,7 @@ package struct Diagnosis: Sendable {
         let capture = UnreadableCapture(collection)
         for (index, outcome) in outcomes.enumerated() {
             guard case .clean = outcome.status else { continue }
-            if isOfPastedText { outcomes[index].status = .notInText }
+            if isFromPastedText { outcomes[index].status = .notInText }
             if let reason = capture.reason(for: outcome.rule) { outcomes[index].status = .notEvaluated(reason) }
         }
         self.outcomes = outcomes
@@ -94,10 +94,10 @@ package struct Diagnosis: Sendable {
         let broken = outcomes.contains { if case .broken = $0.status { true } else { false } }
         inputs = try store.inputs()
         missingOutputs = try store.missingOutputs()
-        // Running nodes make up for files that were skipped.
+        // Skipped files don't make the scan incomplete if running nodes were examined.
         let isOffline = cluster.nodes == 0
         let isUnread = inputs.contains { $0.kind == "unknown" || isOffline && $0.skipped != nil }
-        isComplete = !hasGaps && !broken && !isOfPastedText && !isUnread
+        isComplete = !hasGaps && !broken && !isFromPastedText && !isUnread
         verdict = Verdict(worst: problems.map(\.worst).max(), complete: isComplete)
     }
 

@@ -143,7 +143,7 @@ extension String {
 }
 
 extension RuleEvidence {
-    /// Whether it comes from a command, an option or a setting that only clusters have.
+    /// Whether the evidence comes from a command, an option or a setting that only clusters have.
     var needsCluster: Bool {
         switch self {
         case .info: false

@@ -10,9 +10,9 @@ package struct Finding: Sendable {
     package let id: String
     package let rule: Rule
     package let severity: Severity
-    /// Its row or case has lowered the severity: it does no harm now, and so explains nothing.
+    /// Whether the row or case lowered the severity; such a finding does no harm now, so it can't be a cause.
     let isLowered: Bool
-    /// Whether it depends on something that the files do not state.
+    /// Whether the finding depends on something that the files do not state.
     ///
     /// It is then a warning at most, its message names the assumption, and it is not repaired automatically.
     package let isAssumed: Bool
@@ -27,7 +27,7 @@ package struct Finding: Sendable {
     package let evidence: [Evidence]
     /// Used to match causes with consequences.
     package let subjects: Subjects
-    /// Why it is muted: an operator's reason, or the baseline that has it.
+    /// Why the finding is muted: an operator's reason, or the baseline that contains it.
     package var muteReason: String?
     /// Id of the finding that explains this one.
     package var causedBy: String?
@@ -45,9 +45,9 @@ package struct Finding: Sendable {
         return row["client_effect"]?.text.flatMap(ClientEffect.init) ?? rule.clientEffect
     }
 
-    /// Seconds that it has lasted, if its rule reports that; otherwise it counts as new.
+    /// How long the fault has lasted in seconds, if the rule reports that; otherwise the fault counts as new.
     package var sinceSeconds: Int64 { row["since_seconds"]?.integer ?? 0 }
-    /// The frame of a capture in which it began.
+    /// The frame of a capture in which the fault began.
     var frame: Int64? { row["first_frame"]?.integer ?? row["frame"]?.integer }
 
     package var key: [(column: String, value: FactValue)] {

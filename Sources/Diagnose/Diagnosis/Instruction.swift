@@ -18,13 +18,13 @@ package struct Instruction: Sendable, Hashable, Codable {
         }
     }
 
-    /// The gate's verdict, from the least to the most severe.
+    /// The result of the safety check, from the least to the most severe.
     package enum Risk: String, Sendable, Codable, CaseIterable {
         case safe, disruptive, unchecked, destructive
     }
 
     package var text: String
-    /// What the gate judges and the renderer turns into `commands`; it is not encoded.
+    /// The actions that are checked for safety and rendered as `commands`; they are not encoded.
     package var actions: [Action] = []
     /// See `AdviceStep.isOptional`; it is not encoded.
     package var isOptional = false

@@ -1,6 +1,6 @@
 package import RuleFormat
 
-/// What a reader counts as *one* problem: the findings of one rule that have no better cause, with all their consequences.
+/// The root causes that one rule found, with all their consequences.
 package struct Problem: Sendable {
     package let rule: Rule
     package let findings: [Finding]

@@ -26,7 +26,7 @@ enum Confirmation {
         func shard(of node: NodeSample) -> NodeID? { node.nodes?.myself.map { $0.masterID ?? $0.id } }
         let names = Set(findings.flatMap(\.nodes))
         let named = sample.nodes.filter { names.contains($0.name) }
-        // The shard of a node that did not answer comes from another node's view.
+        // The shard of a node that did not respond comes from another node's view.
         let silent = Set(named.filter { $0.nodes == nil }.map(\.endpoint))
         let lines = sample.nodes.lazy.compactMap(\.nodes).first?.nodes ?? []
         let shards = Set(

@@ -19,7 +19,7 @@ package struct Examination: Sendable {
     package let diagnosis: Diagnosis
     /// The nodes' replies; empty for a capture, and for a snapshot that was not opened for a repair.
     package let sample: LiveSample
-    /// Data from the machines, including the files of the nodes.
+    /// Data from the hosts, including the files of the nodes.
     package let hosts: HostSample
     package let vault: SecretVault
     /// The start time, as RFC 3339 in UTC.
@@ -32,7 +32,7 @@ package struct Examination: Sendable {
     package let snapshot: Snapshot?
     /// Whether some inputs were temporary copies, which a repair cannot edit.
     package var hasTemporaryInputs = false
-    /// The index in `sample.nodes` of each node that answered, by name.
+    /// The index in `sample.nodes` of each node that responded, by name.
     package let nodeIndices: [String: Int]
     /// Key counts by node name and slot, for the slots that were counted.
     package let slotKeys: [String: [Int: Int]]
@@ -45,12 +45,12 @@ package struct Examination: Sendable {
         let absentMembers = Mutex<[AbsentMemberFact]?>(nil)
     }
 
-    /// Whether there is something to report: a node answered, said why it can't serve, or left its reason in a log.
+    /// Whether there is something to report: a node responded, returned an error, or logged why it can't serve.
     package var hasResult: Bool {
         sample.nodes.contains(where: \.isExamined) || hosts.hasStoppedServerEvidence && !diagnosis.problems.isEmpty
     }
 
-    /// The copies of the data; if the store can't be read, none is known to contain another.
+    /// The datasets of all nodes; if the store can't be read, no dataset is known to contain another.
     package var copies: Copies {
         var copies = cache.copies.withLock { known in
             let copies =
@@ -60,7 +60,7 @@ package struct Examination: Sendable {
             known = copies
             return copies
         }
-        // A lost node's copy still counts if its files were found.
+        // A lost node's dataset still counts if its files were found.
         for node in lost ?? [] where copies[node].place == .unknown { copies[node].erase() }
         return copies
     }

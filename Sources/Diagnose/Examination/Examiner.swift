@@ -5,7 +5,7 @@ import Nodes
 package import RuleFormat
 package import Rules
 
-/// Examines a cluster from whatever is available: running nodes, machines, config files, captures, or a snapshot.
+/// Examines a cluster from whatever is available: running nodes, hosts, config files, captures, or a snapshot.
 package struct Examiner: Sendable {
     package let rules: [Rule]
     package let toolVersion: String
@@ -21,7 +21,7 @@ package struct Examiner: Sendable {
 
     /// Collects facts, derives further ones, evaluates the rules, and links causes to consequences.
     ///
-    /// A live examination may wait and scan again to rule out transient findings. A node that fails to answer is
+    /// A live examination may wait and scan again to rule out transient findings. A node that fails to respond is
     /// recorded as a fact, and does not cause an error.
     ///
     /// - Parameter note: called with a label for each slow step, for the progress line.

@@ -7,7 +7,7 @@ extension RuleExample {
     /// Evaluates `rule` on the example's facts and returns the first finding, if any.
     package func finding(of rule: Rule) throws -> Finding? {
         var rule = rule.setting(parameters: parameters)
-        // The diagnosis would drop a suspect finding that has no other findings to explain.
+        // The diagnosis would drop an `isSuspect` finding that has no other findings to explain.
         rule.isSuspect = false
         let store = try FactStore()
         try store.add(given: given)

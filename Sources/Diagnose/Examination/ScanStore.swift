@@ -37,7 +37,7 @@ package enum ScanStore {
 
     /// Saves the facts of a scan, and deletes the oldest snapshots.
     ///
-    /// - Returns: the path of the snapshot; nil if the environment names no state folder.
+    /// - Returns: the path of the snapshot; nil if the environment names no state directory.
     package static func save(_ store: FactStore) throws -> String? {
         guard let directory else { return nil }
         try StateDirectory.create(directory)
@@ -69,7 +69,7 @@ package enum ScanStore {
 
     /// Returns a locator that looks up nodes' last known addresses in earlier scans, then in watch histories.
     ///
-    /// - Parameter watched: addresses by node id, from the histories of watches.
+    /// - Parameter watched: addresses by node ID, from the histories of watches.
     package static func lostNodes(alsoOnThisHost isHere: Bool, watched: @escaping @Sendable () -> [String: String])
         -> LostNodeLocator
     {

@@ -13,18 +13,18 @@ import RuleFormat
 
 /// The inputs of an examination, alone or combined.
 package struct Sources: Sendable {
-    /// Running nodes to start from; the others are found by asking these.
+    /// Running nodes from which the other nodes are discovered.
     package var seeds: [Endpoint] = []
     package var access = ClusterAccess()
-    /// Whether to also examine this machine if nodes run on it.
+    /// Whether to also examine this host if nodes run on it.
     package var examinesHost = true
     /// Whether to spend a second measuring rates if clients have had errors; off for rescans during a repair.
     package var measuresRates = false
-    /// The last known file paths of servers, for those that no longer answer.
+    /// The last known file paths of servers, for those that no longer respond.
     package var knownServers = KnownServers()
     /// Where to look for nodes whose address the cluster has lost.
     package var lostNodes = LostNodeLocator()
-    /// An earlier scan whose data on machines, files and keys is reused, for callers that scan often.
+    /// An earlier scan whose data on hosts, files and keys is reused, for callers that scan often.
     package var cachedSamples: CachedSamples?
     /// Results of earlier scans, for callers that scan repeatedly.
     package var watchState: WatchState?
@@ -32,7 +32,7 @@ package struct Sources: Sendable {
     package var measuredNodes: Set<String> = []
     /// Checks on behalf of one application, run once after the first pass.
     package var client: ClientProbe?
-    /// Checks the programs installed on this machine; nil to skip that.
+    /// Checks the tools installed on this host; nil to skip that.
     package var tools: ToolCollector?
     /// Config files of nodes, which need not be running.
     package var files: FileCollector?
@@ -89,7 +89,7 @@ package struct Sources: Sendable {
         let pass = try await isLive ? PauseMonitor.repeatingIfPaused(collect) : collect()
         let (store, second) = (pass.scan.store, pass.scan.second)
         var (sample, hosts, numbers) = (pass.scan.sample, pass.scan.hosts, pass.numbers)
-        // A node that nobody lists may still be named in the logs.
+        // A node that no peer lists may still be named in the logs.
         if lostNodes.extraCandidates.isEmpty, isLive, !Task.isCancelled {
             var wider = self
             wider.lostNodes.extraCandidates = hosts.addressesInLogs(missingFrom: sample.nodes)
@@ -120,7 +120,7 @@ package struct Sources: Sendable {
         )
     }
 
-    /// Queries the nodes and their machines, and stores the first replies.
+    /// Queries the nodes and their hosts, and stores the first replies.
     private func firstPass(toolVersion: String, note: @Sendable (String) -> Void) async throws -> (
         scan: Scan, numbers: SampleOrdinals
     ) {
@@ -128,7 +128,7 @@ package struct Sources: Sendable {
         async let empty = makeStore(toolVersion: toolVersion)
         let visit = await collector.visit(seeds)
         visit.first.trimHeapIfLarge()
-        // Run follow-up queries and examine the machine while the first replies are being stored.
+        // Run follow-up queries and examine the host while the first replies are being stored.
         let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallCPULimit)
         if waitsForRates { note("measuring rates") }
         async let answers = collector.complete(visit, waitsForRates: waitsForRates)
@@ -143,7 +143,7 @@ package struct Sources: Sendable {
 
     /// Queries the nodes again after the delay that the unconfirmed rules require; nil if interrupted.
     ///
-    /// Files are reread because they are compared with the new replies; the other machine data is reused. The caller
+    /// Files are reread because they are compared with the new replies; the other host data is reused. The caller
     /// populates the new store with `writeFacts(of:)`, so it can release the first store beforehand.
     ///
     /// - Parameter part: the members to query; nil for all.
@@ -171,7 +171,7 @@ package struct Sources: Sendable {
             collector.subset = part
             collector.timedOutNodes = first.sample.nodes.filter { $0.state == .timedOut || $0.state == .unresponsive }
             if hasSmallCPULimit {
-                // Rates must not cover the time in which the scan's shells had the servers throttled.
+                // Rates must not cover the time in which the scan's shells caused CPU throttling of the servers.
                 baseline = await collector.collect(from: seeds).first
                 answered = .now
             }
@@ -277,7 +277,7 @@ package struct Sources: Sendable {
     }
 }
 
-/// The part of an examination that is expensive to collect and changes slowly: machines, files and keys.
+/// The part of an examination that is expensive to collect and changes slowly: hosts, files and keys.
 package struct CachedSamples: Sendable {
     let hosts: HostSample
     let keys: KeySample

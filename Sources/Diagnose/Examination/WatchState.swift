@@ -64,9 +64,9 @@ package final class WatchState: Sendable {
         }
     }
 
-    /// Records a poll, so that the next scan has rates of one round and unbroken trends, unless a limit is near.
+    /// Records a poll unless a limit is near, so that the next scan has current rates and trends without gaps.
     ///
-    /// - Returns: whether it was recorded; if not, a scan has to follow.
+    /// - Returns: whether the poll was recorded; if not, a scan must follow.
     package func recordIfQuiet(_ poll: ClusterPoller.Poll, at time: Date) -> Bool {
         state.withLock { state in
             if state.lastTrendReading.duration(to: .now) >= Self.trendInterval {
@@ -91,12 +91,12 @@ package final class WatchState: Sendable {
 
     /// Records a scan, and drops the findings that have not lasted long enough.
     ///
-    /// - Returns: the remaining outcomes; nil if all findings are confirmed, or if no node answered.
+    /// - Returns: the remaining outcomes; nil if all findings are confirmed, or if no node responded.
     func confirm(_ outcomes: [RuleOutcome], diagnosis: Diagnosis, sample: LiveSample, at time: Date)
         -> [RuleOutcome]?
     {
         state.withLock { $0.labels = diagnosis.labels }
-        // A scan that no node answered proves nothing.
+        // A scan in which no node responded proves nothing.
         guard sample.nodes.contains(where: { $0.state == .answered }) else { return nil }
         let lasting = record(outcomes, at: time)
         let isDecided = Confirmation.unconfirmed(in: diagnosis).allSatisfy { lasting.contains($0.id) }

@@ -4,7 +4,7 @@ import Rules
 
 /// Measures the cost of a query on a large cluster, to catch quadratic joins before they ship.
 ///
-/// It counts SQLite's instructions instead of seconds, so a rule passes or fails alike on every machine.
+/// It counts SQLite's instructions instead of seconds, so a rule passes or fails alike on every host.
 final class WorkBudget {
     /// Millions of instructions for one query: twice what the most expensive stock rule takes on 1000 nodes.
     private static let limit = 20

@@ -2,7 +2,7 @@
 ///
 /// A report opens with it, so a rule names only what its query proves, not what may follow.
 package enum ClientEffect: String, Sendable, CaseIterable {
-    /// Nodes answer CLUSTERDOWN.
+    /// Nodes reply with CLUSTERDOWN.
     case clusterDown = "cluster_down"
     /// Slots have no running master.
     case slotsDown = "slots_down"

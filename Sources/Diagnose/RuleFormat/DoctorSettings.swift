@@ -1,4 +1,4 @@
-/// The operator's settings from `.rcdoctor.yaml`: mutes, severity and parameter overrides, and custom rule folders.
+/// The operator's settings from `.rcdoctor.yaml`: mutes, severity and parameter overrides, and custom rule directories.
 package struct DoctorSettings: Sendable, Hashable {
     package var mutes: [RuleMute] = []
     package var severities: [String: Severity] = [:]
@@ -6,7 +6,7 @@ package struct DoctorSettings: Sendable, Hashable {
     package var parameters: [String: [String: RuleScalar]] = [:]
     /// Rules that are left out altogether.
     package var ignored: [String] = []
-    /// Paths of custom rule folders, unresolved.
+    /// Paths of custom rule directories, unresolved.
     package var directories: [String] = []
 
     package init() {}

@@ -19,13 +19,13 @@ package struct Rule: Sendable, Hashable {
     package var severity = Severity.notice
     /// Server versions that it applies to, such as `>=3.0`.
     package var applies = ">=3.0"
-    /// The topology that it applies to; nil for whatever its tables are filled for.
+    /// The topology that the rule applies to; nil for any topology that fills its tables.
     package var topology: Topology?
     /// Result columns that identify a finding between two runs.
     package var key: [String] = []
     /// The result columns that identify what is affected: nodes, a shard, slots or a link.
     package var subjects: [RuleSubject] = []
-    /// The facts are collected a second time after this number of milliseconds, and the row must still be there.
+    /// The delay in milliseconds before a second scan, which must return the same row.
     package var confirmMilliseconds: Int?
     /// Numbers and texts that its query uses as `:name`, and that the settings of an operator may change.
     package var parameters: [RuleParameter] = []
@@ -45,11 +45,11 @@ package struct Rule: Sendable, Hashable {
     package var explain = ""
     /// The functions (see `Dependencies`) that fail because of this fault.
     package var breaks: [String] = []
-    /// The functions whose failure, whatever its cause, brings about this finding.
+    /// The functions whose failure, whatever its cause, produces this finding.
     package var symptomOf: [String] = []
     /// Something unusual that may be harmless: reported only with a consequence that nothing else explains.
     package var isSuspect = false
-    /// Reported only if no other finding covers what it saw.
+    /// Reported only if no other finding covers the same observation.
     package var isFallback = false
     /// Whether its findings block all repairs, because any repair could lose data.
     package var stopsRepairs = false
@@ -61,12 +61,12 @@ package struct Rule: Sendable, Hashable {
     package var explains: [String] = []
     /// Ids of former rules that this one replaced: settings, mutes and baselines may still name them.
     package var replaces: [String] = []
-    /// Templates for the settings or error codes that it is about; a cause and its consequence must share one.
+    /// Templates for the settings or error codes that a finding concerns; a cause and its consequence must share one.
     package var topics: [String] = []
     /// An operator has set the severity, so a `severity` column does not change it.
     package var hasFixedSeverity = false
     package var harm = Harm.now
-    /// A column `client_effect` replaces it where it is not NULL.
+    /// A non-NULL `client_effect` column overrides this value.
     package var clientEffect = ClientEffect.unproved
     package var evidence: [RuleEvidence] = []
     package var falsePositives: [String] = []
@@ -75,7 +75,7 @@ package struct Rule: Sendable, Hashable {
     package var fixKind = FixKind.choice
     /// The tables that its query reads, precomputed for checked rules; nil for a rule just read from a file.
     package var tableUsage: TableUsage?
-    /// Whether it comes from an operator's folder; such rules get less time and memory than stock rules.
+    /// Whether the rule is an operator's custom rule; such rules get less time and memory than stock rules.
     package var isCustom = false
     /// The language of its texts.
     package var language = Language.english
@@ -115,7 +115,7 @@ extension Rule {
         return rule
     }
 
-    /// Its own parameters, then those of its cases, whose meanings name the case; a name may be in both.
+    /// The rule's parameters, then those of its cases, each described with its case; a name may occur in both.
     package var allParameters: [RuleParameter] {
         var all = parameters
         for part in cases {

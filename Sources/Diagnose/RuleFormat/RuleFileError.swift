@@ -1,7 +1,7 @@
 /// An error in a rule file, printed like a compiler diagnostic with its position and a caret.
 package struct RuleFileError: Error, Sendable, Hashable, CustomStringConvertible {
     package var file: String
-    /// 1-based; 0 if the whole file is meant.
+    /// 1-based; 0 for an error about the entire file.
     package var line: Int
     package var column: Int
     package var message: String

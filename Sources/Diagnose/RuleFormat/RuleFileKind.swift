@@ -1,6 +1,6 @@
 package import Localization
 
-/// The kind of a YAML file in a rule folder, determined by its path.
+/// The kind of a YAML file in a rule directory, determined by its path.
 package enum RuleFileKind: Sendable, Hashable {
     /// `<area>/<name>.yaml`
     case rule

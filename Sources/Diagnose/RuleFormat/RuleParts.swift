@@ -2,7 +2,7 @@
 package enum RuleEvidence: Sendable, Hashable {
     /// The line of INFO of the node in this column.
     case info(node: String, field: String)
-    /// The answer of CONFIG GET of the node in this column; a password shows as set or not set.
+    /// The CONFIG GET reply of the node in this column; a password is shown as set or not set.
     case config(node: String, name: String)
     /// A template filled from the row.
     case text(source: String, text: String)

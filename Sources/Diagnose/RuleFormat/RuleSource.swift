@@ -21,7 +21,7 @@ package struct RuleSource: Sendable, Hashable {
     package let file: String
     let lines: [String]
     var positions: [String: Position] = [:]
-    /// Cases whose parts stand in for those of the rule; the first that has a part wins.
+    /// Cases whose parts override those of the rule; the first that has a part wins.
     var cases: [String] = []
 
     init(file: String, lines: [String]) {

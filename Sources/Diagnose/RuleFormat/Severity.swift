@@ -2,7 +2,7 @@
 package enum Severity: String, Sendable, CaseIterable, Comparable, Codable {
     /// Worth improving.
     case notice
-    /// A foreseeable event will break it.
+    /// A foreseeable event will cause a failure.
     case warning
     /// Something is broken.
     case error
@@ -29,7 +29,7 @@ package enum Risk: String, Sendable, CaseIterable, Comparable, Codable {
     case safe
     /// Moves ownership, roles or data, or drops connections.
     case disruptive
-    /// Something may be lost for good.
+    /// Something may be permanently lost.
     case destructive
     /// Only a person can do it.
     case manual

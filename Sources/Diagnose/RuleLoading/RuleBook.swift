@@ -27,10 +27,10 @@ package struct RuleBook {
     }
 
     /// - Parameters:
-    ///   - directories: custom rule folders, in addition to those in the settings.
+    ///   - directories: custom rule directories, in addition to those in the settings.
     ///   - ignoring: ids or names of rules to skip, in addition to those in the settings.
     ///   - baseline: a snapshot whose findings are known.
-    /// - Throws: `InputError` for a folder or a baseline that can't be read.
+    /// - Throws: `InputError` for a directory or a baseline that can't be read.
     package init(
         settings: DoctorSettings,
         directories: [String],
@@ -83,7 +83,7 @@ package struct RuleBook {
         return withWarningOnFailure("the example of \(rule.id) can't be shown") { try example?.finding(of: rule) }
     }
 
-    /// Rules from a folder replace those with the same id.
+    /// Rules from a directory replace those with the same id.
     private mutating func add(_ directory: String, in language: Language) throws {
         for file in try RuleDirectory(directory).files() {
             do {
@@ -91,9 +91,9 @@ package struct RuleBook {
                 var rule = StockRules.dependencies.completing(read.rule)
                 examples[rule.id] = RuleExample(read.tests)
                 rule.isCustom = true
-                rule.fixes = rule.fixes.map(\.withOwnRisk)
+                rule.fixes = rule.fixes.map(\.withCommandRisk)
                 for index in rule.cases.indices {
-                    rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withOwnRisk)
+                    rule.cases[index].fixes = rule.cases[index].fixes?.map(\.withCommandRisk)
                 }
                 rules.removeAll { $0.id == rule.id }
                 rules.append(rule)
@@ -174,7 +174,7 @@ package struct RuleBook {
 
     /// An unknown rule may belong to another version: warn, but never fail the scan.
     ///
-    /// - Parameter ignored: those that the command line names, not the settings.
+    /// - Parameter ignored: the rules that are ignored on the command line, not in the settings.
     private mutating func warn(_ named: Set<String>, ignored: [String]) {
         let known = rules.map(\.id) + unreadable.map(\.rule.id)
         for id in named.subtracting(known).sorted() {

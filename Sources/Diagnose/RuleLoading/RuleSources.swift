@@ -13,7 +13,7 @@ package struct RuleSources {
     /// Translation files, with their area.
     package private(set) var texts: [(area: String, file: RuleTextsFile)] = []
     package private(set) var brokenTranslationCount = 0
-    /// The generated reference, if the folder has one.
+    /// The generated reference, if the directory has one.
     package let reference: RuleReferenceFile?
 
     package init(_ path: String) throws {
@@ -50,12 +50,12 @@ package struct RuleSources {
     }
 }
 
-/// `README.md` of a folder of rules.
+/// `README.md` of a directory of rules.
 package struct RuleReferenceFile {
     let path: String
     private let text: String?
 
-    /// Returns nil if the folder has no README.md that rcdoctor generated.
+    /// Returns nil if the directory has no README.md that rcdoctor generated.
     init?(directory: String) {
         path = URL(fileURLWithPath: directory).appending(path: "README.md").path
         text = try? String(contentsOfFile: path, encoding: .utf8)

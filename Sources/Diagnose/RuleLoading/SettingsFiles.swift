@@ -2,7 +2,7 @@ import Foundation
 import Platform
 package import RuleFormat
 
-/// Where settings are looked for: `$XDG_CONFIG_HOME/rcdoctor/config.yaml`, then `.rcdoctor.yaml` in the working folder.
+/// The settings files: `$XDG_CONFIG_HOME/rcdoctor/config.yaml`, then `.rcdoctor.yaml` in the working directory.
 package struct SettingsFiles {
     private let paths: [String]
 

@@ -2,7 +2,7 @@ package import RuleFormat
 import StockRules
 
 extension SymptomBook {
-    /// The built-in files, and then those of these folders; a file that can't be read is left out and reported.
+    /// The built-in files, and then those of these directories; a file that can't be read is left out and reported.
     ///
     /// Unlike rules they are parsed at run time: only `why` needs them.
     package static func read(directories: [String]) throws -> (book: SymptomBook, problems: [RuleFileError]) {

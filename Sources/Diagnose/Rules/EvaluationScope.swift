@@ -12,12 +12,12 @@ struct EvaluationScope {
     let emptyTables: Set<String>
     /// If set, the reason why no rule can be reported as clean: the input can prove a fault, but not its absence.
     let partialInputReason: String?
-    /// For each machine table, on how many machines collection was attempted.
+    /// For each host table, on how many hosts collection was attempted.
     private let hosts: [String: HostCount]
     /// Cluster or Sentinel tables that don't apply to this deployment, with the reason; they are empty, not unknown.
     private let inapplicable: [String: String]
 
-    /// Tables that can be filled only with access to a node's machine or files.
+    /// Tables that can be filled only with access to a node's host or files.
     static let local = Set(
         FactCatalogue.tables.filter { table in
             !table.filledBy.isEmpty
@@ -41,7 +41,7 @@ struct EvaluationScope {
             guard let name = (row[0] as String?).flatMap(CollectorName.init(rawValue:)) else { continue }
             if row[2] == 0 { unused.insert(name) } else { failureReasons[name] = row[1] as String? }
         }
-        // If no node answered, none was queried: node facts are unknown, not clean.
+        // If no node responded, none was queried: node facts are unknown, not clean.
         if let connectFailure = failureReasons[.connect] {
             for name in CollectorName.answeredByNodes where failureReasons[name] == nil {
                 failureReasons[name] = connectFailure
@@ -77,7 +77,7 @@ struct EvaluationScope {
     }
 
     private static func countHosts(_ db: Database) throws -> [String: HostCount] {
-        // A node that is predicted from its files has no machine to look at.
+        // A node that is predicted from its files has no host to look at.
         let sql = "SELECT count(DISTINCT host) FROM node WHERE origin IS NOT 'predicted'"
         let all = try Int.fetchOne(db, sql: sql) ?? 0
         guard all > 0 else { return [:] }
@@ -97,12 +97,12 @@ struct EvaluationScope {
         ) { first, _ in first }
     }
 
-    /// The lowest machine coverage among these tables; nil where none is about machines.
+    /// The lowest host coverage among these tables; nil where none is about hosts.
     func hosts(_ tables: [String]) -> HostCount? {
         hosts.isEmpty ? nil : tables.compactMap { hosts[$0] }.min { $0.seen < $1.seen }
     }
 
-    /// One outcome for each rule, from those of its queries: it is clean only if all that apply here are.
+    /// Merges the outcomes of each rule's queries; a rule is clean only if all applicable queries are clean.
     func outcomes(of rules: [Rule], from queries: [RuleOutcome]) -> [RuleOutcome] {
         let byRule = Dictionary(grouping: queries, by: \.rule.id)
         return rules.map { rule in
@@ -142,7 +142,7 @@ struct EvaluationScope {
         return reasons.contains(nil) ? nil : reasons.first ?? nil
     }
 
-    /// - Parameter tables: those without which the query can give no row.
+    /// - Parameter tables: the tables that the query needs to return a row.
     func reasonNotToEvaluate(_ tables: [String]) -> String? {
         unfillable.isEmpty ? nil : tables.lazy.compactMap { unfillable[$0] }.first
     }

@@ -6,7 +6,7 @@ import RuleFormat
 /// Formats a cell of a finding as text.
 package enum Formatter: Sendable, Hashable {
     case plain
-    /// A node, or a list of nodes, shown as ``NodeLabels`` says.
+    /// A node, or a list of nodes, shown with ``NodeLabels``.
     case node
     /// An address that is itself the evidence, and so is never replaced by the name of a pod.
     case address

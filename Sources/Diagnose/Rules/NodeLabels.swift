@@ -24,7 +24,7 @@ package struct NodeLabels: Sendable {
     /// Reads the pods that Kubernetes or Docker listed for a scan.
     ///
     /// - Parameter earlier: the labels of a watch's previous scan. The node of a deleted pod keeps its label until
-    ///   its address answers again, or the label belongs to another address.
+    ///   its address responds again, or the label belongs to another address.
     package init(_ store: FactStore, earlier: NodeLabels = NodeLabels()) throws {
         self = try store.read { db in
             let rows = try Row.fetchAll(db, sql: "SELECT node, pod FROM pod WHERE platform IS NOT NULL")

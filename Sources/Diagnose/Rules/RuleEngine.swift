@@ -67,7 +67,7 @@ package struct RuleEngine: Sendable {
         return try await scope.outcomes(of: rules, from: first + last.reversed())
     }
 
-    /// Derived tables that nearly always have rows if a server has answered.
+    /// Derived tables that nearly always have rows if a server has responded.
     private static let derivedFromInfo =
         (InfoView.tables + [
             MemberFact.table, ShardFact.table, PlacementFact.table, CommandStatFact.table, ReplicaLinkFact.table,
@@ -96,7 +96,7 @@ extension EvaluationScope {
     fileprivate func outcome(of query: Rule, on prepared: PreparedQueries) -> RuleOutcome {
         outcome(of: query) {
             let usage = query.tableUsage ?? TableUsage(query)
-            // Most scans see no files and machines, and what the nodes say may be enough.
+            // Most scans have no facts about files or hosts, and the nodes' replies may be enough.
             let missing = usage.needed.filter { emptyTables.contains($0) && !Self.local.contains($0) }
             if let reason = reasonNotToEvaluate(missing) { return .notEvaluated(reason) }
             let rows = usage.mayHaveRows(without: emptyTables) ? try prepared.rows(of: query) : []

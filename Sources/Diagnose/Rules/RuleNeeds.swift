@@ -23,7 +23,7 @@ package struct RuleNeeds: Sendable, Hashable {
 }
 
 extension Rule {
-    private static let trafficTables = Set(FactCatalogue.tables.filter(\.isOfTraffic).map(\.name))
+    private static let trafficTables = Set(FactCatalogue.tables.filter(\.isTrafficOnly).map(\.name))
 
     /// Whether this is a stock rule whose query is about a capture, which may hold any version and topology.
     package var readsTraffic: Bool { tableUsage?.tables.contains(where: Self.trafficTables.contains) ?? false }

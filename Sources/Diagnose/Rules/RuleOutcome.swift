@@ -1,6 +1,6 @@
 package import RuleFormat
 
-/// How many machines a cluster has, and how many were examined locally.
+/// How many hosts a cluster has, and how many were examined locally.
 package struct HostCount: Sendable, Hashable {
     package let seen: Int
     package let all: Int
@@ -20,7 +20,7 @@ package struct RuleOutcome: Sendable {
         case clean
         /// Not evaluated on this cluster, for this reason.
         case notEvaluated(String)
-        /// It failed; the scan continues.
+        /// The rule failed; the scan continues.
         case broken(String)
 
         /// Replaces `clean` for pasted text, which can prove a fault but not its absence.
@@ -29,7 +29,7 @@ package struct RuleOutcome: Sendable {
 
     package let rule: Rule
     package var status: Status
-    /// For a machine rule: how many of the cluster's machines it covered.
+    /// For a host rule: how many of the cluster's hosts it covered.
     package var hosts: HostCount?
 
     package init(rule: Rule, status: Status, hosts: HostCount? = nil) {

@@ -15,13 +15,13 @@ package struct Answer: Sendable {
         package let name: String
         package let title: String
         package let status: Status
-        /// The evidence that confirms it, rules it out or, if it is open, suggests it.
+        /// The evidence that confirms, rules out or suggests the cause.
         package let evidence: [Evidence]
         /// The findings that confirm it.
         package let findings: [Finding]
         /// The answer in a sentence, for a cause that was measured.
         package let summary: String?
-        /// How the user can confirm it or rule it out.
+        /// How the user can confirm or rule out the cause.
         package let check: [Instruction]
         /// Advice for a cause that has no finding to provide it.
         package let fix: [Instruction]?
@@ -45,11 +45,11 @@ package struct Answer: Sendable {
 
     package let complaint: Complaint
     package let language: Language
-    /// Confirmed ones, open ones with evidence, other open ones, and those that are ruled out; the likeliest first.
+    /// Causes in the order confirmed, possible with evidence, possible, ruled out; the likeliest first in each group.
     package var causes: [Cause]
     /// The oldest first.
     package var events: [Event] = []
-    /// The values of the settings that bear on the symptom, such as `cluster-node-timeout 5000`.
+    /// The values of the settings that affect the symptom, such as `cluster-node-timeout 5000`.
     package var settings: [String] = []
     /// The measured nodes, the busiest first.
     package var load: [NodeLoad] = []

@@ -16,7 +16,7 @@ struct CollectedReplies {
 
     init() {}
 
-    /// A reply that any node refused is left out: the user may be able to read it with another login.
+    /// A reply that any node refused is left out: the user may be able to read it with other credentials.
     init(_ store: FactStore) throws {
         let sql = """
             SELECT collector FROM collection GROUP BY collector

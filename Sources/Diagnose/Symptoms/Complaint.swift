@@ -6,7 +6,7 @@ package import RuleFormat
 /// It keeps nothing of the text but a few validated details, so that no secret in the text can be printed or stored.
 package struct Complaint: Sendable {
     package let symptom: Symptom
-    /// The pattern that matched, as the symptom's file has it.
+    /// The pattern that matched, as written in the symptom's file.
     package let pattern: String
     package var library: ClientLibrary?
     /// Other symptoms in the text that are at least as close to a cause.

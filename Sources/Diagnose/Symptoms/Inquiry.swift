@@ -37,12 +37,12 @@ package struct Inquiry {
     private let language: Language
     private var values: [String: RuleScalar] = [:]
     private var findings: [Finding] = []
-    /// The members that did not answer, by role.
+    /// The members that did not respond, by role.
     private var unreachableByRole: [String: [String]] = [:]
     private var labels = NodeLabels()
     private var store: FactStore?
     private var connection: RuleConnection?
-    /// Whether running nodes were asked: rows from files or pasted text neither confirm by themselves nor rule out.
+    /// Whether running nodes were queried; files or pasted text alone can't confirm or rule out a cause.
     private var isLive = false
     private var replies = CollectedReplies()
     private var observations: [Note] = []

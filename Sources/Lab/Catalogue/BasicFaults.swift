@@ -2,7 +2,7 @@ import ClusterModel
 import RESP
 
 enum BasicFaults {
-    /// What happens to every cluster sooner or later.
+    /// The most common cluster faults.
     static let all: [LabFault] = [
         LabFault(
             "masterauth-missing",
@@ -142,7 +142,7 @@ enum BasicFaults {
             "ghost-node",
             rule: "topology/ghost-node",
             summary: "a replica is reset and gets a new node ID: the other nodes keep listing the old ID",
-            // The old id has no address any more; only the master that lost it shows where it was.
+            // The old node ID no longer has an address, so the finding names the master that had the ID.
             at: .master,
             needs: (1, 1),
             steps: [.send(.replica, "CLUSTER", "RESET", "HARD"), .waitForLostAddress(.replica)]
@@ -183,7 +183,7 @@ enum BasicFaults {
 
     /// Makes the replicas reconnect, which is when a password is checked: open links stay up forever.
     private static let brokenLinks: [FaultStep] = [
-        // Every version knows the old word; `replica` came with 5.0.
+        // Every version accepts `slave`; `replica` was added in 5.0.
         .send(.masters, "CLIENT", "KILL", "TYPE", "slave"), .waitForBrokenLinks,
     ]
 }

@@ -11,7 +11,7 @@ enum HeavyWork {
         """
     }
 
-    /// A hash of a million fields, in pieces that no other node notices.
+    /// A hash of a million fields, written in small batches so that no other node sees a stall.
     static let hugeKey: [FaultStep] = [
         .sendRepeatedly(
             .master,

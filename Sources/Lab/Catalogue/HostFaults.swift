@@ -1,5 +1,5 @@
 enum HostFaults {
-    /// Faults of clusters that span machines, each simulated by its own address.
+    /// Faults of clusters that span hosts, each simulated by its own address.
     static let all: [LabFault] = [
         LabFault(
             "shards-on-one-host",

@@ -47,7 +47,7 @@ enum NodeFileFaults {
             rule: "topology/nodes-conf-stale",
             summary: "a master's nodes.conf was restored from an old backup that lists fewer slots",
             at: .other,
-            // A file of the last five seconds counts as up to date.
+            // A file written in the last five seconds counts as up to date.
             settles: 7,
             steps: [
                 .edit(.other, file: "nodes.conf", what: "the myself line now has only one slot") { text, run in

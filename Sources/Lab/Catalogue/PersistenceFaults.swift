@@ -229,21 +229,21 @@ enum PersistenceFaults {
                     .master,
                     count: 400,
                     "EVAL",
-                    inEach("redis.call('SET', key, string.rep('x', 330))"),
+                    batchScript("redis.call('SET', key, string.rep('x', 330))"),
                     "0"
                 ),
                 .sendRepeatedly(
                     .master,
                     count: 400,
                     "EVAL",
-                    inEach("if i % 5 > 0 then redis.call('DEL', key) end"),
+                    batchScript("if i % 5 > 0 then redis.call('DEL', key) end"),
                     "0"
                 ),
                 .sendRepeatedly(
                     .master,
                     count: 200,
                     "EVAL",
-                    inEach("redis.call('SET', key .. 'large', string.rep('x', 760))"),
+                    batchScript("redis.call('SET', key .. 'large', string.rep('x', 760))"),
                     "0"
                 ),
             ]
@@ -251,7 +251,7 @@ enum PersistenceFaults {
     ]
 
     /// A script for one of several batches of a thousand keys: more at once would pile up for the replica.
-    private static func inEach(_ action: String) -> String {
+    private static func batchScript(_ action: String) -> String {
         "for i = 1, 1000 do local key = '{tag}:' .. ({n} * 1000 + i) \(action) end"
     }
 }

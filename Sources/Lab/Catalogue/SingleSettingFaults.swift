@@ -1,5 +1,5 @@
 enum SingleSettingFaults {
-    /// One setting each, made at run time; all need a version that knows it, and say so if it does not.
+    /// Faults that each change one setting at run time, and report an error if the server does not support it.
     static let all: [LabFault] = [
         LabFault(
             "announce-ip-wrong",

@@ -67,7 +67,7 @@ enum SlotFaults {
                 ),
                 .send(.other, "CLUSTER", "SETSLOT", "{slot}", "IMPORTING", "{master.id}"),
                 .send(.master, "CLUSTER", "SETSLOT", "{slot}", "MIGRATING", "{other.id}"),
-                // Only now: on a busy machine, building the key would cause a failover.
+                // Lower the timeout last: on a busy host, building the key would cause a failover.
                 .set(.all, name: "cluster-node-timeout", to: "1200"),
                 .sendIgnoringError(.master, "MIGRATE", "127.0.0.1", "{other.port}", "{key}", "0", "20000"), .wait(6),
                 .sendIgnoringError(.other, "CLUSTER", "SETSLOT", "{slot}", "NODE", "{other.id}"),

@@ -5,12 +5,12 @@ package import RESP
 /// The current members of the lab's cluster, and the actions that faults perform on them.
 package struct LabCluster: Sendable {
     package let lab: Lab
-    /// The nodes that answered, in port order.
+    /// The nodes that responded, in port order.
     package let members: [LabMember]
     /// Called for each action, with secrets shown by name.
     private let report: @Sendable (String) -> Void
 
-    /// Queries each node for its id, role and slots; nodes that do not answer are omitted.
+    /// Queries each node for its ID, role and slots; nodes that do not respond are omitted.
     package static func read(
         _ lab: Lab,
         report: @escaping @Sendable (String) -> Void = { _ in }
@@ -32,7 +32,7 @@ package struct LabCluster: Sendable {
         return replies
     }
 
-    /// Returns the CLUSTER NODES view of each node that answers.
+    /// Returns the CLUSTER NODES view of each node that responds.
     func views() async -> [(port: Int, view: ClusterNodes)] {
         await lab.askAll { [lab] port in
             let text = try await lab.send([RESPCommand("CLUSTER", "NODES")], to: port).first?.string
@@ -118,7 +118,7 @@ extension LabCluster {
         for member in members where lab.signal(SIGKILL, port: member.port) { reportAction("kill -KILL", on: member) }
     }
 
-    /// Freezes a server: connections are still accepted, but nobody answers.
+    /// Freezes a server: connections are still accepted, but the server does not reply.
     func freeze(_ member: LabMember) {
         if lab.signal(SIGSTOP, port: member.port) { reportAction("kill -STOP", on: member) }
     }

@@ -32,7 +32,7 @@ package struct LabKeys: Sendable {
     private func key(_ number: Int) -> String { "lab:\(number)" }
     private func value(_ number: Int) -> String { "value-\(number)" }
 
-    /// One batch per owner; `fault` says what is wrong with a reply.
+    /// One batch per owner; `fault` returns what is wrong with a reply.
     private func send(
         _ count: Int,
         command: (Int) -> RESPCommand,

@@ -24,7 +24,7 @@ extension [LabNodeStatus] {
     /// The nodes know each other already.
     package var isFormed: Bool { contains { ($0.knownNodes ?? 0) > 1 } }
 
-    /// All nodes answer, the cluster (if any) is serving, and every replica follows its master.
+    /// All nodes respond, the cluster (if any) is serving, and every replica replicates from its master.
     package var isHealthy: Bool {
         allSatisfy { $0.condition == .answers && $0.clusterState ?? "ok" == "ok" && $0.linkIsUp != false }
     }

@@ -1,9 +1,9 @@
 package import ClusterModel
 
-/// The passwords that faults set; they are documented so that users can log in to a broken lab.
+/// The passwords that faults set; they are documented so that users can authenticate to a broken lab.
 package enum LabPassword {
     package static let usual = Secret("tutorial")
-    /// What one node has in place of the usual one, and what replicas present when theirs is wrong.
+    /// A second password, for a node that differs from the rest and for replicas with a wrong `masterauth`.
     package static let other = Secret("not-the-tutorial")
 
     /// What to try on a node, the likeliest first; nil means no password.

@@ -2,7 +2,7 @@ import ClusterModel
 import RESP
 import ServerConnection
 
-/// A connection to one node of the lab, logged in with whichever of the lab's passwords fits.
+/// A connection to one node of the lab, authenticated with whichever lab password the node accepts.
 struct LabSession: Sendable {
     let endpoint: Endpoint
     private let connection: ServerConnection
@@ -26,7 +26,7 @@ struct LabSession: Sendable {
         throw LabError.noAnswer(node: endpoint, detail: "it accepts none of the lab's passwords")
     }
 
-    /// Whether anything that speaks the protocol answers, with or without a password.
+    /// Whether a RESP server responds, even if it requires a password.
     static func answers(_ endpoint: Endpoint) async -> Bool {
         guard let connection = try? await connect(endpoint) else { return false }
         let replies = try? await connection.send([RESPCommand("PING")], deadline: .now + timeout)
@@ -46,7 +46,7 @@ struct LabSession: Sendable {
     func close() async { await connection.close() }
 
     private static let timeout = Duration.seconds(2)
-    /// For hundreds of commands on a busy machine, at a node that has answered.
+    /// For hundreds of commands on a busy host, at a node that has responded.
     private static let batchTimeout = Duration.seconds(10)
 
     private static func connect(_ endpoint: Endpoint) async throws(LabError) -> ServerConnection {

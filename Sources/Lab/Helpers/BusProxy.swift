@@ -3,12 +3,12 @@ import Foundation
 /// Sits in front of the bus port of a node, which announces the proxy's port to the others, and disrupts their
 /// connections.
 ///
-/// Needs no root, unlike a firewall. Peers are identified by the node id in the first message.
+/// Needs no root, unlike a firewall. Peers are identified by the node ID in the first message.
 package struct BusProxy: Codable, Sendable {
     package enum Treatment: String, Codable, Sendable {
-        /// Answers no SYN, like a firewall that drops packets; for all senders alike.
+        /// Ignores SYNs from all senders, like a firewall that drops packets.
         case drop
-        /// Accepts and forwards nothing, like a firewall that drops packets of an open connection.
+        /// Accepts connections but forwards nothing, like a firewall that drops packets of an open connection.
         case swallow
         /// Closes at once.
         case refuse
@@ -23,11 +23,11 @@ package struct BusProxy: Codable, Sendable {
     var listen: Int
     var target: Int
     var treatment: Treatment
-    /// Ids of the affected nodes; nil for all.
+    /// IDs of the affected nodes; nil for all.
     var senders: [String]?
     /// For `delay` and `flap`.
     var seconds = 0.0
-    /// Until then everything passes, so that all nodes learn of all proxies before the first link breaks.
+    /// All traffic passes until this time, so that every node learns of every proxy before the first link breaks.
     var begins = Date.distantPast
 
     func run() {
@@ -94,7 +94,7 @@ package struct BusProxy: Codable, Sendable {
         done.wait()
     }
 
-    /// Bytes 40 to 79 of a bus message are the sender's id (`clusterMsg` in cluster.h, since 3.0).
+    /// Bytes 40 to 79 of a bus message are the sender's ID (`clusterMsg` in cluster.h, since 3.0).
     private static func sender(_ bytes: [UInt8]) -> String? {
         guard bytes.count >= 80, bytes.starts(with: Array("RCmb".utf8)) else { return nil }
         return String(decoding: bytes[40..<80], as: UTF8.self)

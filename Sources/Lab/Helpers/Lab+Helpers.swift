@@ -2,7 +2,7 @@ import Foundation
 import Platform
 
 extension Lab {
-    /// Starts a helper process that carries out a task until `lab heal` or `lab down` ends it.
+    /// Starts a helper process that carries out a task until `lab heal` or `lab down` kills it.
     func startHelper(_ task: LabTask) async throws {
         try LabFile.makeDirectory(directory.helpers)
         let file = directory.helpers + "/\(UUID().uuidString.prefix(8)).json"
@@ -24,13 +24,13 @@ extension Lab {
     }
 
     /// Kills all helper processes; they have no state to save.
-    package func endHelpers() async {
+    package func killHelpers() async {
         for process in helpers { kill(process, SIGKILL) }
         for _ in 0..<40 where !helpers.isEmpty { try? await Task.sleep(for: .milliseconds(25)) }
         try? LabFile.remove(directory.helpers)
     }
 
-    /// The processes that run `lab helper` in this lab's folder.
+    /// The processes that run `lab helper` in this lab's directory.
     package var helpers: [Int32] {
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         return entries.compactMap { Int32($0) }.filter { pid in
@@ -41,7 +41,7 @@ extension Lab {
         }
     }
 
-    /// This very program, or the one named in RCDOCTOR when another one, such as a test, drives the lab.
+    /// The current executable, or the one named in RCDOCTOR if a test or another tool drives the lab.
     private static var helperExecutable: String {
         Environment.variables["RCDOCTOR"]
             ?? (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/exe"))

@@ -10,7 +10,7 @@ extension LabWork {
         while true { sleep(60) }
     }
 
-    /// One client; a connection that ends is opened again.
+    /// Runs one client, which reconnects when its connection closes.
     private func client(_ number: Int) {
         var counter = number * 1_000_000_000
         while true {
@@ -31,7 +31,7 @@ extension LabWork {
                 guard drain(socket) else { return }
             }
             guard let every else {
-                // Stays connected: whatever comes is read, or nothing is.
+                // Stay connected, and read replies only if `reads` is set.
                 while !reads || socket.receive() != nil { if !reads { sleep(60) } }
                 return
             }

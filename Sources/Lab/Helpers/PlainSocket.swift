@@ -1,6 +1,6 @@
 import Foundation
 
-/// A blocking TCP socket on this machine: all that a load or a proxy of the lab needs.
+/// A blocking TCP socket on this host: all that a load or a proxy of the lab needs.
 struct PlainSocket: Sendable {
     static let loopback = "127.0.0.1"
 
@@ -19,7 +19,7 @@ struct PlainSocket: Sendable {
 
     static func listen(_ port: Int, at host: String = loopback, backlog: Int32) -> PlainSocket? {
         let socket = PlainSocket(descriptor: Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0))
-        // As a server does: connections of an earlier one that linger in TIME_WAIT are no obstacle.
+        // Like a server, allow binding while earlier connections are in TIME_WAIT.
         var reuse: Int32 = 1
         setsockopt(socket.descriptor, SOL_SOCKET, SO_REUSEADDR, &reuse, socklen_t(MemoryLayout<Int32>.size))
         guard withAddress(port, host: host, body: { bind(socket.descriptor, $0, $1) }) == 0,
@@ -36,7 +36,7 @@ struct PlainSocket: Sendable {
         return other < 0 ? nil : PlainSocket(descriptor: other)
     }
 
-    /// False when the other side is gone.
+    /// Returns false if the peer has disconnected.
     func send(_ bytes: [UInt8]) -> Bool {
         var sent = 0
         while sent < bytes.count {
@@ -60,7 +60,7 @@ struct PlainSocket: Sendable {
         return bytes.isEmpty ? nil : bytes
     }
 
-    /// Ends it in both directions, which wakes whoever waits for it in another thread.
+    /// Shuts down both directions, which wakes any thread that is blocked on the socket.
     func shut() { shutdown(descriptor, Int32(SHUT_RDWR)) }
 
     func close() { Glibc.close(descriptor) }

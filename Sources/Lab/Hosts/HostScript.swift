@@ -1,9 +1,9 @@
 extension LabHosts {
     /// Everything that needs root, as a shell script.
     ///
-    /// Called with the lab's folder, the number of its network, a verb and its arguments. A host is a set of network,
-    /// mount, PID, UTS and time namespaces. Its own parts of `/etc` overlay the machine's; `/var/log`, root's home and
-    /// a small disk for the data is its own. Its first process is sshd.
+    /// Called with the lab's directory, the number of its network, a verb and its arguments. A host is a set of
+    /// network, mount, PID, UTS and time namespaces. It has an overlay on `/etc`, and its own `/var/log`, root home
+    /// directory and small data disk. Its first process is sshd.
     static let script = #"""
         set -eu
         lab=$1 net=$2 verb=$3

@@ -3,12 +3,12 @@ import Foundation
 import Platform
 import RESP
 
-/// A practice cluster on machines of its own: namespaces of this one, each with an address, a server and an sshd.
+/// A practice cluster on simulated hosts: local namespaces, each with an address, a server and an sshd.
 ///
 /// `ps`, `/etc` and `/var/log` show only that host.
 package struct LabHosts: Sendable {
     private struct Record: Codable {
-        /// Its addresses are 10.79.NETWORK.1 and so on; this machine is 254.
+        /// The lab's hosts are 10.79.NETWORK.1 and so on; the real host is 10.79.NETWORK.254.
         var network: Int
         var count: Int
     }
@@ -18,7 +18,7 @@ package struct LabHosts: Sendable {
 
     private static func record(in directory: LabDirectory) -> String { directory.path + "/hosts.json" }
 
-    /// Opens the lab in a folder; nil if its record is missing or unreadable.
+    /// Opens the lab in a directory; nil if its record is missing or unreadable.
     package static func open(_ directory: LabDirectory) throws(LabError) -> LabHosts? {
         try LabFile.read(json: Record.self, from: record(in: directory)).map {
             LabHosts(directory: directory, record: $0)
@@ -61,7 +61,7 @@ package struct LabHosts: Sendable {
     /// For `ssh -F`: the lab's throw-away keys, and those of its hosts.
     package var sshConfig: String { directory.path + "/ssh/config" }
 
-    /// Stops all hosts and removes their namespaces and the lab's folder.
+    /// Stops all hosts and removes their namespaces and the lab's directory.
     package func down() async throws {
         try await runScript("down")
         try LabFile.remove(directory.path)
@@ -99,7 +99,7 @@ package struct LabHosts: Sendable {
         }
     }
 
-    /// Waits until all serve and every replica follows its master; false if that takes more than 20 s.
+    /// Waits until all nodes serve and every replica replicates from its master; false after 20 s.
     package func waitUntilHealthy() async throws -> Bool {
         let deadline = ContinuousClock.now + .seconds(20)
         for endpoint in endpoints {
@@ -121,10 +121,10 @@ package struct LabHosts: Sendable {
     }
 }
 
-/// A fault of a machine, injected into one of the lab's hosts.
+/// A host-level fault, injected into one of the lab's hosts.
 package struct HostFault: Sendable {
     package let name: String
-    /// Id of the rule that should detect it.
+    /// ID of the rule that should detect it.
     package let rule: String
     package let summary: String
     let script: String
@@ -136,7 +136,7 @@ package struct HostFault: Sendable {
         return fault
     }
 
-    /// In the script `$host` is the number of the host that is hit.
+    /// In the script `$host` is the number of the target host.
     package static let all: [HostFault] = [
         HostFault(
             name: "host-directive-misspelt",

@@ -2,7 +2,7 @@ package import ClusterModel
 import Foundation
 import Platform
 
-/// Where a lab lives: `lab.json` and one folder per node, named by its port as in the tutorial.
+/// Where a lab lives: `lab.json` and one directory per node, named by its port as in the tutorial.
 package struct LabDirectory: Sendable, Hashable {
     /// Absolute, without symbolic links, because `/proc/PID/cwd` is compared with it.
     package let path: String
@@ -25,13 +25,13 @@ package struct LabDirectory: Sendable, Hashable {
     package func config(_ port: Int) -> String { node(port) + "/redis.conf" }
     package func log(_ port: Int) -> String { node(port) + "/redis.log" }
 
-    /// The folder for a fault's helper processes: load, proxies.
+    /// The directory for a fault's helper processes: load, proxies.
     var helpers: String { path + "/helpers" }
 
     var exists: Bool { FileManager.default.fileExists(atPath: path) }
     var hasRecord: Bool { FileManager.default.fileExists(atPath: record) }
 
-    /// Makes the folders and writes the configuration of nodes that have none yet.
+    /// Makes the directories and writes the configuration of nodes that have none yet.
     func prepare(_ ports: LabPorts, kind: LabKind = .cluster) throws(LabError) {
         for port in ports.all {
             try LabFile.makeDirectory(node(port))
@@ -41,7 +41,7 @@ package struct LabDirectory: Sendable, Hashable {
         }
     }
 
-    /// Throws when one of the node folders is there already and is somebody else's.
+    /// Throws if a node directory already exists and does not belong to the lab.
     func checkUnclaimed(_ ports: LabPorts) throws(LabError) {
         guard !hasRecord else { return }
         if let foreign = ports.all.map(node).first(where: { FileManager.default.fileExists(atPath: $0) }) {
@@ -49,7 +49,7 @@ package struct LabDirectory: Sendable, Hashable {
         }
     }
 
-    /// Removes what a lab made and nothing else; the folder itself goes only when that leaves it empty.
+    /// Removes only the lab's own files, and then the directory if it is empty.
     func remove(_ ports: LabPorts) throws(LabError) {
         for port in ports.all { try LabFile.remove(node(port)) }
         try LabFile.remove(helpers)
@@ -62,7 +62,7 @@ package struct LabDirectory: Sendable, Hashable {
     /// The password that a node will have after a restart.
     package func password(_ port: Int) -> Secret? { secret("requirepass", port: port) }
 
-    /// What a node's file says about a password; nil when it says nothing or has an empty one.
+    /// A password from a node's config file; nil if it is missing or empty.
     func secret(_ name: String, port: Int) -> Secret? {
         guard let data = FileManager.default.contents(atPath: config(port)) else { return nil }
         guard let secret = ConfigFile(bytes: data).value(of: name)?.secret else { return nil }

@@ -55,7 +55,7 @@ enum LabFile {
         try write(String(decoding: old, as: UTF8.self) + text, to: path)
     }
 
-    /// All files below a folder.
+    /// All files below a directory.
     static func below(_ directory: String) -> [String] {
         (FileManager.default.enumerator(atPath: directory)?.compactMap { $0 as? String } ?? []).map {
             directory + "/" + $0

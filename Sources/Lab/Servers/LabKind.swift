@@ -4,7 +4,7 @@ package enum LabKind: String, Sendable, Codable {
     case cluster
     /// A master with two replicas.
     case replicated
-    /// The same, watched by three Sentinels.
+    /// A master with two replicas, monitored by three Sentinels.
     case sentinel
 
     /// How many of the six ports are used.

@@ -1,10 +1,10 @@
 package import Foundation
 
-/// What `lab.json` says: which servers belong to the lab.
+/// The contents of `lab.json`: which servers belong to the lab.
 package struct LabRecord: Sendable, Codable, Equatable {
     package struct Node: Sendable, Codable, Equatable {
         package var port: Int
-        /// As of the last start; whether it still is that server is checked in `/proc` each time.
+        /// The pid at the last start; it is verified in `/proc` before each use.
         package var pid: Int32?
     }
 

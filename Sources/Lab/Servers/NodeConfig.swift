@@ -1,6 +1,6 @@
-/// The tutorial's `redis.conf`, with what a practice cluster needs besides.
+/// The tutorial's `redis.conf`, plus the settings that a practice cluster needs.
 enum NodeConfig {
-    /// A non-cluster server; a master unless it is given one.
+    /// The config of a non-cluster server, which is a replica if `master` is given.
     static func server(port: Int, master: Int?) -> String {
         """
         # A server of rcdoctor's practice lab (rcdoctor lab).

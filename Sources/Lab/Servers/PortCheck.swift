@@ -1,4 +1,4 @@
-/// Whether a port of this machine is free, and who has it if not.
+/// Checks whether a local port is free, and which process uses it if not.
 enum PortCheck {
     /// Throws for the first client or bus port that is taken.
     static func requireFree(_ ports: [Int]) throws(LabError) {

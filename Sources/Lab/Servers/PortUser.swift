@@ -3,7 +3,7 @@ import Platform
 
 /// Finds the process that listens on a port, as far as this user may see.
 enum PortUser {
-    /// For example `redis-server (pid 4711)`; nil when it belongs to somebody else.
+    /// For example `redis-server (pid 4711)`; nil if the process belongs to another user.
     static func find(_ port: Int) -> String? {
         let files = FileTree()
         let inodes = ListeningSocket.all(files).filter { $0.port == port }.map(\.inode)

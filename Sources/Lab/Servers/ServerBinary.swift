@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// The server program of a lab.
+/// The server binary of a lab.
 package enum ServerBinary {
     /// The path given, or the first of `redis-server` and `valkey-server` in the search path.
     package static func locate(_ given: String? = nil) throws(LabError) -> String {
@@ -19,7 +19,7 @@ package enum ServerBinary {
         throw LabError.noServer
     }
 
-    /// Debian's `redis-server` is a link to `redis-check-rdb`: `/proc/PID/exe` shows what it leads to.
+    /// Debian's `redis-server` is a link to `redis-check-rdb`: `/proc/PID/exe` shows the link's target.
     static func resolved(_ path: String) -> String {
         URL(fileURLWithPath: path).resolvingSymlinksInPath().path
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// Starts one server from within its folder, limited so that a fault can't fill the disk or overload the machine.
+/// Starts one server from within its directory, limited so that a fault can't fill the disk or overload the host.
 ///
 /// A replica without its master's password retries without pause on some versions and wrote 156 MB of log in 40 s.
 /// Limits are set by a shell that then becomes the server, because a script starts with every signal's default
@@ -31,7 +31,7 @@ enum ServerLauncher {
         guard file >= 0 else { return }
         defer { close(file) }
         let text = "\(niceness)"
-        // Without privileges, the kernel takes one such change in 100 ms.
+        // Without privileges, the kernel allows one such change per 100 ms.
         for _ in 0..<30 {
             guard write(file, text, text.utf8.count) < 0, errno == EAGAIN else { return }
             try await Task.sleep(for: .milliseconds(110))

@@ -17,7 +17,7 @@ enum ServerLimit: String, CaseIterable, Sendable {
         let text = FileManager.default.contents(atPath: "/proc/\(process.pid)/limits") ?? Data()
         for limit in allCases {
             let line = String(decoding: text, as: UTF8.self).split(separator: "\n").first { $0.hasPrefix(limit.title) }
-            // "Max open files   1024   4096   files": the hard one is the last but one.
+            // "Max open files   1024   4096   files": the hard limit is the second-to-last field.
             let fields = line?.split(separator: " ").dropLast() ?? []
             guard let hard = fields.last.flatMap({ Int($0) }), fields.dropLast().last.map(String.init) != "\(hard)"
             else {

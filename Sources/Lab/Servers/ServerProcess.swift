@@ -1,13 +1,13 @@
 import Foundation
 
-/// A running server of the lab, recognised by what the kernel says about it and never by a remembered pid alone.
+/// A running server of the lab, identified through `/proc` and never by a stored pid alone.
 package struct ServerProcess: Sendable, Hashable {
     package let pid: Int32
     package let parent: Int32
     /// Stopped by SIGSTOP.
     package let isFrozen: Bool
 
-    /// Every process that runs this program from within this folder, forked children last.
+    /// Every process that runs this binary from within this directory, forked children last.
     static func find(in directory: String, executable: String) -> [ServerProcess] {
         let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
         let found = entries.compactMap { Int32($0) }.filter {
@@ -15,7 +15,7 @@ package struct ServerProcess: Sendable, Hashable {
         }
         .compactMap(read)
         let pids = Set(found.map(\.pid))
-        // A server that writes a snapshot or its AOF does so in a child with the same program and folder.
+        // A server writes an RDB file or rewrites its AOF in a child with the same binary and directory.
         return found.filter { !pids.contains($0.parent) } + found.filter { pids.contains($0.parent) }
     }
 
@@ -28,7 +28,7 @@ package struct ServerProcess: Sendable, Hashable {
 
     private static func isServer(_ pid: Int32, directory: String, executable: String) -> Bool {
         guard link("/proc/\(pid)/cwd") == directory, let exe = link("/proc/\(pid)/exe") else { return false }
-        // A rolling upgrade runs two programs for a while; both have such a name.
+        // A rolling upgrade temporarily runs two binaries, so the name is matched too.
         return exe == executable || exe == executable + " (deleted)" || exe.hasSuffix("server")
     }
 

@@ -16,8 +16,8 @@ struct FaultRun: Sendable {
     }
 
     /// - Parameters:
-    ///   - masters: how many with slots must answer.
-    ///   - replicas: how many of them must.
+    ///   - masters: how many masters with slots must respond.
+    ///   - replicas: how many replicas must respond.
     init(_ cluster: LabCluster, fault: String, masters: Int, replicas: Int) throws(LabError) {
         func missing(_ what: String) -> LabError { .noCandidate(fault: fault, missing: what) }
         guard cluster.masters.count >= masters, cluster.replicas.count >= replicas else {
@@ -60,7 +60,7 @@ struct FaultRun: Sendable {
         return member
     }
 
-    /// A name whose slot is `slot`; the number tells several apart.
+    /// A key name that hashes to `slot`; different numbers give different keys.
     func key(_ number: Int = 0) -> String { "\(tag):\(number)" }
 
     /// Replaces `{slot}`, `{tag}` (a hash tag of that slot), `{key}`, `{master.id}`, `{replica.port}`, `{other.bus}`,

@@ -29,7 +29,7 @@ extension FaultStep {
         }
     }
 
-    /// The same, with its undo command.
+    /// Sends a command, and records its undo command.
     static func send(_ place: FaultTarget, _ argv: String..., undo: [String]) -> FaultStep {
         FaultStep { run in
             for member in run.members(place) {
@@ -99,7 +99,7 @@ extension FaultStep {
         }
     }
 
-    /// Gives slots to another master in every master's view, as the end of a reshard does.
+    /// Assigns slots to another master in every master's view, as the end of a reshard does.
     static func reassignSlots(
         to target: FaultTarget,
         from source: FaultTarget,
@@ -122,24 +122,24 @@ extension FaultStep {
         }
     }
 
-    /// Otherwise a spare replica goes to a master without one by itself, within seconds.
+    /// Disables replica migration, which would move a spare replica to an orphaned master within seconds.
     static let forbidMigration = FaultStep { run in
         for member in run.cluster.members {
             do {
                 try await run.send(["CONFIG", "SET", "cluster-allow-replica-migration", "no"], on: member)
             } catch LabError.refused {
-                // Before 6.2 only the barrier holds replicas back.
+                // Before 6.2, only cluster-migration-barrier prevents replica migration.
                 try await run.send(["CONFIG", "SET", "cluster-migration-barrier", "10"], on: member)
             }
         }
     }
 
-    /// Takes the slot from its owner in every view.
+    /// Unassigns the slot in every node's view.
     static let uncoverSlot = FaultStep { run in
         let (lab, slot) = (run.lab, run.slot)
         let command = RESPCommand("CLUSTER", "DELSLOTS", .number(slot))
         var holders = await run.cluster.holders(of: slot)
-        // A heartbeat in flight while the slot was deleted gives it back to its owner in some views.
+        // A heartbeat in flight while the slot was deleted reassigns it to its owner in some views.
         for _ in 0..<10 {
             _ = await lab.askAll { [holders] port in
                 holders.contains(port) ? try await lab.send([command], to: port) : nil
@@ -156,7 +156,7 @@ extension FaultStep {
 }
 
 extension LabCluster {
-    /// The ports of the nodes in whose view somebody owns the slot.
+    /// The ports of the nodes in whose view the slot has an owner.
     fileprivate func holders(of slot: Int) async -> Set<Int> {
         Set(await views().filter { $0.view.nodes.contains { $0.slots.contains(slot) } }.map(\.port))
     }

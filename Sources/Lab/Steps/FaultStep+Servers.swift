@@ -27,7 +27,7 @@ extension FaultStep {
         }
     }
 
-    /// Kills servers as a crash would and waits until they are gone.
+    /// Kills servers as a crash would and waits until they have exited.
     static func stop(_ place: FaultTarget) -> FaultStep {
         FaultStep { run in
             run.cluster.crash(run.members(place))
@@ -65,7 +65,7 @@ extension FaultStep {
         }
     }
 
-    /// Changes a text file in the folders of stopped servers.
+    /// Changes a text file in the directories of stopped servers.
     static func edit(
         _ place: FaultTarget,
         file: String,
@@ -85,7 +85,7 @@ extension FaultStep {
         }
     }
 
-    /// Any work on the folder of a node.
+    /// Any work on the directory of a node.
     static func files(
         _ place: FaultTarget,
         what: String,
@@ -124,7 +124,7 @@ extension FaultStep {
 }
 
 extension [FaultStep] {
-    /// Stop, change, start.
+    /// Stops servers, applies the changes, and starts the servers again.
     static func restart(_ place: FaultTarget, _ change: FaultStep..., mayFail: Bool = false) -> [FaultStep] {
         [.stop(place)] + change + [.start(place, mayFail: mayFail)]
     }

@@ -52,7 +52,7 @@ extension FaultStep {
                 guard let port = free else { throw LabError.portInUse(port: bus + 1, holder: nil) }
                 let ids = senders.map { places in places.flatMap { run.members($0) }.map(\.id.text) }
                 var proxy = BusProxy(listen: port, target: bus, treatment: treatment, senders: ids, seconds: seconds)
-                // Links between two nodes with proxies: both must know the other's before one is cut.
+                // If two nodes have proxies, each must learn of the other's proxy before a link is cut.
                 if senders != nil { proxy.begins = Date().addingTimeInterval(8) }
                 try await run.lab.startHelper(.proxy(proxy))
                 for _ in 0..<80 where PortCheck.isFree(port) { try await Task.sleep(for: .milliseconds(25)) }
@@ -116,7 +116,7 @@ extension LabCluster {
         await lab.status().filter { $0.condition == .answers }.allSatisfy { $0.isMaster == true || $0.linkIsUp == up }
     }
 
-    /// Whether nobody who knows this id has an address for it any more.
+    /// Whether every node that lists this node ID has lost its address.
     fileprivate func isLost(_ member: LabMember) async -> Bool {
         let flags = await views().compactMap { $0.view[member.id]?.flags }
         return !flags.isEmpty && flags.allSatisfy { $0.contains(.noaddr) }
@@ -124,7 +124,7 @@ extension LabCluster {
 }
 
 extension FaultStep {
-    /// Moves servers to another address of this machine, as if on a separate machine: 10.77.0.1 and so on.
+    /// Moves servers to another local address, to simulate a separate host: 10.77.0.1 and so on.
     ///
     /// The address must be there already; the lab adds none. In a namespace: `ip address add 10.77.0.1/32 dev lo`.
     static func relocate(_ places: [FaultTarget], at address: String, _ lines: String...) -> FaultStep {

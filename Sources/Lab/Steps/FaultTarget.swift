@@ -23,15 +23,15 @@ package enum FaultTarget: String, Sendable, CaseIterable {
 
 /// What to scan in order to detect a fault.
 package enum FaultQuery: Sendable {
-    /// Any node that answers.
+    /// Any node that responds.
     case anybody
-    /// Any node, and these by their own address too, because the cluster no longer leads there.
+    /// Any node, plus these nodes by address, because they can no longer be discovered through the cluster.
     case also(FaultTarget)
     /// A node that the cluster lists incorrectly is queried directly.
     case only(FaultTarget)
-    /// Any node, without inspecting this machine, which would reveal that all nodes share it.
+    /// Any node, without inspecting this host, which would reveal that all nodes share it.
     case remote
-    /// The lab's folder: its config files and nodes.conf, for what does not run.
+    /// The lab's directory: its config files and nodes.conf, for stopped nodes.
     case files
 
     package var isAnybody: Bool { if case .anybody = self { true } else { false } }

@@ -14,7 +14,7 @@ package struct Event: Sendable, Codable, Hashable {
         case closed
         /// A member, role, owner or setting changed, or a node was restarted.
         case changed
-        /// The packets that led to something critical were written to a file.
+        /// The packets that led to a critical event were written to a file.
         case packets
         /// A measurement found the cause of stalls, of a busy main thread, or of fast growth.
         case measured
@@ -25,7 +25,7 @@ package struct Event: Sendable, Codable, Hashable {
     package var severity: Severity?
     /// The rule that found it.
     package var rule: String?
-    /// Id of the finding.
+    /// ID of the finding.
     package var finding: String?
     package var nodes: [String] = []
     /// The pod or container of a problem's first node, when the problem began.
@@ -38,7 +38,7 @@ package struct Event: Sendable, Codable, Hashable {
     package var after: String?
     /// The event as a sentence.
     package var text: String
-    /// How many findings this one explains, or how often it came and went.
+    /// The number of consequences, or the number of times that the problem has recurred.
     package var count: Int?
     /// The duration of a problem that has ended.
     package var seconds: Int?
@@ -67,7 +67,7 @@ package struct Event: Sendable, Codable, Hashable {
 
 /// One problem from its beginning to its end.
 package struct Episode: Sendable, Codable, Hashable {
-    /// Id of the finding, the same whenever it comes back.
+    /// The ID of the finding, which stays the same when the problem recurs.
     package var finding: String
     package var rule: String
     package var severity: Severity
@@ -79,13 +79,13 @@ package struct Episode: Sendable, Codable, Hashable {
     package var pod: String?
     /// What to run, or to do by hand.
     package var remedy: String?
-    /// Id of the finding that explains this one.
+    /// ID of the finding that explains this one.
     package var cause: String?
     package var opened: Date
     package var closed: Date?
-    /// How often it opened within this episode.
+    /// How often the problem occurred within this episode.
     package var count = 1
-    /// The last measurement that explains it.
+    /// The last measurement that explains the problem.
     package var measurement: Event?
 
     package init(

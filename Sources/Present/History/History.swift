@@ -16,7 +16,7 @@ package struct History: Sendable {
         package var time: Date
         /// The start of the current unbroken series of scans; gaps between series were not watched.
         package var watchingSince: Date
-        /// Addresses of the members by their ids.
+        /// Addresses of the members by their IDs.
         package var members: [String: String] = [:]
         package var events: [Event] = []
         /// Episodes that began, changed or ended.
@@ -35,7 +35,7 @@ package struct History: Sendable {
     /// All facts of one scan.
     package struct Snapshot: Sendable {
         package let time: Date
-        /// Whether it is kept when its day's snapshots are thinned.
+        /// Whether the snapshot is kept when the snapshots of its day are pruned.
         package let isCritical: Bool
         /// A compact snapshot, as a file holds it.
         package let data: Data
@@ -51,7 +51,7 @@ package struct History: Sendable {
     private let database: DatabaseQueue
     private let lock: FileLock?
 
-    /// SQLite's application id of our histories: "rcdh".
+    /// SQLite's application ID of our histories: "rcdh".
     private static let applicationID: Int32 = 0x7263_6468
     private static let format = 1
     /// Caps the file at 512 MB, with pages of 4 kB.
@@ -144,7 +144,7 @@ extension History {
                 arguments: [moment.watchingSince.milliseconds, now]
             )
             for (id, node) in moment.members {
-                // Once an hour is enough to know who is still there.
+                // Updating a member's last-seen time once an hour is enough.
                 try db.execute(
                     sql: """
                         INSERT INTO member VALUES (?1, ?2, ?3) ON CONFLICT DO UPDATE SET node = ?2, last = ?3
@@ -189,7 +189,7 @@ extension History {
         }
     }
 
-    /// Records until when each measurement holds, in a table that files of 1.0 lack.
+    /// Records how long each measurement is valid, in a table that files from version 1.0 lack.
     private func recordMeasurements(_ events: [Event], at now: Int64, in db: Database) throws {
         for event in events {
             try db.execute(
@@ -340,10 +340,10 @@ extension History {
 
     /// The measured causes of the load at a time, one for each node and subject; kept for two weeks.
     ///
-    /// Where none holds at that time, it is the first of the following minute: a load begins before it is measured.
+    /// Falls back to the first measurement of the following minute, because a load begins before it is measured.
     package func measurements(at time: Date) throws -> [Event] {
         guard try database.read({ try $0.tableExists("measurement") }) else { return [] }
-        // What held at the last scan holds until the next one, which may be imminent.
+        // A measurement that was valid at the last scan stays valid until the next scan, which may be imminent.
         let sql = """
             SELECT json FROM (
                 SELECT json, node, subject,
@@ -425,7 +425,7 @@ extension History {
         }
     }
 
-    /// Ids of all members that it has seen, and when it saw them last.
+    /// The node IDs of all recorded members, each with the time when it was last seen.
     package func members() throws -> [String: Date] {
         try database.read { db in
             try Row.fetchAll(db, sql: "SELECT id, last FROM member").reduce(into: [:]) {
@@ -434,7 +434,7 @@ extension History {
         }
     }
 
-    /// The last known address of each member, keyed by node id.
+    /// The last known address of each member, keyed by node ID.
     func addresses() throws -> [String: String] {
         try database.read { db in
             var addresses: [String: String] = [:]
@@ -476,7 +476,7 @@ extension Date {
 /// Why a history can't be read or written.
 package struct HistoryError: Error, CustomStringConvertible {
     package let description: String
-    /// The file has no tables yet: a watch is creating it, or was killed while it did.
+    /// The file has no tables yet: a watch is creating it, or was killed during creation.
     var isUninitialized = false
 
     package init(_ description: String) {

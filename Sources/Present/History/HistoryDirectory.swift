@@ -3,7 +3,7 @@ import Platform
 
 /// The histories of all clusters that were watched from this account.
 ///
-/// A cluster is recognized by its members' ids: addresses change, and several names may lead to one cluster.
+/// A cluster is recognized by its members' IDs: addresses change, and several names may lead to one cluster.
 package struct HistoryDirectory: Sendable {
     private static let suffix = ".history"
 
@@ -55,7 +55,7 @@ package struct HistoryDirectory: Sendable {
         return histories
     }
 
-    /// The last known address of each node, keyed by node id, from all readable histories.
+    /// The last known address of each node, keyed by node ID, from all readable histories.
     package func addresses() -> [String: String] {
         var addresses: [String: String] = [:]
         for file in files {

@@ -14,7 +14,7 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
     package var clients: Int?
     /// How many bytes a replica is behind its master.
     package var lag: Int?
-    /// The time that the node took to answer all queries of a scan, in milliseconds.
+    /// The time that the node took to reply to all queries of a scan, in milliseconds.
     package var latency: Double?
 
     /// Cumulative counters with no timestamps, by column name in `activity`.

@@ -11,7 +11,7 @@ import Synchronization
 package final class MCPServer: Sendable {
     private struct State {
         var isInitialized = false
-        /// Calls that were neither answered nor cancelled, by request id.
+        /// Calls that were neither answered nor cancelled, by request ID.
         var calls: [JSONValue: Task<Void, Never>] = [:]
         var last: Task<Void, Never>?
     }
@@ -128,7 +128,7 @@ package final class MCPServer: Sendable {
         send(["id": id, "result": .object(result)])
     }
 
-    /// What each result must hold in the revision that a request uses; throws if that is unclear or not supported.
+    /// The members that the request's protocol revision requires in a result; throws for an unknown revision.
     private func commonMembers(for meta: JSONValue?) throws(RequestError) -> [String: JSONValue] {
         let version = meta?[Self.prefix + "protocolVersion"]?.string
         if version == nil, state.withLock(\.isInitialized) { return [:] }

@@ -25,8 +25,8 @@ private struct Headline {
     private var diagnosis: Diagnosis { report.diagnosis }
     private var cluster: ClusterSummary { diagnosis.cluster }
 
-    /// Whether running nodes were asked, for this report or for its snapshot.
-    private var isLive: Bool { cluster.nodes > 0 && !diagnosis.isOfPastedText }
+    /// Whether running nodes were queried, for this report or for its snapshot.
+    private var isLive: Bool { cluster.nodes > 0 && !diagnosis.isFromPastedText }
 
     var text: String {
         let sentences = withClientImpact ?? (isLive ? withoutClientImpact : offline)
@@ -38,8 +38,8 @@ private struct Headline {
     // MARK: - Clients are affected
 
     private var withClientImpact: [String?]? {
-        // Files say what would happen, not what does.
-        guard isLive || diagnosis.isOfPastedText || report.capture != nil else { return nil }
+        // Files show only potential impact, not actual impact.
+        guard isLive || diagnosis.isFromPastedText || report.capture != nil else { return nil }
         let outage = self.outage
         let affecting = diagnosis.problems.lazy.compactMap { problem -> (problem: Problem, finding: Finding)? in
             let findings = (problem.findings + problem.consequences).filter { finding in
@@ -100,7 +100,7 @@ private struct Headline {
 
     /// A prefix such as "in this snapshot, " for input that does not describe the present.
     private func sourcePrefix(for finding: Finding?) -> String {
-        if diagnosis.isOfPastedText { return language.localized("according to this text, ") }
+        if diagnosis.isFromPastedText { return language.localized("according to this text, ") }
         if !isLive || finding?.rule.readsTraffic == true { return language.localized("in this capture, ") }
         return report.source.kind == "snapshot" ? language.localized("in this snapshot, ") : ""
     }
@@ -133,7 +133,7 @@ private struct Headline {
     /// The headline for files, pasted text and captures, which give only a partial view.
     private var offline: [String?] {
         let source =
-            if diagnosis.isOfPastedText {
+            if diagnosis.isFromPastedText {
                 language.localized("Only the given text was examined")
             } else if report.isCapture {
                 language.localized("Only this capture was examined")

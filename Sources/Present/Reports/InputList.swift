@@ -36,7 +36,7 @@ struct InputList {
         }
     }
 
-    /// One line for each reason why inputs were not examined, in whole or in part.
+    /// One line for each reason why inputs were not examined, or only partly examined.
     var unknown: [String] {
         let groups = Dictionary(grouping: inputs) { $0.kind == "unknown" ? $0.detail ?? "" : $0.skipped }
         return groups.compactMap { reason, files in

@@ -13,7 +13,7 @@ package enum PermissionsAdvice {
         +module|list +slowlog|get +command|info +role +select
         """
     private static let since7 = "+cluster|links +cluster|shards +cluster|slots +function|list"
-    /// Newer subcommands: a server that denies permission for them supports them.
+    /// Newer subcommands; a permission error proves that the server supports the subcommand.
     private static let newer: [CollectorName: String] = [
         .commandLog: "+commandlog|get", .slotStats: "+cluster|slot-stats",
         .slotMigrations: "+cluster|getslotmigrations",

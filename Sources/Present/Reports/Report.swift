@@ -13,22 +13,22 @@ package struct Report: Sendable {
     package let diagnosis: Diagnosis
     package let source: ReportSource
     package let toolVersion: String
-    /// What can be done, by the id of the finding.
+    /// What can be done, by the ID of the finding.
     package let fixes: [String: FixSummary]
     /// The one recommendation for running nodes; nil if they need no repair.
     package var nextStep: NextStep?
     /// Where the snapshot was saved, if it was.
     package var snapshot: String?
-    /// The facts, for the formats that draw.
+    /// The facts, for the formats with diagrams.
     package var facts: FactStore?
     /// The traffic summary, if captures were examined.
     package var capture: CaptureOverview?
     /// Shell-quoted arguments that make `rcdoctor fix` examine the same targets.
     package var repairTargets: [String] = []
-    /// Shell-quoted options that make it connect in the same way.
+    /// Shell-quoted options that make `rcdoctor fix` connect in the same way.
     package var repairOptions: [String] = []
     /// The servers were found with `--kubernetes` or `--docker`, so commands need no target.
-    package var isOfContainers = false
+    package var isFromContainers = false
     /// Remote hosts were examined, and a repair may need access to them.
     package var hasHosts = false
     /// Recent problems from the watch history that the nodes no longer show, or show without a time.
@@ -53,9 +53,9 @@ package struct Report: Sendable {
     /// A command line of rcdoctor with the options that connect in the same way.
     func command(_ arguments: String) -> String { (["rcdoctor", arguments] + repairOptions).joined(separator: " ") }
 
-    /// Nothing but captures was examined.
+    /// Whether only captures were examined.
     var isCapture: Bool {
-        capture != nil && diagnosis.cluster.nodes == 0 && !diagnosis.isOfPastedText
+        capture != nil && diagnosis.cluster.nodes == 0 && !diagnosis.isFromPastedText
             && !diagnosis.collection.contains { $0.collector == .configFile && $0.status != .notAsked }
     }
 
@@ -83,7 +83,7 @@ package struct Report: Sendable {
     }
 }
 
-/// Something that happened before this scan, and when it last did.
+/// A problem from before this scan, with the time of its last occurrence.
 package struct PastProblem: Sendable {
     /// The rule that found it, or the counter that grew.
     package let subject: String

@@ -8,7 +8,7 @@ import Rules
 
 /// What changed between two scans, as an operator would describe it: a failover is one event, not five facts.
 struct ClusterChanges {
-    /// A change reported this often within the window is only counted until it settles.
+    /// A change that occurs this often within the window is counted instead of reported until it stops.
     private static let maxCount = 3
     private static let window: TimeInterval = 600
 
@@ -43,7 +43,7 @@ struct ClusterChanges {
         return events.compactMap { damped($0, at: time) }
     }
 
-    /// Whether a member's name is an address; one without is named by its id, as in `node 2d5cf187`.
+    /// Whether a member's name is an address; a member without an address is named by its ID, as in `node 2d5cf187`.
     static func isAddress(_ name: String) -> Bool { !name.hasPrefix("node ") }
 
     /// Whether a replica's master has only a new address, which is an event of its own.
@@ -52,7 +52,7 @@ struct ClusterChanges {
     }
 
     private func describe(_ change: Difference.Change, earlier: ComparedCluster) -> String {
-        // A new id at a member's address has not joined: that member was reset, or has lost its nodes.conf.
+        // A new ID at a member's address has not joined: that member was reset, or has lost its nodes.conf.
         if change.kind == .member, change.before == nil, let node = change.nodes.first,
             earlier.members.values.contains(where: { $0.node == node })
         {
@@ -84,7 +84,7 @@ struct ClusterChanges {
             let slots = changes.first { $0.kind == .slots && $0.nodes == [node] }?.after
             let part: Set<Difference.Change.Kind> = [.role, .master, .slots]
             changes.removeAll { change in
-                // Its other replicas follow the new master.
+                // The other replicas now replicate from the new master.
                 if change.kind == .master, change.before == master, change.after == node { return true }
                 return part.contains(change.kind) && (change.nodes == [node] || change.nodes == [master])
             }
@@ -121,7 +121,7 @@ struct ClusterChanges {
     }
 
     private mutating func damped(_ event: Event, at time: Date) -> Event? {
-        // A reshard changes the slots in every round, but only a return to earlier ones is flapping.
+        // A reshard changes the slots in every round, but only a return to an earlier assignment is flapping.
         let name = event.subject == Difference.Change.Kind.slots.rawValue ? event.after : event.name
         let key = ([event.subject ?? "", name ?? ""] + event.nodes).joined(separator: " ")
         let recent = (times[key] ?? []).filter { time.timeIntervalSince($0) < Self.window } + [time]

@@ -63,7 +63,7 @@ extension Event {
         case .flapping:
             notes.append(language.localized("flapping: \(count ?? 0) times in 10 min"))
         case .closed:
-            // The details were shown when it began.
+            // The details were shown when the problem began.
             let lasted = Rules.Formatter.duration(Int64(seconds ?? 0), in: language)
             let place = (pod ?? nodes.first).map { language.localized("on \($0), ") } ?? ""
             text = place + language.localized("after \(lasted)")

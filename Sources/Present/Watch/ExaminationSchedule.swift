@@ -1,8 +1,8 @@
 import Foundation
 
-/// Decides for how long polls may stand in for an examination while they show nothing urgent.
+/// Decides how long polls may replace a full examination, provided that they show nothing urgent.
 ///
-/// Polls don't show logs, hosts and keys, nor what rules conclude from the passing of time.
+/// Polls don't cover logs, hosts, keys, or rules that depend on elapsed time.
 struct ExaminationSchedule {
     /// For this long after a change its effects may still appear, for example in a log.
     private static let settlingTime: TimeInterval = 45

@@ -17,9 +17,9 @@ import Synchronization
 struct LoadMonitor {
     /// What one round has changed.
     struct Update {
-        /// The causes that are new; one that is only confirmed again is not reported again.
+        /// Newly found causes; a cause that is merely reconfirmed is not reported again.
         var events: [Event] = []
-        /// The measurements to keep with findings, in order; nil removes that of an earlier incident.
+        /// The measurements to attach to findings, in order; nil removes the measurement of an earlier incident.
         var attachments: [(finding: String, measurement: Event?)] = []
         var notes: [String] = []
     }
@@ -76,17 +76,17 @@ struct LoadMonitor {
     /// The addresses of the nodes whose measurement has not been collected yet.
     var measuredNodes: Set<String> { job?.nodes ?? [] }
 
-    /// Whether a round may skip the full examination, which alone shows the commands behind a load.
+    /// Whether a round may skip the full examination, which is needed to find the commands that cause a load.
     var allowsPolling: Bool {
         job == nil && !detector.needsDetails && incidents.keys.allSatisfy { $0.subject != .load }
     }
 
-    /// The last measurement of each incident that still lasts.
+    /// The last measurement of each ongoing incident.
     var measurements: [Event] { incidents.values.compactMap(\.measurement).sorted { $0.text < $1.text } }
 
     /// Records a poll, unless an incident begins or is due to be measured again, which takes an examination.
     ///
-    /// - Returns: whether it was recorded.
+    /// - Returns: whether the poll was recorded.
     mutating func consumeIfQuiet(_ sample: LiveSample) -> Bool {
         var updated = detector
         let (keys, now) = (updated.consume(sample).map(Key.init), WaitClock.now)
@@ -99,7 +99,7 @@ struct LoadMonitor {
 
     /// Collects a measurement that has ended, and starts one if it is needed and allowed.
     ///
-    /// - Parameter examination: nil if no node answered.
+    /// - Parameter examination: nil if no node responded.
     mutating func consume(_ examination: Examination?, access: ClusterAccess) -> Update {
         var update = Update()
         let now = WaitClock.now

@@ -21,9 +21,9 @@ struct NodeMeasurement: Sendable {
         let command: String?
     }
 
-    /// As long as `why` measures by default.
+    /// The default measurement duration of `why`.
     static let duration: Duration = .seconds(5)
-    /// Bounds a sentence, since clients choose their names and those of keys.
+    /// Limits the length of a sentence, because client names and key names can be arbitrarily long.
     private static let maxCharacters = 1000
 
     let node: NodeSample
@@ -33,7 +33,7 @@ struct NodeMeasurement: Sendable {
     private var sample = LiveSample()
 
     private(set) var causes: [LoadProbe.Subject: Cause] = [:]
-    /// Whether the node answered in time from start to end.
+    /// Whether the node responded in time from start to end.
     private(set) var isComplete = false
 
     /// Measures the node; call `evaluate` for the causes.
@@ -86,7 +86,7 @@ struct NodeMeasurement: Sendable {
 }
 
 extension LoadProbe.Subject {
-    /// The name of the symptom whose candidates explain it.
+    /// The name of the symptom whose candidates explain this subject.
     fileprivate var symptom: String {
         switch self {
         case .memory: "memory-full"

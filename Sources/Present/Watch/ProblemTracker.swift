@@ -11,9 +11,9 @@ package struct ProblemTracker: Sendable {
     /// A problem as one scan sees it.
     package struct Detection: Sendable {
         package var episode: Episode
-        /// Whether the node that it is about answered.
+        /// Whether the affected node responded.
         package var hasAnswer: Bool
-        /// How many others it explains.
+        /// The number of findings that this problem explains.
         package var consequences: Int
         /// Whether earlier scans have found it, too.
         package var isCertain: Bool
@@ -94,7 +94,7 @@ package struct ProblemTracker: Sendable {
     /// Records a scan's findings.
     ///
     /// - Parameter isSilent: whether a problem's absence is inconclusive, because its rule could not be evaluated or
-    ///   its node has stopped answering.
+    ///   its node has stopped responding.
     package mutating func consume(
         _ sightings: [Detection],
         at now: Date,
@@ -102,7 +102,7 @@ package struct ProblemTracker: Sendable {
     ) -> [Event] {
         var events: [Event] = []
         ended = []
-        // A problem keeps its worst severity, and is over once only a notice remains of it.
+        // A problem keeps its worst severity, and ends once its finding drops to a notice.
         let sightings = sightings.filter {
             $0.episode.severity > .notice || tracked[$0.episode.finding]?.episode.severity ?? .notice == .notice
         }

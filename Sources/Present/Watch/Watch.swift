@@ -32,7 +32,7 @@ package struct Watch {
         package var style: TerminalStyle
         /// Where histories are kept; nil keeps none.
         package var histories: HistoryDirectory?
-        /// The packets of the last seconds, kept in a file when something critical begins.
+        /// The packets of the last few seconds, which are saved to a file when a critical problem begins.
         package var packets: PacketRing?
 
         package init(
@@ -58,7 +58,7 @@ package struct Watch {
     package struct Round: Sendable {
         package let number: Int
         package let time: Date
-        /// The whole report; nil where nothing could be examined.
+        /// The complete report; nil if nothing could be examined.
         package let report: Report?
         package var events: [Event] = []
         /// Problems that are open, consequences left out.
@@ -66,7 +66,7 @@ package struct Watch {
         /// Problems that were resolved.
         package var ended: [Episode] = []
         package let metrics: [NodeMetrics]
-        /// The measured causes of the load that still lasts.
+        /// The measured causes of the ongoing load.
         package var measurements: [Event] = []
         /// Failures of the watch itself, such as a history that can't be written.
         package let notes: [String]
@@ -85,11 +85,11 @@ package struct Watch {
             nodes?.update(with: sample, rates: rates)
         }
 
-        /// Whether a node answered; without one, logs and hosts may still give a report.
+        /// Whether any node responded; logs and hosts may produce a report even if no node did.
         package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
     }
 
-    /// The problem raised when no node answers.
+    /// The problem raised when no node responds.
     static let noAnswerRuleID = "watch/no-answer"
     /// The delay before a recheck.
     private static let recheckDelay: Duration = .seconds(1)
@@ -98,12 +98,12 @@ package struct Watch {
     /// The snapshot interval when nothing changes.
     private static let snapshotInterval: TimeInterval = 6 * 3600
     private static let maxUnwritten = 1000
-    /// Machine, logs, config files and keys cost more than the nodes: while the findings stay the same, they are read at
-    /// this interval.
+    /// The interval for reading hosts, logs, config files and keys while the findings stay the same, because these cost
+    /// more than querying the nodes.
     private static let hostInterval: TimeInterval = 60
-    /// The shorter interval while an error is recent, and also how long every scan reads them after a new finding.
+    /// The shorter interval after a recent error, and how long every scan reads the hosts after a new finding.
     private static let hostIntervalAfterChange: TimeInterval = 10
-    /// A scan that is this late ends the period that counts as watched: the process was stopped, or the host slept.
+    /// A longer delay counts as a gap in the history: the process was stopped, or the host was suspended.
     private static let maxDelay: TimeInterval = 30
 
     private let plan: Plan
@@ -118,7 +118,7 @@ package struct Watch {
     /// How the nodes were last reached, for measurements and suggested commands.
     private var access = ClusterAccess()
     private var examinesHost = false
-    /// Members that answered last, as a fallback if the seeds are lost.
+    /// Members that responded last, as a fallback if the seeds are lost.
     private var fallbackSeeds: [String] = []
 
     private var members: [String: String] = [:]
@@ -138,7 +138,7 @@ package struct Watch {
     private var lastSnapshot = Date.distantPast
     private var lastDownsampling = Date.distantPast
     private var lastPackets = Date.distantPast
-    /// The last round, and what to compare with, if the next one may be a poll.
+    /// The last round and the baseline for polling; nil if the next round must be a full examination.
     private var settled: (round: Round, poller: ClusterPoller)?
     private var schedule: ExaminationSchedule
     private var configFiles = ConfigFileTimes(of: [])
@@ -319,14 +319,14 @@ package struct Watch {
         return try Self.requireResult(examination)
     }
 
-    /// Scans from the seeds; if none answers, from the last known members as well.
+    /// Scans from the seeds; if none responds, from the last known members as well.
     private mutating func examine(reusing cachedHostData: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
         (access, examinesHost) = (sources.access, sources.examinesHost)
         sources.measuredNodes = load.measuredNodes
         sources.watchState = earlierScans
         sources.cachedSamples = cachedHostData
-        // Later scans have the one before them to compare with.
+        // Later scans compute rates from the previous scan.
         sources.measuresRates = number == 1
         let examination = try await plan.examiner.examine(sources)
         let others = fallbackSeeds.compactMap { Endpoint($0) }.filter { !sources.seeds.contains($0) }
@@ -439,7 +439,7 @@ extension Watch {
         return (["rcdoctor fix"] + report.repairTargets + ["--apply"] + report.repairOptions).joined(separator: " ")
     }
 
-    /// No answer from any node is also a problem, and the worst.
+    /// The most severe problem, which is raised when no node responds.
     private func noAnswerDetection(_ reason: String, at time: Date) -> ProblemTracker.Detection {
         let style = plan.style
         let scan = access.commandLine.command("scan", arguments: ["HOST:PORT"])
@@ -464,14 +464,14 @@ extension Watch {
 extension Watch {
     /// Opens the history as soon as the cluster is identified, and resumes where the last watch ended.
     private mutating func openHistory(_ picture: ComparedCluster, sample: LiveSample) -> [String] {
-        // Scans look for a lost member where it last answered, so that address is kept when the cluster drops it.
+        // Scans look for a lost member at its last working address, so keep that address if the cluster drops it.
         let answered = Dictionary(sample.nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { $1 }
         let before = members
         members = picture.members.reduce(into: [:]) { members, member in
             let listed = ClusterChanges.isAddress(member.value.node) ? member.value.node : nil
             members[member.key] = answered[member.key] ?? before[member.key] ?? listed
         }
-        // A server outside a cluster has no id that outlives it.
+        // A server outside a cluster has no ID that survives a restart.
         if members.isEmpty { members = Dictionary(uniqueKeysWithValues: picture.nodes.keys.map { ($0, $0) }) }
         guard history == nil, let histories = plan.histories else { return [] }
         do {
@@ -552,7 +552,7 @@ extension Watch {
 
     private static func isCritical(_ event: Event) -> Bool { event.kind == .opened && event.severity == .critical }
 
-    /// Saves the packets that led to something critical, if the last file does not hold them yet.
+    /// Saves the packets that led to a critical event, if the last file does not hold them yet.
     private mutating func savePackets(_ events: [Event], at time: Date) throws -> Event? {
         guard let packets = plan.packets, let history, events.contains(where: Self.isCritical),
             time.timeIntervalSince(lastPackets) >= Double(packets.seconds)

@@ -11,8 +11,8 @@ import Synchronization
 
 /// What a watch serves: the live page, its data, metrics, and its health.
 ///
-/// Everything is read-only. Without a token it answers only requests for a loopback name, so that no page from
-/// elsewhere can read it through the visitor's browser.
+/// Everything is read-only. Without a token it serves only requests for a loopback name, so that no page from elsewhere
+/// can read it through the visitor's browser.
 package final class WatchSite: Sendable {
     private struct ClusterState {
         var round: Watch.Round
@@ -392,7 +392,7 @@ extension WatchSite {
         let events: [Entry]
         /// Nil if no history is kept.
         let watched: [[Date]]?
-        /// For each node a row of `[time, memory, operations, clients, lag, latency]`; a pod has one curve for all its addresses.
+        /// Rows of `[time, memory, operations, clients, lag, latency]` by node; a pod has one series for all addresses.
         let numbers: [String: [[Double?]]]
     }
 

@@ -13,7 +13,7 @@ extension UnsafeRawBufferPointer {
         return UnsafeRawBufferPointer(rebasing: self[offset..<(offset + Swift.min(length, count - offset))])
     }
 
-    /// A node id; nil where the field holds none (zeroes) or anything else.
+    /// A node ID; nil where the field holds none (zeroes) or anything else.
     func nodeID(at offset: Int) -> NodeID? { NodeID(bytes: slice(offset, length: BusLayout.idLength)) }
 
     /// The text of a field that is padded with NUL.

@@ -8,7 +8,7 @@ package enum BusExtension: Sendable, Hashable {
     case hostname(String)
     /// A forgotten node, and the remaining seconds of its ban (7.2+).
     case forgotten(NodeID?, seconds: UInt64)
-    /// The shard of the sender (7.2 on); it has the form of a node id.
+    /// The shard of the sender (7.2 on); it has the form of a node ID.
     case shard(NodeID?)
     /// Any other type. Its data is not read, and may be a credential: the internal secret of Redis 8.
     case other(UInt16)

@@ -1,8 +1,8 @@
 package import ClusterModel
 
-/// What the sender of a heartbeat says about another node.
+/// A heartbeat's gossip entry about another node.
 package struct BusGossip: Sendable, Hashable {
-    /// Nil where the field holds no id, which no server sends.
+    /// Nil where the field holds no ID, which no server sends.
     package let id: NodeID?
     package let ip: String
     package let port: UInt16

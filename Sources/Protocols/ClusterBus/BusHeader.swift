@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// What a full header says about its sender, apart from the slot map.
+/// The sender's state in a full header, apart from the slot map.
 package struct BusHeader: Sendable, Hashable {
     package let sender: BusSender
     /// The sender's master, nil if it is not a replica.

@@ -13,7 +13,7 @@ enum BusLength: Hashable {
     private static let longestUnknown = 64 << 20
     /// The lengths of the channel and of the message, four bytes each.
     private static let publishHeadLength = 8
-    /// The id of the module (eight bytes), the length of its data (four), and its own message type.
+    /// The ID of the module (eight bytes), the length of its data (four), and its own message type.
     private static let moduleHeadLength = 13
 
     static func evaluate(_ bytes: UnsafeRawBufferPointer, envelope: BusEnvelope) -> BusLength {

@@ -7,7 +7,7 @@ package struct BusMessageType: RawRepresentable, Sendable, Hashable {
     package init(rawValue: UInt16) { self.rawValue = rawValue }
 
     package static let ping = BusMessageType(rawValue: 0)
-    /// The answer to a ping or meet; also sent unsolicited when roles or slots change.
+    /// The reply to a ping or meet; also sent unsolicited when roles or slots change.
     package static let pong = BusMessageType(rawValue: 1)
     /// A ping that asks to join the cluster.
     package static let meet = BusMessageType(rawValue: 2)

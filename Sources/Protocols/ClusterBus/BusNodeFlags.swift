@@ -10,7 +10,7 @@ package struct BusNodeFlags: OptionSet, Sendable, Hashable {
 
     package static let master = BusNodeFlags(rawValue: 1)
     package static let replica = BusNodeFlags(rawValue: 2)
-    /// The sender alone suspects the node.
+    /// Only the sender considers the node unreachable (PFAIL).
     package static let pfail = BusNodeFlags(rawValue: 4)
     /// The majority of masters agreed that the node failed.
     package static let fail = BusNodeFlags(rawValue: 8)

@@ -1,6 +1,6 @@
 package import ClusterModel
 
-/// A newer slot map that one node tells another: the payload of UPDATE.
+/// A newer slot map that one node sends to another: the payload of UPDATE.
 package struct BusUpdate: Sendable, Hashable {
     /// The config epoch of the slots' owner.
     package let configEpoch: UInt64

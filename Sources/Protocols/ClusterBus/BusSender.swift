@@ -2,14 +2,14 @@ package import ClusterModel
 
 /// Who sent a message, and its epochs: bytes 16 to 80 of a full header.
 package struct BusSender: Sendable, Hashable {
-    /// Nil while the field holds no id.
+    /// Nil while the field holds no ID.
     ///
     /// A node in handshake has a random one.
     package let id: NodeID?
     package let currentEpoch: UInt64
     /// A replica sends its master's config epoch.
     package let configEpoch: UInt64
-    /// How far it is in the replication stream, in bytes; a master's own or a replica's.
+    /// The sender's replication offset, whether it is a master or a replica.
     package let replicationOffset: UInt64
 
     /// Parses the fields; nil if there are fewer than 80 bytes.

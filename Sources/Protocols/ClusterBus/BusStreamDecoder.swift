@@ -181,8 +181,8 @@ extension BusStreamDecoder {
         case .needs(let count): return .wait(count)
         case .fits: break
         }
-        // A published payload may contain a whole message, but can't fake that another follows. A message too long to
-        // wait for is accepted, and sync is lost again if nothing follows it.
+        // A published payload may contain a complete message, but can't fake that another follows. A message too long
+        // to wait for is accepted, and sync is lost again if nothing follows it.
         let length = envelope.length
         if length + 4 <= Self.maxKeptBytes, bytes.count != length {
             guard bytes.count >= length + 4 else { return .wait(length + 4) }

@@ -31,7 +31,7 @@ package struct KeyPage: Sendable {
     package private(set) var names: [[UInt8]]
     /// One for each name.
     package private(set) var records: [KeyRecord]
-    /// How many keys each stands for; 0 for one that is gone or was refused.
+    /// The number of keys that each key represents; 0 if the key no longer exists or access was denied.
     private var weights: [Int]
     /// When the replies came, Unix time in milliseconds.
     private var time: Int?
@@ -104,7 +104,7 @@ package struct KeyPage: Sendable {
     /// Ranks the lists, sets and other collections by their memory.
     package func addCollections(to ranking: inout TopKeys, source: Int) {
         for index in names.indices where weights[index] > 0 && records[index].type.index ?? 0 > 0 {
-            // Where sizes are refused, the first ones are taken.
+            // If MEMORY USAGE is denied, the first keys are used.
             let score = max(1, records[index].bytes)
             guard score > ranking.threshold else { continue }
             let key = names[index].withUnsafeBytes {
@@ -139,7 +139,7 @@ package struct KeyPage: Sendable {
         case (_, .null): break
         case (.type, _):
             weights[index] = 0
-            // ASK: it has left for another shard.
+            // ASK: the key has migrated to another shard.
             if reply.error?.code != "ASK" { refusedKeys[Self.code(of: reply), default: 0] += 1 }
         default:
             // These mean that the key has changed or moved since its type was asked.

@@ -40,7 +40,7 @@ package struct KeyReport: Sendable {
         case interrupted
         case notRead(reason: String)
         case stopped(reason: String)
-        /// Its master did not answer, or it lost its link while it was read.
+        /// The replica's master did not respond, or the replica lost its link while being read.
         case staleReplica
         /// The error is only the code, such as `NOPERM`.
         case commandRefused(KeyPage.Question, error: String)
@@ -50,7 +50,7 @@ package struct KeyReport: Sendable {
         case newerFormat(version: Int, RDBError)
         case noReplicaInSync
         case slotStatisticsRefused(error: String)
-        /// Scripts took up to this much time that the server counts for no slot.
+        /// An upper bound on the script time that the server attributes to no slot.
         case slotTimeUnattributed(microseconds: Int)
         /// The output of all slots adds up to more than `total_net_output_bytes`.
         case slotTrafficOvercounted(countedBytes: Int, sentBytes: Int)
@@ -64,7 +64,7 @@ package struct KeyReport: Sendable {
         /// Commands of an AOF, or another dump, follow the RDB in the same file.
         case moreFollows(offset: Int)
         case noChecksum
-        /// Another file has the same replication id.
+        /// Another file has the same replication ID.
         case sameData(as: String)
 
         /// Whether keys or figures are missing or may be wrong.
@@ -103,7 +103,7 @@ package struct KeyReport: Sendable {
     /// Whether sums are extrapolated, and rankings hold only the keys of a sample.
     package var isSample: Bool { summary.measured < summary.totals.keys }
 
-    /// The same without key names, patterns and hash tags: only sizes, types, slots and times remain.
+    /// The report without key names, patterns and hash tags: only sizes, types, slots and times remain.
     package var withoutNames: KeyReport {
         var report = self
         report.hasNames = false

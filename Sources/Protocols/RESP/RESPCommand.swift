@@ -55,7 +55,7 @@ extension RESPCommand.Argument: ExpressibleByStringLiteral, CustomStringConverti
         self = .text(value)
     }
 
-    /// As one would type it: quoted where spaces or unprintable bytes demand it.
+    /// The argument as typed on a command line, quoted if it has spaces or unprintable bytes.
     package var description: String {
         if let secretName { return "<\(secretName)>" }
         let isPlain = !bytes.isEmpty && bytes.allSatisfy { $0 > 0x20 && $0 < 0x7F && $0 != 0x22 && $0 != 0x27 }

@@ -14,7 +14,7 @@ package struct RESPKeyBatch: Sendable {
         commands.append(command)
         count += keys.count
         let keyless = RESPCommand(command.name, arguments: command.argv.dropFirst() + [""])
-        // All up to the length of the key.
+        // The encoded command up to the length of the key.
         let head = Array(RESPEncoder.encode([keyless]).dropLast("0\r\n\r\n".utf8.count))
         bytes.reserveCapacity(keys.reduce(bytes.count) { $0 + head.count + $1.count + 8 })
         for key in keys {

@@ -14,7 +14,7 @@ struct RESPLine {
         return length
     }
 
-    /// Throws unless the line of a scalar is what its type demands.
+    /// Throws unless the line of a scalar is valid for its type.
     func check(at offset: Int) throws(RESPError) {
         switch kind {
         case .integer:

@@ -39,7 +39,7 @@ package struct RESPParser: Sendable {
         buffer.append(contentsOf: bytes)
     }
 
-    /// The next whole value, or nil until more bytes come.
+    /// The next complete value, or nil until more bytes come.
     package mutating func nextValue() throws(RESPError) -> RESPValue? {
         guard start < buffer.count else {
             // An idle connection doesn't keep the buffer of its largest reply.

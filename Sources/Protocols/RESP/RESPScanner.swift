@@ -52,7 +52,7 @@ struct RESPScanner: Sendable {
         }
     }
 
-    /// Whether the line is a whole value; otherwise a payload or elements follow.
+    /// Whether the line is a complete value; otherwise a payload or elements follow.
     private mutating func enter(_ line: RESPLine, at start: Int, base: Int) throws(RESPError) -> Bool {
         let offset = base + start
         if line.kind.isLengthPrefixed {

@@ -1,6 +1,6 @@
 import Keyspace
 
-/// Follows one replication connection (or one of a slot migration) from both directions.
+/// Decodes both directions of a replication or slot migration connection.
 ///
 ///     var decoder = ReplicationDecoder()
 ///     decoder.feedFromReplica(bytes) { event in … }
@@ -13,9 +13,9 @@ import Keyspace
 /// Nothing throws.
 package struct ReplicationDecoder: Sendable {
     enum MasterState: Sendable {
-        /// Lines that answer requests, and bare line ends.
+        /// Replies to requests, and bare newlines.
         case answers
-        /// A snapshot is announced; bare line ends until its length or mark comes.
+        /// An RDB file is announced; bare line ends until its length or mark comes.
         case announced
         case snapshot(SnapshotReader)
         /// Commands, of which only the bytes are counted.
@@ -28,14 +28,14 @@ package struct ReplicationDecoder: Sendable {
     /// The line that is being read from the master; truncated if too long.
     var line: [UInt8] = []
     var lineLength = 0
-    /// Requests without an answer yet.
+    /// Requests without a reply yet.
     var unanswered: [ReplicationRequest?]
     /// Whether the master's last line was a bare newline; only the first of a run is reported.
     var isWaiting = false
     /// The last requested resume offset.
     var requestedOffset: Int?
 
-    /// Whether slots move here, so that commands may come from both sides.
+    /// Whether this is a slot migration, so that commands may come from both sides.
     package internal(set) var isSlotMigration = false
     /// Offset of the byte before the first of the stream, nil while unknown.
     ///
@@ -67,7 +67,7 @@ package struct ReplicationDecoder: Sendable {
     /// How far the stream was seen, as an offset; nil while its start is not known.
     package var streamOffset: Int? { streamBase.map { $0 + streamedBytes } }
 
-    /// Bytes so far of the snapshot that is announced or under way; nil if none is.
+    /// Bytes so far of the RDB file that is announced or under way; nil if none is.
     package var snapshotBytes: Int? {
         switch masterState {
         case .announced: 0
@@ -160,7 +160,7 @@ extension ReplicationDecoder {
             beginSnapshot(line.dropFirst(), body: body)
             return
         }
-        let answer = ReplicationAnswer(line: line)
+        let answer = ReplicationReply(line: line)
         if case .announced = masterState {} else { masterState = .answers }
         switch answer {
         case .fullResync(_, let offset):
@@ -181,7 +181,7 @@ extension ReplicationDecoder {
         unanswered.isEmpty ? nil : unanswered.removeFirst()
     }
 
-    /// Drops requests before the one that was certainly answered now, if it is there.
+    /// Drops the pending requests up to the one that this reply is known to match, if there is one.
     private mutating func forget(through isAnswered: (ReplicationRequest) -> Bool) {
         guard let index = unanswered.firstIndex(where: { $0.map(isAnswered) ?? false }) else { return }
         unanswered.removeFirst(index)
@@ -189,7 +189,7 @@ extension ReplicationDecoder {
 
     /// `$length` or `$EOF:mark`.
     private mutating func beginSnapshot(_ line: ArraySlice<UInt8>, body: (ReplicationEvent) -> Void) {
-        // A snapshot after SYNC has no answer before it.
+        // An RDB file after SYNC has no reply before it.
         if case .answers = masterState { unanswered.removeAll() }
         if line.starts(with: "EOF:".utf8), line.count == 44 {
             masterState = .snapshot(SnapshotReader(mark: Array(line.dropFirst(4))))
@@ -274,7 +274,7 @@ extension ReplicationDecoder {
         note(request)
     }
 
-    /// A replica that is ahead of the stream received data that the capture missed, including the end of a snapshot.
+    /// A replica that is ahead of the stream received data that the capture missed, including the end of an RDB file.
     private mutating func handleReplicaAhead() {
         streamBase = nil
         if snapshotBytes != nil { masterState = .stream }

@@ -2,14 +2,14 @@
 package enum ReplicationEvent: Sendable, Hashable {
     case request(ReplicationRequest)
     /// Nil where the request was not seen.
-    case answer(ReplicationAnswer, to: ReplicationRequest?)
+    case answer(ReplicationReply, to: ReplicationRequest?)
     /// The first of a run of newline keepalives, which a master sends while it saves.
     case waiting
-    /// A snapshot begins; its length in bytes, nil where a mark will end it (diskless).
+    /// An RDB file begins; its length in bytes, nil where a mark will end it (diskless).
     case snapshotBegan(length: Int?)
     /// The format in the RDB header of the snapshot: `REDIS0011`, `VALKEY080`.
     case snapshotFormat(String)
-    /// The snapshot is complete; this many bytes of it were sent, holes of known length counted.
+    /// The RDB file is complete; this many bytes of it were sent, holes of known length counted.
     case snapshotEnded(length: Int)
     /// The replica acknowledged an offset; `lag` is in bytes, and nil if the start of the stream is not known.
     case acknowledged(lag: Int?)

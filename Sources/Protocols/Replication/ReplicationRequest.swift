@@ -1,17 +1,17 @@
-/// What a replica, or a node that moves slots, asks for on its connection.
+/// A request from a replica, or from a node that migrates slots.
 package enum ReplicationRequest: Sendable, Hashable {
     case ping
     /// The password is not kept.
     case auth
     /// The pairs of one REPLCONF, names in lower case: `listening-port`, `ip-address`, `capa`, `version`, ….
     case replconf([Option])
-    /// Asks to continue after an offset, or with `? -1` for everything.
+    /// Requests a partial resync from an offset, or a full sync with `? -1`.
     case psync(id: String?, offset: Int?)
-    /// The legacy command, and the fallback of newer replicas; it gets a snapshot without an offset.
+    /// The legacy command, and the fallback of newer replicas; it gets an RDB file without an offset.
     case sync
     /// The replica's offset in bytes.
     case ack(Int)
-    /// `CLUSTER SYNCSLOTS` with its arguments: slots move as a whole (Redis 8.4, Valkey 9.0).
+    /// `CLUSTER SYNCSLOTS` with its arguments: atomic slot migration (Redis 8.4, Valkey 9.0).
     case syncSlots([String])
     /// Anything else, by its first word in capitals; empty where that was too long to keep.
     case other(String)
@@ -26,7 +26,7 @@ package enum ReplicationRequest: Sendable, Hashable {
         }
     }
 
-    /// Whether a server answers it.
+    /// Whether the server replies to this request.
     package var expectsReply: Bool {
         switch self {
         case .ack: false

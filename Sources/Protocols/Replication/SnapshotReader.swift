@@ -1,9 +1,9 @@
-/// Skips a snapshot: of known length, or up to the mark of 40 random characters that ends a diskless one.
+/// Skips an RDB file: of known length, or up to the mark of 40 random characters that ends a diskless one.
 struct SnapshotReader: Sendable {
     /// How many bytes of the beginning are kept.
     private static let headSize = 512
 
-    /// The snapshot bytes so far, including holes of known length but not the end mark.
+    /// The RDB bytes so far, including holes of known length but not the end mark.
     private(set) var length = 0
     /// Bytes still to come where the length is known.
     private var left: Int?
@@ -22,14 +22,14 @@ struct SnapshotReader: Sendable {
         for (index, byte) in mark.dropLast().enumerated() { skipTable[Int(byte)] = mark.count - 1 - index }
     }
 
-    /// Returns the first bytes once, when enough have arrived or the snapshot has ended.
+    /// Returns the first bytes once, when enough have arrived or the RDB file has ended.
     mutating func popHead(isEnd: Bool) -> [UInt8]? {
         guard let bytes = head, isEnd || bytes.count >= Self.headSize else { return nil }
         head = nil
         return bytes
     }
 
-    /// Skips missing bytes; returns how many are past the end, or nil if the snapshot continues.
+    /// Skips missing bytes; returns how many are past the end, or nil if the RDB file continues.
     mutating func skipHole(_ count: Int) -> Int? {
         tail = []
         head = nil
@@ -42,7 +42,7 @@ struct SnapshotReader: Sendable {
         return count >= left ? count - left : nil
     }
 
-    /// Consumes bytes from `index`; returns whether the snapshot ended.
+    /// Consumes bytes from `index`; returns whether the RDB file ended.
     mutating func consume(_ bytes: UnsafeRawBufferPointer, from index: inout Int) -> Bool {
         let start = index
         defer { keepHead(bytes, start: start, end: index) }

@@ -1,4 +1,4 @@
-/// Offsets of replication streams, as they appear in commands and answers.
+/// Offsets of replication streams, as they appear in commands and replies.
 package enum StreamOffset {
     /// Far more than any stream has, and far from where sums would overflow.
     private static let highest = 1 << 62

@@ -9,7 +9,7 @@ struct Dialer {
     let deadline: ContinuousClock.Instant
     let loop: any EventLoop
 
-    /// A resolver that works answers within this time.
+    /// A resolver that works responds within this time.
     private static let slowestLookup: Duration = .milliseconds(1500)
 
     /// Connects; the initializer runs for every address that is tried.

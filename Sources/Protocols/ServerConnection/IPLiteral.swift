@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Tells addresses from host names.
+/// Distinguishes IP addresses from host names.
 enum IPLiteral {
     static func isAddress(_ host: String) -> Bool { address(host, port: 0) != nil }
 

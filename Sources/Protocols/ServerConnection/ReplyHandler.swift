@@ -3,7 +3,7 @@ import NIOSSL
 import NIOTLS
 import RESP
 
-/// The end of the pipeline: writes batches, hands their replies back, and says why when that fails.
+/// The last handler of the pipeline: writes batches, returns their replies, and reports failures.
 ///
 /// Lives on its event loop. It outlives the channel, so that a late batch still learns what happened.
 final class ReplyHandler: ChannelInboundHandler {

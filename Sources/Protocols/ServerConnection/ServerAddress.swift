@@ -3,7 +3,7 @@ package import ClusterModel
 /// The address of a server: a TCP endpoint or a Unix socket.
 package enum ServerAddress: Hashable, Sendable {
     case tcp(Endpoint)
-    /// A path on this machine (`unixsocket` in the configuration).
+    /// A path on this host (`unixsocket` in the configuration).
     case unixSocket(String)
 }
 

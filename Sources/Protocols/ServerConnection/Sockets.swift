@@ -43,7 +43,7 @@ package enum Sockets {
             let connected = loop.flatSubmit { dialer.connect { $0.eventLoop.makeSucceededVoidFuture() } }
             let channel = try await connected.get()
             let milliseconds = started.elapsedMilliseconds
-            // A connect to a free ephemeral port of this machine may by chance reach itself.
+            // A connect to a free ephemeral port of this host may by chance reach itself.
             let reachedItself = channel.localAddress != nil && channel.localAddress == channel.remoteAddress
             // Wait for the close, because callers limit how many sockets are open at once.
             try? await channel.close()

@@ -39,7 +39,7 @@ struct SystemResolver: Resolver, Sendable {
         ipv6Addresses.futureResult.whenComplete { _ in body() }
     }
 
-    /// Nothing to do: `getaddrinfo` can't be interrupted, and its late answer is ignored.
+    /// Nothing to do: `getaddrinfo` can't be interrupted, and its late reply is ignored.
     func cancelQueries() {}
 
     /// All addresses of the host in the resolver's order; empty if the lookup fails.

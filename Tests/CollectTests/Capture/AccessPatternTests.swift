@@ -19,7 +19,7 @@ import Testing
         return try Reading.summary(capture.pcap()).accessPatterns.map(\.accessPattern)
     }
 
-    @Test("only a pause tells a mistake from a pipeline")
+    @Test("only a pause distinguishes a mistake from a pipeline")
     func timing() throws {
         let (get, pop, multi) = (
             TCPScript.command("GET", "k"), TCPScript.command("BLPOP", "q", "5"), TCPScript.command("MULTI")
@@ -42,7 +42,7 @@ import Testing
         #expect(try accessPatterns(off, batch, hangsUp: true) + accessPatterns(batch) == [])
     }
 
-    @Test("a reset is forged if its sender goes on", arguments: [true, false])
+    @Test("a reset is forged if its sender continues", arguments: [true, false])
     func forgedReset(fromClient: Bool) throws {
         var capture = CaptureBuilder()
         var script = TCPScript()
@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test(
-        "expiry times are compared with the clock of the capture",
+        "expiration times are compared with the clock of the capture",
         arguments: [
             ("EXPIREAT", "1700000060", nil), ("PEXPIREAT", "1700000060000", nil), ("EXPIREAT", "0", nil),
             ("EXPIREAT", "1699990000", "expiry_in_past"), ("PEXPIREAT", "1700000060", "expiry_in_past"),

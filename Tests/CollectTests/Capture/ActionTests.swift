@@ -4,11 +4,11 @@ import Testing
 
 @testable import Capture
 
-/// What administrators, Sentinels and copies of nodes tell.
+/// What captures show about administrators, Sentinels and cloned nodes.
 @Suite struct ActionTests {
     private static let id = String(repeating: "a", count: 40)
 
-    @Test("an administrator's words are kept, passwords and what may be one are not")
+    @Test("an administrator's arguments are kept, except for possible passwords")
     func words() throws {
         let capture = Reading.conversation([
             (["CONFIG", "SET", "maxmemory", "1mb", "requirepass", "geheim1", "geheim2", "geheim3"], "+OK\r\n"),
@@ -65,7 +65,7 @@ import Testing
         #expect(summary.actions.map(\.isSentinel) == [true])
     }
 
-    @Test("Sentinels with one id are distinguished from one that has moved", arguments: [[5, 6, 5], [5, 5, 6]])
+    @Test("Sentinels with one node ID are distinguished from one that has moved", arguments: [[5, 6, 5], [5, 5, 6]])
     func sentinelTwins(hosts: [Int]) throws {
         let capture = Reading.conversation(
             hosts.map { host in
@@ -76,7 +76,7 @@ import Testing
         #expect(twins == (hosts[2] == 5 ? ["10.0.0.6:26379", "10.0.0.5:26379"] : [nil, "10.0.0.5:26379"]))
     }
 
-    @Test("keys that move to another node are no requests for their slots")
+    @Test("migrated keys do not count as requests for their slots")
     func movedKeys() throws {
         let capture = Reading.conversation([
             (["MIGRATE", "10.0.0.2", "7002", "", "0", "5000", "KEYS", "foo", "bar"], "+OK\r\n"),
@@ -89,7 +89,7 @@ import Testing
         #expect(summary.slots.map(\.writes) == [0])
     }
 
-    /// PONGs of one id from servers at these hosts and ports, one after the other.
+    /// PONGs of one node ID from servers at these hosts and ports, one after the other.
     private static func twins(_ places: [(host: UInt8, port: UInt16)]) throws -> [BusCollisionFact] {
         var capture = CaptureBuilder()
         for (number, place) in places.enumerated() {
@@ -110,7 +110,7 @@ import Testing
         return try Reading.summary(capture.pcap()).collisions.filter { $0.kind == "node_id" }
     }
 
-    @Test("two servers with one id are distinguished from a node that has moved")
+    @Test("two servers with one node ID are distinguished from a node that has moved")
     func copies() throws {
         let ports = try Self.twins([(1, 7001), (1, 7002), (1, 7001), (1, 7002)])
         #expect(ports.map { [$0.node, $0.otherNode, $0.id] } == [["10.0.0.1:7001", "10.0.0.1:7002", Self.id]])

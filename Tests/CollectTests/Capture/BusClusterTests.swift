@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capture
 
-/// Members of one cluster are distinguished from those of another, and named although they say nothing themselves.
+/// Members of different clusters are distinguished, and are identified even if they send nothing.
 @Suite struct BusClusterTests {
     private static func id(_ member: Int) -> String { String(repeating: "\(member)", count: 40) }
 
@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test("two clusters that claim the same slots with one epoch claim nothing of each other")
+    @Test("two separate clusters with the same slots and epoch are not in conflict")
     func apart() throws {
         var capture = CaptureBuilder()
         Self.pairs(&capture)
@@ -64,7 +64,7 @@ import Testing
         #expect(!summary.events.contains { $0.kind == "clusters_joined" })
     }
 
-    @Test("a MEET makes one of two, and a new member is not a cluster")
+    @Test("a MEET merges two clusters, and a new member is not a separate cluster")
     func joined() throws {
         var capture = CaptureBuilder()
         Self.pairs(&capture)
@@ -78,7 +78,7 @@ import Testing
         #expect(events.map { [$0.node, $0.subject] } == [["10.0.0.1:7000", "10.0.0.3:7000"]])
     }
 
-    @Test("a member that says nothing has the address that others give it")
+    @Test("a silent member gets its address from gossip")
     func named() throws {
         var capture = CaptureBuilder()
         var script = Self.link(from: 1, to: 2, in: &capture)

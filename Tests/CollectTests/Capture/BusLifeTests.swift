@@ -65,7 +65,7 @@ import Testing
 
     private static func address(_ member: Int) -> String { "10.0.0.\(member + 1):7000" }
 
-    @Test("a master dies: suspicion, FAIL, two elections, votes, new owner, UPDATE")
+    @Test("a master crashes: PFAIL, FAIL, two elections, votes, new owner, UPDATE")
     func failover() throws {
         var play = Play()
         play.say(from: 1, to: 2, message: Self.gossip(1, about: 0, flags: 0x05))
@@ -117,7 +117,7 @@ import Testing
         #expect(summary.busNodes.first { $0.node == Self.address(3) }?.slots == "0-5460")
     }
 
-    @Test("slots that move, and are given back")
+    @Test("slots that are migrated and then migrated back")
     func moves() throws {
         var play = Play()
         for last in 5461...5463 {

@@ -57,7 +57,7 @@ enum CaptureFuzzEntry {
     /// returns the packet count.
     @discardableResult
     static func headers(_ bytes: [UInt8]) -> Int {
-        // A pointer to nothing is still needed.
+        // Empty input still needs a valid pointer.
         (bytes + [0]).withUnsafeBytes { memory in
             guard let base = memory.baseAddress else { return }
             precondition(

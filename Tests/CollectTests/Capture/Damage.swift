@@ -22,7 +22,7 @@ struct SeededGenerator: RandomNumberGenerator {
 enum Damage: String, CaseIterable, Sendable {
     case dropped, duplicated, reordered, truncated
 
-    /// Does it to a share of the frames.
+    /// Applies the damage to a share of the frames.
     func applied(to frames: [CaptureBuilder.Frame], share: Double, using random: inout SeededGenerator)
         -> [CaptureBuilder
         .Frame]
@@ -84,7 +84,7 @@ struct Pairing {
 }
 
 /// Clients of several access patterns, their requests and replies cut into segments in many ways; every reply is
-/// unlike.
+/// unique.
 struct RandomTraffic {
     var capture = CaptureBuilder()
     private(set) var requests = 0

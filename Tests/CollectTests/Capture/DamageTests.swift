@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capture
 
-/// Whatever is missing, doubled, cut or in the wrong order: what is still reported is right.
+/// Results stay correct when packets are missing, duplicated, truncated or reordered.
 @Suite struct DamageTests {
     @Test("an intact capture is paired entirely", arguments: 0..<4)
     func intact(_ seed: UInt64) {

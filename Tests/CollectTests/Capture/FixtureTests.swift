@@ -21,7 +21,7 @@ import Testing
         #expect(summary.counts("CLIENT REPLY") == [1, 0, 0])
     }
 
-    @Test("a manual failover, and a master that dies")
+    @Test("a manual failover, and a master that crashes")
     func failover() throws {
         let summary = try summary("failover")
         #expect(summary.busNodes.count == 6)

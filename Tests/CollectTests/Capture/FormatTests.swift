@@ -117,7 +117,7 @@ import Testing
         #expect(error?.kind == .filter)
     }
 
-    @Test("what is not a capture is told apart")
+    @Test("a file that is not a capture is recognized")
     func unknownProtocols() throws {
         #expect(throws: CaptureError.self) { try Reading.summary([UInt8]()) }
         for (bytes, kind, expectedText) in [
@@ -132,7 +132,7 @@ import Testing
         }
     }
 
-    @Test("a cut file is read as far as it goes", arguments: [1, 20, 60])
+    @Test("a truncated file is read up to completion", arguments: [1, 20, 60])
     func cut(_ bytes: Int) throws {
         for file in [capture(.ethernet).pcap(), capture(.ethernet).pcapng()] {
             let summary = try Reading.summary(Array(file.dropLast(bytes)))

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capture
 
-/// Bytes that no one would send: it must end, and find nothing that is not there.
+/// On arbitrary bytes, the reader must terminate and report nothing false.
 @Suite struct FuzzTests {
     @Test("frames with random changes")
     func frames() {
@@ -76,7 +76,7 @@ import Testing
         #expect(CaptureFuzzEntry.segments((0..<20_000).map { _ in UInt8.random(in: 0...127, using: &random) }) > 0)
     }
 
-    @Test("deep and huge announcements")
+    @Test("deeply nested values and huge declared lengths")
     func announcements() {
         for text in [
             "*2147483648\r\n", "*1000000000\r\n$1\r\n", "$9999999999999999999\r\n", "*1\r\n$-5\r\n",
@@ -98,7 +98,7 @@ import Testing
     }
 
     @Test(
-        "offsets that no stream has are no offsets",
+        "impossible replication offsets are ignored",
         arguments: ["9223372036854775807", "-9223372036854775808", "99999999999999999999", "::::::::::::::::::", "-1"]
     )
     func offsets(_ offset: String) {

@@ -44,7 +44,7 @@ import Testing
         #expect(try accessPatterns(lines.split(separator: ",").map(String.init)) == expected)
     }
 
-    @Test("a long capture follows fewer slots")
+    @Test("a long capture tracks fewer slots")
     func sampling() {
         var locations = KeyLocations()
         var write = PendingRequest(Moment(time: 0, frame: 1, stream: 0, file: 0), command: 0)

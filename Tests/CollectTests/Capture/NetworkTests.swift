@@ -118,7 +118,7 @@ import Testing
         }
     }
 
-    @Test("NOPERM belongs to the user whose login succeeded")
+    @Test("NOPERM belongs to the user whose authentication succeeded")
     func user() throws {
         let capture = Reading.conversation([
             (["AUTH", "app", "secret"], "+OK\r\n"), (["AUTH", "swapped", "app"], "-WRONGPASS invalid\r\n"),

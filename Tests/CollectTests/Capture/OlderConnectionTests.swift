@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capture
 
-/// Connections that are older than the capture: who asks whom has to be found out.
+/// For connections that are older than the capture, the client and server sides must be inferred.
 @Suite struct OlderConnectionTests {
     private static let write = TCPScript.command("SET", "key", "value")
 
@@ -27,7 +27,7 @@ import Testing
         #expect(summary.resyncs.map(\.master) == ["10.0.0.15:7000"])
     }
 
-    @Test("what a client sends is counted once the server answers")
+    @Test("what a client sends is counted once the server responds")
     func client() throws {
         let summary = try play { script, capture in
             for _ in 0..<5 {
@@ -39,7 +39,7 @@ import Testing
         #expect(summary.commands.map(\.node) == ["10.0.0.15:7000"])
     }
 
-    @Test("a request that nobody answers any more has waited until the end of the capture")
+    @Test("a request without a reply has waited until the end of the capture")
     func unanswered() throws {
         let summary = try play { script, capture in
             script.reply(in: &capture, text: ":1\r\n")
@@ -58,7 +58,7 @@ import Testing
         #expect(flow.clientUnheard == 4 && flow.serverUnheard == 0)
     }
 
-    @Test("errors are told where only replies were captured")
+    @Test("errors are reported even if only replies were captured")
     func replies() throws {
         let summary = try play { script, capture in
             for _ in 0..<3 {

@@ -72,7 +72,7 @@ import Testing
         #expect(summary.counts("INCR") == [1, 1, 0])
     }
 
-    @Test("subscriptions: one confirmation for each channel, messages answer nothing")
+    @Test("subscriptions: each channel has one confirmation, and messages are not replies")
     func subscriptions() throws {
         func confirm(_ kind: String, channel: String, count: Int) -> String {
             "*3\r\n$\(kind.utf8.count)\r\n\(kind)\r\n$\(channel.utf8.count)\r\n\(channel)\r\n:\(count)\r\n"
@@ -102,7 +102,7 @@ import Testing
         #expect(summary.flows.first?.unasked == 3)
     }
 
-    @Test("a message that is too long to keep answers nothing, while a request waits and while none does")
+    @Test("an oversized message is not a reply, whether or not a request is pending")
     func longMessages() throws {
         let value = String(repeating: "x", count: 20_000)
         let message = "*3\r\n$7\r\nmessage\r\n$1\r\na\r\n$20000\r\n\(value)\r\n"
@@ -124,7 +124,7 @@ import Testing
         #expect(summary.flows.first?.saidQuit == true)
     }
 
-    @Test("RESP3: pushes stand between replies, HELLO's answer is RESP3 already")
+    @Test("RESP3: pushes arrive between replies, and the reply to HELLO is already RESP3")
     func pushes() throws {
         let summary = try play { script, capture in
             script.request(in: &capture, bytes: TCPScript.command("HELLO", "3"))
@@ -246,7 +246,7 @@ import Testing
         #expect(summary.slots.contains { $0.slot == 15495 && $0.reads == 3 })
     }
 
-    @Test("what a server says unasked at accept")
+    @Test("an unsolicited reply to a new connection")
     func unasked() throws {
         let summary = try play { script, capture in
             script.reply(in: &capture, text: "-ERR max number of clients reached\r\n")

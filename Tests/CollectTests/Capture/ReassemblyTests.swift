@@ -55,7 +55,7 @@ import Testing
         #expect(summary.quality.holeBytes == 5)
     }
 
-    @Test("a snap length that cuts values is said, and known lengths keep it in sync")
+    @Test("truncation by the snap length is reported, and known lengths keep the parser in sync")
     func snapLength() throws {
         let value = String(repeating: "v", count: 5000)
         let capture = Reading.conversation((0..<5).map { (["SET", "k\($0)", value], "+OK\r\n") })
@@ -82,9 +82,9 @@ import Testing
         #expect(flow.commands == 1 && flow.replies == 0)
     }
 
-    @Test("a packet longer than any on the wire, as network cards hand them over, behind a request that was cut")
+    @Test("an oversized packet from segmentation offload, after a truncated request")
     func large() throws {
-        // Its length does not fit into the header, which says 0 then.
+        // Its length does not fit into the header, which then contains 0.
         let size = (3 << 16) - 40
         let request = TCPScript.command("SET", "key", String(repeating: "v", count: size))
         var capture = CaptureBuilder()

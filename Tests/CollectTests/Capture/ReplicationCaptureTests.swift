@@ -4,7 +4,7 @@ import Testing
 
 @testable import Capture
 
-/// Replication connections in captures: what was asked, what came, how far the replica is behind.
+/// Replication connections in captures: requests, transfers and replica lag.
 @Suite struct ReplicationCaptureTests {
     private static let id = String(repeating: "0123456789", count: 4)
 
@@ -28,7 +28,7 @@ import Testing
         script.close(&capture)
     }
 
-    /// Up to PSYNC, which is not answered yet; the three answers before it come when all was asked.
+    /// The handshake up to a pending PSYNC, with the three earlier replies arriving after all requests.
     private static func handshake(_ script: inout TCPScript, in capture: inout CaptureBuilder) {
         script.request(in: &capture, bytes: TCPScript.command("PING"))
         script.reply(in: &capture, text: "+PONG\r\n")
@@ -99,7 +99,7 @@ import Testing
         #expect(summary.flows.map(\.kind) == ["resp"])
     }
 
-    @Test("SYNC of old days")
+    @Test("the legacy SYNC command")
     func sync() throws {
         let summary = try play { script, capture in
             script.request(in: &capture, text: "SYNC\r\n")
@@ -163,7 +163,7 @@ import Testing
         #expect(resyncs[0].offset == 500 && resyncs[0].lagLast == 23 && resyncs[0].streamBytes == 23)
     }
 
-    @Test("slots that move are a stream, not a client")
+    @Test("a slot migration is a stream, not a client")
     func slots() throws {
         let summary = try play { script, capture in
             script.request(in: &capture, bytes: TCPScript.command("AUTH", "internal connection", "hunter2"))
@@ -182,7 +182,7 @@ import Testing
         #expect(!"\(summary)".contains("hunter2"))
     }
 
-    @Test("a capture that starts behind PSYNC, or inside the stream")
+    @Test("a capture that starts after PSYNC, or inside the stream")
     func late() throws {
         var capture = CaptureBuilder()
         Self.connection(&capture, clientPort: 50003) { script, capture in

@@ -38,7 +38,7 @@ import Testing
         )
         let summary = try summary(sample)
         #expect(Set(summary.busNodes.map(\.id)) == Set(view.nodes.map(\.id.text)))
-        // In whole captures a manual failover follows, after the nodes were asked: two of them change places.
+        // Complete captures include a later manual failover, in which two nodes swap roles.
         let election = summary.elections.first
         #expect(summary.elections.count <= 1 && election?.isManual != false && election?.outcome ?? "won" == "won")
         let old = election?.masterID.flatMap { NodeID($0) }.flatMap { view[$0] }

@@ -6,9 +6,9 @@ import Testing
 
 @testable import Capture
 
-/// Replication and the bus after damage: what is still told is what the intact capture tells.
+/// Results for replication and the cluster bus in a damaged capture agree with the intact capture.
 @Suite struct StreamDamageTests {
-    /// A replica that is sent everything, then writes, of which it acknowledges nearly all from time to time.
+    /// A replica that gets a full sync and then writes, and periodically acknowledges most of them.
     private static func replication(seed: UInt64) -> CaptureBuilder {
         var random = SeededGenerator(seed)
         var capture = CaptureBuilder()
@@ -90,7 +90,7 @@ import Testing
         }
     }
 
-    /// What is told is what the intact capture tells; a member whose header was lost goes by a part of its id.
+    /// Checks the results against the intact capture; a member whose header was lost has a partial node ID.
     private static func check(_ summary: TrafficSummary, expected right: TrafficSummary, comment: Comment) {
         #expect(summary.quality.busMessages <= right.quality.busMessages, comment)
         let known = Dictionary(uniqueKeysWithValues: right.busNodes.map { ($0.id, $0) })

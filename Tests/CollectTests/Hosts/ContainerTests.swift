@@ -23,7 +23,10 @@ import Testing
 
     private func start(_ command: String...) -> ContainerStart { ContainerStart(command: command.map { Secret($0) }) }
 
-    @Test("servers and Sentinels are told apart, whatever the project is called", arguments: ["kubernetes", "docker"])
+    @Test(
+        "servers and Sentinels are distinguished, whatever the project is called",
+        arguments: ["kubernetes", "docker"]
+    )
     func sentinels(_ platform: String) throws {
         let containers = try recorded("healthy-\(platform)-sentinels")
         #expect(containers.map(\.port).sorted() == [6379, 6379, 6379, 26379, 26379, 26379])
@@ -31,7 +34,7 @@ import Testing
         #expect(Set(containers.map(\.installation)).count == 1)
     }
 
-    @Test("the state of a container says why it does not serve")
+    @Test("the state of a container shows why it does not serve")
     func states() throws {
         let killed = try facts("kubernetes-out-of-memory").filter { $0.reason == "OOMKilled" }
         #expect(!killed.isEmpty && killed.allSatisfy { $0.memoryLimit == 48 << 20 && $0.exitCode == 137 })
@@ -46,7 +49,7 @@ import Testing
         #expect(restarted.map(\.pod) == ["docker-damaged-aof-redis-2-1"])
     }
 
-    @Test("the arguments, variables and mounts of a pod tell where its settings come from")
+    @Test("the arguments, variables and mounts of a pod show where its settings come from")
     func origins() throws {
         let start = try #require(try recorded("kubernetes-scaled-down").first).start
         #expect(start.settingNames == ["cluster-announce-ip", "requirepass", "masterauth"])
@@ -68,7 +71,7 @@ import Testing
         #expect(start("docker-entrypoint.sh", "--requirepass", "$ecret").literal(of: "requirepass") == "$ecret")
     }
 
-    @Test("exporters and jobs with the same image are no servers")
+    @Test("exporters and jobs with the same image are not servers")
     func helpers() {
         #expect(start().isServer(image: "docker.io/bitnami/redis-cluster:7.2", name: "shop"))
         #expect(!start().isServer(image: "oliver006/redis_exporter:v1", name: "metrics"))
@@ -103,7 +106,7 @@ import Testing
         )
     }
 
-    @Test("a pod is recognized by its whole name")
+    @Test("a pod is recognized by its full name")
     func names() throws {
         let pod = try #require(try recorded("kubernetes-scaled-down").first)
         let own = [
@@ -124,7 +127,7 @@ import Testing
         let others = [
             start(), start("/entrypoint.sh"), start("sh", "-c", "sleep 5; /run.sh"), start("bash", "/run.sh"),
         ]
-        #expect((idle + others).filter(\.onlyWaits) == idle)
+        #expect((idle + others).filter(\.isKeepAliveCommand) == idle)
     }
 
     @Test("a pod is reached at the addresses of a Service that selects it alone")

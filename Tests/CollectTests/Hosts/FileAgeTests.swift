@@ -6,7 +6,7 @@ import Testing
 @testable import Hosts
 @testable import Platform
 
-/// Ages decide which copy of the data is newer, so files of one second must have one age.
+/// Ages decide which dataset is newer, so files written in the same second must have the same age.
 @Suite struct FileAgeTests {
     @Test("the files of a stopped server, which are read once, stay as old as those that are read again")
     func secondScan() async throws {

@@ -6,9 +6,9 @@ import Testing
 @testable import HostAccess
 @testable import Platform
 
-/// What a shell tells of files is what we would have read ourselves.
+/// Reading files through a shell gives the same results as reading them directly.
 @Suite struct FileTreeTests {
-    /// Asks a shell until nothing is open, as a look at a machine does.
+    /// Queries a shell until no request is pending, as a host scan does.
     private func seen<Answer: Sendable>(_ scan: (FileTree) throws -> Answer) async throws -> (Answer, Answer) {
         let remote = RemoteFiles("m")
         let session = try ShellSession(["sh"], within: .seconds(120), silence: .seconds(120))
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test("bytes, ends, sizes, permissions, links and folders")
+    @Test("bytes, ends, sizes, permissions, links and directories")
     func reading() async throws {
         let directory = try TemporaryDirectory("tree")
         defer { directory.remove() }
@@ -48,7 +48,7 @@ import Testing
         #expect(there[0] == "true")
     }
 
-    @Test("what can't be read says why, and a pipe keeps nobody waiting")
+    @Test("an unreadable file has a reason, and a pipe does not block")
     func troubles() async throws {
         let directory = try TemporaryDirectory("tree")
         defer { directory.remove() }
@@ -66,7 +66,7 @@ import Testing
         #expect(there == ["true false", "false false", "true false"])
     }
 
-    @Test("a program that leads nowhere is named with its own words, and one that is silent times out")
+    @Test("a tool that fails is reported with its error, and a silent tool times out")
     func refusals() async throws {
         for (command, words) in [
             (["sh", "-c", "echo Permission denied >&2; exit 255"], "Permission denied"),
@@ -85,7 +85,7 @@ import Testing
         }
     }
 
-    @Test("addresses from nodes are names, or are refused")
+    @Test("addresses from nodes are rejected unless they are valid host names")
     func addresses() throws {
         let access = HostAccess(.ssh(user: "ops", config: nil), usesSudo: true)
         let command = try access.command(for: .init(host: "10.0.0.1", port: 7000), routes: Routes())

@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(
-        "what is not a pair of hosts or of addresses",
+        "invalid pairs of hosts or addresses",
         arguments: ["", "=", "a", "a=", "=b", "a:1=b", "a=b:1", "a:x=b:1", "a b=c", "a=b=c", "a:70000=b:1"]
     )
     func malformed(text: String) {

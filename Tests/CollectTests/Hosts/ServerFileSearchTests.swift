@@ -29,7 +29,7 @@ import Testing
         return try #require(servers.scan(for: [cluster.samples[0]], on: "db1").host.stopped.first)
     }
 
-    @Test("the config file is the one whose nodes.conf has the id of the node")
+    @Test("the config file is the one whose nodes.conf has the ID of the node")
     func byID() throws {
         let server = try stoppedServer(["a": 9002, "b": 9001])
         #expect(server.configFile == "/srv/b/redis.conf")
@@ -44,7 +44,7 @@ import Testing
         #expect(server.startDirectory == "/")
     }
 
-    @Test("a server whose nodes.conf has another id counts as removed", arguments: [nil, "/srv/a/redis.conf"])
+    @Test("a server whose nodes.conf has another node ID counts as removed", arguments: [nil, "/srv/a/redis.conf"])
     func otherID(given: String?) throws {
         let server = try stoppedServer(["a": 9002], given: given)
         #expect(server.filesMissing == true)

@@ -7,7 +7,7 @@ import Testing
 @testable import Platform
 
 @Suite struct ToolCollectorTests {
-    /// A folder of programs that say what is given; nil makes one that hangs.
+    /// A directory of executables that print the given output, or hang if it is nil.
     private func executables(_ texts: [String: String?]) throws -> TemporaryDirectory {
         let directory = try TemporaryDirectory("tools")
         for (name, text) in texts {
@@ -17,7 +17,7 @@ import Testing
         return directory
     }
 
-    @Test("programs in the search path are asked for their versions, those in an examined folder are not run")
+    @Test("binaries in the search path are run to get their versions, but not those in an examined directory")
     func versions() throws {
         let path = try executables([
             "redis-server": "Redis server v=7.0.15 sha=00000000:0 malloc=jemalloc-5.3.0 bits=64",
@@ -39,7 +39,7 @@ import Testing
         #expect(tools["apt-get"] != nil && tools["yum"] == nil)
     }
 
-    @Test("a program that hangs, one that fails and one that is not a program are reported")
+    @Test("a binary that hangs, a binary that fails and a file that is not executable are reported")
     func broken() throws {
         let path = try executables([
             "redis-server": nil, "redis-cli": "error while loading shared libraries: libssl.so.1.1",

@@ -27,7 +27,7 @@ import Testing
         }.sorted()
     }
 
-    @Test("an address that a pod of another release has taken over does not join them; a name or a working link does")
+    @Test("a reused pod address does not join two releases, but a name or a working link does")
     func reusedAddress() {
         let master = workload(1, labels: ["release": "a"], info: "role:master master_replid:aa")
         func replica(of host: String, history: String) -> ContainerGroup {

@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test(
-        "CLUSTER SLOTS names each node once, with its id from 3.2 on",
+        "CLUSTER SLOTS names each node once, with its node ID from 3.2 on",
         arguments: versions(with: "cluster-slots.resp")
     )
     func slots(version: String) throws {
@@ -83,7 +83,7 @@ import Testing
     }
 
     @Test(
-        "answers of the wrong shape give no row and no crash",
+        "replies of the wrong shape give no row and no crash",
         arguments: DetailQuery.allCases.map { "\($0)" }
     )
     func junk(name: String) throws {
@@ -100,7 +100,7 @@ import Testing
         }
     }
 
-    @Test("a command that COMMAND INFO does not know was taken away; connections of Sentinels are told by their names")
+    @Test("a command missing from COMMAND INFO is disabled; Sentinel connections are recognized by name")
     func sentinels() {
         var details = DetailFacts()
         let reader = DetailReader(node: "h:1", clockSeconds: nil, includesUserData: false)
@@ -116,7 +116,7 @@ import Testing
         #expect(details.clients.compactMap(\.sentinel).count == 4 && details.clients.last?.sentinel == nil)
     }
 
-    @Test("who can answer what")
+    @Test("which servers support which queries")
     func versionsKnow() {
         let old = ServerVersion(.redis, major: 3, minor: 0, patch: 7)
         let known = DetailQuery.allCases.filter { $0.isSupported(by: old) }

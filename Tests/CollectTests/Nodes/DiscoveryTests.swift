@@ -16,7 +16,7 @@ import Testing
         steps.compactMap { if case .probeBus(let node, let target) = $0 { "\(node.name) \(target.port)" } else { nil } }
     }
 
-    @Test("every node that anyone knows is asked once, and its bus port tried")
+    @Test("every known node is queried once, and its bus port is probed")
     func once() throws {
         let samples = try SampleCluster().samples
         var discovery = Discovery(seeds: [seed])
@@ -36,7 +36,7 @@ import Testing
         #expect(scan.nodes.map(\.endpoint.port) == Array(9001...9006) && scan.probes.count == 6 && second == nil)
     }
 
-    @Test("of two seeds neither is asked again by what the other knows")
+    @Test("two seeds that know each other are each queried once")
     func seeds() throws {
         let samples = try SampleCluster().samples
         var discovery = Discovery(seeds: [seed, seed, Endpoint(host: "127.0.0.1", port: 9002)])
@@ -51,7 +51,7 @@ import Testing
         alias.endpoint = Endpoint(host: "localhost", port: 9001)
         var discovery = Discovery(seeds: [alias.endpoint])
         #expect(queries(discovery.handle(.queried(alias))) == [9002, 9003, 9004, 9005, 9006])
-        // The others know it as 127.0.0.1, but its id tells that it has been asked.
+        // The others know the node as 127.0.0.1, but its node ID shows that it was already queried.
         #expect(queries(discovery.handle(.queried(samples[1]))) == [])
         #expect(discovery.samples().first.nodes.count == 2)
 
@@ -60,7 +60,7 @@ import Testing
         #expect(both.handle(.queried(samples[0])).isEmpty && both.samples().first.nodes.count == 1)
     }
 
-    @Test("entries in handshake and without an address are not asked", arguments: ["handshake", "noaddr"])
+    @Test("entries in handshake and without an address are not queried", arguments: ["handshake", "noaddr"])
     func passedOver(flag: String) throws {
         var cluster = try SampleCluster()
         cluster[9003].failure = flag
@@ -68,14 +68,14 @@ import Testing
         #expect(queries(discovery.handle(.queried(cluster.samples[0]))) == [9002, 9004, 9005, 9006])
     }
 
-    @Test("a node that gave no answer is kept, leads nowhere, and its bus is not tried")
+    @Test("an unresponsive node is kept, adds no nodes, and gets no bus probe")
     func silent() throws {
         var discovery = Discovery(seeds: [seed])
         let steps = discovery.handle(.queried(NodeSample(endpoint: seed, seed: true, state: .refused)))
         #expect(steps.isEmpty && discovery.isFinished && discovery.samples().first.nodes.map(\.state) == [.refused])
     }
 
-    @Test("who is not at its announced port is looked for at the port that fits its bus port")
+    @Test("a node that is not at its announced port is tried at the port that matches its bus port")
     func announcedElsewhere() throws {
         let samples = try SampleCluster().samples
         var advertised = samples[0]
@@ -96,7 +96,7 @@ import Testing
         #expect(discovery.samples().first.nodes.allSatisfy { $0.endpoint != nobody })
     }
 
-    @Test("a second scan is taken at those who answered, and only while someone keeps us waiting")
+    @Test("responsive nodes are sampled again only while another node is pending")
     func secondScan() throws {
         var samples = try SampleCluster(replicas: false).samples
         samples[0].connectMilliseconds = 1
@@ -120,7 +120,7 @@ import Testing
         #expect(first.nodes.map(\.detail) == [nil, nil, nil] && second?.nodes.map(\.detail) == ["second", nil, nil])
     }
 
-    @Test("where nodes wait for their turn, what is late says nothing, and nobody is looked at twice")
+    @Test("when queries are queued, delays are ignored and no node is sampled twice")
     func queue() throws {
         var samples = try SampleCluster().samples
         samples[0].connectMilliseconds = 1

@@ -57,7 +57,7 @@ import Testing
         #expect(needs == [false, false, false, true, false])
     }
 
-    @Test("a node near maxclients is overloaded, and so is one that does not answer in time")
+    @Test("a node near maxclients is overloaded, and so is one that does not respond in time")
     func overload() {
         var node = sample().nodes[0]
         #expect(!node.isOverloaded && sample("connected_clients:850 cluster_connections:60").nodes[0].isOverloaded)

@@ -16,7 +16,7 @@ import Testing
         return (all.last ?? nil, all.contains { $0?.seconds ?? 0 >= 60 })
     }
 
-    @Test("a steady rise has its time left; a warm-up, a sawtooth and a level have none")
+    @Test("steady growth gets a time estimate; a warm-up, a sawtooth and a constant level do not")
     func trends() {
         #expect(growth { 1000 + 100 * $0 }.last?.secondsLeft == 300)
         #expect(!growth { 50_000 * (1 - exp(-$0 / 60)) }.ever)
@@ -79,14 +79,14 @@ import Testing
         )
     }
 
-    @Test("a command is put down to a client only if nothing else could have sent it")
+    @Test("a command is attributed to a client only if nothing else could have sent it")
     func attribution() throws {
         let sampled = try top(breakdown { _ in Array(repeating: (2, "cmd=get"), count: 9) + [(3, "cmd=scan")] })
         #expect(
             sampled.percent == 67 && sampled.pod == "web-1" && sampled.basis == "sampled" && sampled.clientName == nil
         )
         #expect(try top(breakdown { _ in [(2, "cmd=scan"), (3, "cmd=scan")] }).clientHost == nil)
-        // Clients that come and go are in no list.
+        // Short-lived clients do not appear in CLIENT LIST.
         #expect(
             try top(breakdown(info: ["total_connections_received": 500]) { _ in [(2, "cmd=scan")] }).clientHost == nil
         )

@@ -7,7 +7,7 @@ import Testing
 @Suite struct LostNodesTests {
     private let seed = Endpoint(host: "127.0.0.1", port: 9001)
 
-    /// The ports that are asked when all that are listed have answered, and how many nodes there are in the end.
+    /// The ports that are queried when all that are listed have responded, and how many nodes there are in the end.
     private func found(
         _ samples: [NodeSample],
         places: LostNodeLocator = LostNodeLocator(),
@@ -22,7 +22,7 @@ import Testing
         return (isAsked, discovery.samples().first.nodes.count)
     }
 
-    @Test("a replica that announces a wrong port is asked where its master has it")
+    @Test("a replica that announces a wrong port is queried where its master has it")
     func wrongPort() throws {
         var cluster = try SampleCluster()
         let real = cluster.samples[3]
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(
-        "a member whose address is lost is looked for where it was, and beside the cluster; foreign nodes are left alone"
+        "a member without an address is searched at its old address and nearby ports; foreign nodes are ignored"
     )
     func lostAddress() throws {
         var cluster = try SampleCluster()

@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct ManagedServiceTests {
     @Test(
-        "a service is known by the name that was typed, or by its own word",
+        "a managed service is recognized by its host name or its replies",
         arguments: [
             ("my.abc.0001.euw1.cache.amazonaws.com", "", "Amazon ElastiCache"),
             ("x.redis.cache.windows.net", "", "Azure Cache for Redis"),

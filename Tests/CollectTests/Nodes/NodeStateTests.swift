@@ -6,7 +6,7 @@ import Testing
 @testable import Nodes
 
 @Suite struct NodeStateTests {
-    /// What servers of all versions really say.
+    /// Real replies of all server versions.
     static let refusals: [(String, NodeState?)] = [
         ("NOAUTH Authentication required.", .noPassword),
         (
@@ -41,7 +41,7 @@ import Testing
     ]
 
     @Test(
-        "a TLS failure has a code, whatever its message says",
+        "a TLS failure has a code, whatever its message is",
         arguments: [
             (.tls(.expired(on: "2026-01-01")), .tlsExpired), (.tls(.unknownAuthority(issuer: "ca")), .tlsUntrusted),
             (.tls(.wrongHost(expected: "a", names: ["b"])), .tlsWrongName), (.tls(.notTLS), .tlsOff),
@@ -53,13 +53,13 @@ import Testing
         #expect(ConnectionError(kind, address: .unixSocket("/s")).tlsFailure == code)
     }
 
-    @Test("a refusal means one state, or nothing about the node as a whole", arguments: refusals)
+    @Test("an error reply maps to one node state or to none", arguments: refusals)
     func refusal(line: String, state: NodeState?) {
         #expect(NodeState(refusal: RESPServerError(line: line)) == state)
     }
 
     @Test(
-        "how the queries fared follows from the state",
+        "the outcome of the queries depends on the node state",
         arguments: [
             (.answered, .ok), (.noPassword, .denied), (.wrongPassword, .denied), (.noPermission, .denied),
             (.protected, .denied), (.maxClients, .denied), (.timedOut, .timedOut), (.unresponsive, .timedOut),

@@ -19,7 +19,7 @@ import Testing
         return NodeViewTable(LiveSample(nodes: nodes)).facts()
     }
 
-    @Test("nodes that agree about one another make one node view each, beside its own word")
+    @Test("nodes that agree produce one shared view per node, plus the node's own view")
     func agreement() throws {
         let (nodeViews, disagreements) = NodeViewTable(LiveSample(nodes: try SampleCluster().samples)).facts()
         #expect(nodeViews.count == 12 && disagreements.isEmpty)
@@ -55,7 +55,7 @@ import Testing
         #expect(disagreements.isEmpty)
     }
 
-    @Test("the odd one out is named with its node view, and a node's own word is not a disagreement")
+    @Test("a dissenting node is reported with its view, and a node's view of itself is not a disagreement")
     func disagreement() throws {
         var odd = try SampleCluster()
         odd[9002].failure = "fail"
@@ -80,7 +80,7 @@ import Testing
         #expect(nodeViews.count == 120 && disagreements.isEmpty)
     }
 
-    @Test("a node whose address nobody knows is called by its id")
+    @Test("a node whose address nobody knows is called by its node ID")
     func noAddress() throws {
         let id = try SampleCluster.id(9009)
         let (nodeViews, _) = ledger(["\(id.text) :0@0 master,noaddr - 0 0 0 disconnected"])

@@ -13,7 +13,7 @@ import Testing
         try store.read { try Int.fetchOne($0, sql: "SELECT count(*) FROM \(sql)") }
     }
 
-    @Test("what nodes said becomes rows, and each query is booked")
+    @Test("replies become rows, and each query is recorded")
     func rows() throws {
         var cluster = try SampleCluster()
         cluster[9001].keys = 12
@@ -37,7 +37,7 @@ import Testing
         #expect(try count(store, sql: "cluster_info") == 5)
     }
 
-    @Test("a query that was refused is booked with the refusal")
+    @Test("a rejected query is recorded with its error")
     func refused() throws {
         var sample = try SampleCluster().samples[0]
         let before = sample.config
@@ -49,7 +49,7 @@ import Testing
         #expect(booked[.clusterInfo]?.status == .unsupported && booked[.info]?.status == .ok)
     }
 
-    @Test("a ping that waits for a second or longer is a silence, with real texts")
+    @Test("a ping that is pending for a second or longer counts as silence, in real replies")
     func silence() throws {
         let view = ClusterNodes.parse(try ProjectDirectory.text("fixtures/samples/redis-7.2.6/node-states/3-pfail.txt"))
         var sample = NodeSample(endpoint: Endpoint(host: "127.0.0.1", port: 17201), seed: true, state: .answered)
@@ -76,7 +76,7 @@ import Testing
         #expect(LiveSample(nodes: cluster.samples).suspectSlots.isEmpty)
     }
 
-    @Test("a login is probed where a link is down and the master speaks")
+    @Test("authentication is probed if a link is down and the master responds")
     func probes() throws {
         var cluster = try SampleCluster()
         #expect(AuthenticationProbe.needed(in: LiveSample(nodes: cluster.samples)).isEmpty)

@@ -6,7 +6,7 @@ import Testing
 @testable import Nodes
 
 @Suite struct SavedSampleTests {
-    @Test("what the nodes said comes back from their facts, but for passwords")
+    @Test("replies can be restored from facts, except for passwords")
     func roundTrip() throws {
         var cluster = try SampleCluster()
         cluster[9002].answers = false

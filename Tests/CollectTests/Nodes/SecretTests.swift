@@ -9,7 +9,7 @@ import Testing
 @testable import Nodes
 
 @Suite struct SecretTests {
-    @Test("equal passwords have equal numbers, different ones different numbers, none has none")
+    @Test("equal passwords get equal numbers, different ones different numbers, and a missing one no number")
     func numbers() {
         var numbers = SecretOrdinals()
         #expect(numbers.ordinal(of: Secret("a")) == 1 && numbers.ordinal(of: Secret("b")) == 2)
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test("the store says which passwords are set, and which are equal")
+    @Test("the store records which passwords are set, and which are equal")
     func facts() throws {
         let store = try FactStore()
         try sample().write(to: store)

@@ -6,17 +6,17 @@ import Testing
 @testable import Nodes
 
 @Suite struct UnawareTests {
-    /// Who lacks whom when these nodes say this, port by port.
+    /// The members that are missing from each node's view, by port.
     private func unaware(_ samples: [NodeSample]) -> [String] {
         NodeViewTable(LiveSample(nodes: samples)).unaware.map { "\($0.observer) \($0.subjectID.suffix(4))" }
     }
 
-    @Test("nodes that know one another lack nobody")
+    @Test("nodes that know each other have no missing members")
     func complete() throws {
         #expect(unaware(try SampleCluster().samples).isEmpty)
     }
 
-    @Test("a node that forgot another is named, and nobody else")
+    @Test("only the node that has removed another node is reported")
     func forgotten() throws {
         var samples = try SampleCluster().samples
         let id = try SampleCluster.id(9004)
@@ -24,7 +24,7 @@ import Testing
         #expect(unaware(samples) == ["127.0.0.1:9002 9004"])
     }
 
-    @Test("a node that knows only itself lacks everybody, which its own count tells; nobody lacks it in rows")
+    @Test("a node that knows only itself is shown by its node count, and is not listed as missing")
     func orphaned() throws {
         var samples = try SampleCluster().samples
         let id = try SampleCluster.id(9004)
@@ -34,7 +34,7 @@ import Testing
         #expect(unaware(samples).isEmpty)
     }
 
-    @Test("an id that stands in handshake somewhere and nowhere else is made up")
+    @Test("a node ID that appears only in a handshake is temporary")
     func handshake() throws {
         var samples = try SampleCluster().samples
         var foreignNode = ClusterNode(id: try SampleCluster.id(9999))

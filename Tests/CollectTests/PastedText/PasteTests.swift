@@ -69,7 +69,7 @@ struct PasteTests {
     }
 
     @Test(
-        "a view with signs of a cut is not complete",
+        "a view with signs of truncation is not complete",
         arguments: [
             [view[0], "...", view[1]], [view[1], view[2]], [view[0]],
             [view[0], "\(ids[1]) a:1 slave b:1 master - 0 0 2 connected"],
@@ -92,7 +92,7 @@ struct PasteTests {
     }
 
     @Test(
-        "prompts say who spoke",
+        "prompts identify the server",
         arguments: [
             ("10.0.0.1:7000[2]> info", "10.0.0.1", 7000, nil),
             ("[ops@box1 ~]$ redis-cli -a pw -p 7001 info", nil, 7001, "box1"),

@@ -1,5 +1,5 @@
 # Two servers with the labels and annotations of a Helm release. An init container copies their config to the claim.
-# Expected, once one follows the other: masterauth is set, and the advice names the init container and the release.
+# Expected, once one is a replica: masterauth is set, and the advice names the init container and the release.
 apiVersion: v1
 kind: Secret
 metadata: { name: redis }

@@ -7,7 +7,7 @@ import Testing
         #expect(HashSlot.crc16("123456789".utf8) == 0x31C3)
     }
 
-    /// Slots as CLUSTER KEYSLOT answers them.
+    /// Slots as CLUSTER KEYSLOT returns them.
     @Test(arguments: [("", 0), ("foo", 12182), ("bar", 5061), ("hello", 866), ("123456789", 12739)])
     func knownKeys(key: String, slot: Int) {
         #expect(HashSlot.of(key: key) == slot)

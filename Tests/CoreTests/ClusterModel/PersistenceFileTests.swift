@@ -36,7 +36,7 @@ import Testing
         command("SELECT", "0") + Array("#TS:1795633283\r\n".utf8) + command("SET", "key", "*1\r\n$3\r\nx\r\n")
         + command("SET", "k", "v")
 
-    @Test("the end of an AOF: whole, cut off at any byte, followed by junk")
+    @Test("the end of an AOF: complete, truncated at any byte, followed by junk")
     func tail() {
         #expect(AOFTail(Self.commands, isStart: true) == .whole && AOFTail([], isStart: true) == .whole)
         for count in 1..<Self.commands.count {
@@ -49,7 +49,7 @@ import Testing
         #expect(AOFTail(Self.commands + [0, 0, 0], isStart: true) == .junk)
     }
 
-    @Test("from the middle of a file: a beginning that leads to the end is found, or nothing is said")
+    @Test("from the middle of a file, either a valid command boundary is found or nothing is reported")
     func middle() {
         let end = Array(Self.commands.dropFirst(9))
         #expect(AOFTail(end, isStart: false) == .whole)
@@ -64,7 +64,7 @@ import Testing
         #expect(SHA256.hex("abc".utf8) == "ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad")
     }
 
-    @Test("an aclfile: a password and its hash are one, a wrong line is named")
+    @Test("an ACL file: a password equals its hash, and an invalid line is reported")
     func aclFile() throws {
         let file = ACLFile(
             """

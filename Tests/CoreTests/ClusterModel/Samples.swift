@@ -12,7 +12,7 @@ enum Samples {
 
     private static var directories: [String] { names(in: "samples") }
 
-    /// Names of what lies in a folder of the fixtures, sorted.
+    /// The sorted names in a fixture directory.
     static func names(in directory: String) -> [String] {
         let path = (try? root().appending(path: "fixtures/\(directory)").path) ?? ""
         return ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []).sorted()
@@ -40,7 +40,7 @@ enum Samples {
         try #require(NodeID(String(repeating: digit, count: 40)))
     }
 
-    /// The folder that holds `fixtures`: an ancestor of this file.
+    /// The directory that holds `fixtures`: an ancestor of this file.
     private static func root() throws -> URL {
         var directory = URL(filePath: #filePath).resolvingSymlinksInPath().deletingLastPathComponent()
         while directory.path != "/" {

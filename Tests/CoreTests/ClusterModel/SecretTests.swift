@@ -5,7 +5,7 @@ import Testing
 @Suite struct SecretTests {
     private struct Holder { let name = "masterauth", value = Secret("hunter2") }
 
-    @Test("no way of printing shows it") func neverShown() {
+    @Test("a secret is hidden however it is printed") func neverShown() {
         let secret = Secret("hunter2")
         var texts = ["\(secret)", String(describing: secret), String(reflecting: secret), "\(Holder())", "\([secret])"]
         var dumped = ""

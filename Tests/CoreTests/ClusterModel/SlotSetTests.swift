@@ -28,7 +28,7 @@ import Testing
         #expect(SlotSet().ranges.isEmpty && SlotSet().isEmpty && Array(SlotSet()).isEmpty)
     }
 
-    @Test("what is not a slot is ignored") func outside() {
+    @Test("invalid slots are ignored") func outside() {
         var set = SlotSet([-5...1, 16383...20000, 30000...30001])
         set.insert(-1)
         set.insert(16384)

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @Suite struct FactStoreTests {
-    @Test("every table and column of the catalogue is documented, and names are unlike")
+    @Test("every table and column of the catalogue is documented, and names are unique")
     func catalogue() throws {
         for table in FactCatalogue.tables {
             #expect(isSentence(table.meaning), "\(table.name)")
@@ -41,7 +41,7 @@ import Testing
         #expect(row["is_set"] as Int == 0 && row["value_no"] as Int? == nil && row["node"] as String == "h:1")
     }
 
-    @Test("rows of one transaction are all there or none is")
+    @Test("a transaction is atomic")
     func transaction() throws {
         struct InjectedError: Error {}
         let store = try FactStore()

@@ -4,7 +4,7 @@ import GRDB
 import TestSupport
 import Testing
 
-/// Snapshots with damage: read or refused with a reason, and never the end of us.
+/// A damaged snapshot is either read or rejected with a reason, and never causes a crash.
 @Suite struct SnapshotDamageTests {
     @Test("three hundred damaged snapshots")
     func damaged() throws {
@@ -28,7 +28,7 @@ import Testing
         var refused = 0
         for _ in 0..<300 {
             var bytes = whole
-            // What counts stands on the first pages: the header, the schema and the first rows.
+            // The first pages matter most: they contain the header, the schema and the first rows.
             let head = damage.damaged(Array(bytes.prefix(12_288)))
             bytes.replaceSubrange(0..<min(12_288, bytes.count), with: head)
             try Data(bytes).write(to: file)
@@ -43,7 +43,7 @@ import Testing
         #expect((20...300).contains(refused), "\(refused)")
     }
 
-    @Test("what is never unknown must be there, so that no reader meets a NULL that it knows nothing of")
+    @Test("required columns must be present, so that no reader gets an unexpected NULL")
     func unknown() throws {
         let directory = try TemporaryDirectory("unknown")
         defer { directory.remove() }
@@ -65,7 +65,7 @@ import Testing
         #expect(unnamed == "FILE is damaged: a row of info has no node. \(advice)")
         let older = try refusal("ALTER TABLE info DROP COLUMN field")
         #expect(older == "FILE is damaged: a row of info has no field. \(advice)")
-        // A table without rows may be of any age, and what may be unknown is.
+        // An empty table may have any schema version, and missing optional columns are unknown.
         #expect(try refusal("DELETE FROM info; ALTER TABLE info DROP COLUMN field") == nil)
         try store.add([CollectionFact(node: "h:1", collector: .info, status: .ok)])
         #expect(try refusal("UPDATE collection SET detail = NULL, ms = NULL") == nil)

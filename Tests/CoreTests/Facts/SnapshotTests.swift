@@ -19,7 +19,7 @@ import Testing
     }
 
     @Test(
-        "a snapshot is for its owner alone, replaces the one before, and tells what was examined",
+        "a snapshot is private to its owner, replaces the previous one, and records what was examined",
         arguments: ["last.rcd", "50 % & more? #1 in Köln.rcd"]
     )
     func save(name: String) throws {

@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct LanguageTests {
     @Test(
-        "the locale decides, LC_ALL first; what can't show Chinese gets English",
+        "the locale decides, LC_ALL first; a locale that can't show Chinese gets English",
         arguments: [
             (["LANG": "zh_CN.UTF-8"], Language.chinese), (["LANG": "zh_CN.utf8"], .chinese),
             (["LANG": "zh_TW.UTF-8"], .chinese), (["LANG": "zh_CN.GB18030"], .english), (["LANG": "zh_CN"], .english),

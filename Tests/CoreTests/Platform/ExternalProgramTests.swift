@@ -3,7 +3,7 @@ import Platform
 import Testing
 
 @Suite struct ExternalProgramTests {
-    @Test("both streams and the status are returned, and a missing program is an error")
+    @Test("both streams and the status are returned, and a missing executable is an error")
     func streams() async throws {
         let script = "echo out; echo err >&2; exit 3"
         let result = try await ExternalProgram.shell(script).run()
@@ -29,7 +29,7 @@ import Testing
         #expect(try await task.value.status == nil)
     }
 
-    @Test("a program that a script leaves running is not waited for")
+    @Test("a process that a script leaves running is not waited for")
     func daemon() async throws {
         let result = try await ExternalProgram.shell("sleep 1000 & printf $!").run()
         let daemon = try #require(Int32(result.text))

@@ -4,7 +4,7 @@ import Platform
 import Testing
 
 @Suite struct SystemReasonTests {
-    @Test("what the system says, not what Foundation makes of it")
+    @Test("errors have the system's message instead of Foundation's")
     func words() {
         do {
             try Data().write(to: URL(fileURLWithPath: "/proc/nope/report"), options: .atomic)

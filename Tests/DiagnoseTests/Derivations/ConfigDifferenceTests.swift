@@ -59,7 +59,7 @@ import Testing
         try store.read(ConfigDifferenceDerivation.derive)
     }
 
-    @Test("units, spelling, several lines and defaults are no differences")
+    @Test("units, spelling, several lines and defaults are not differences")
     func equal() throws {
         let store = try store(
             live: [
@@ -86,7 +86,7 @@ import Testing
         #expect(found.allSatisfy { $0.file == Self.file && $0.lostOnRestart == true && !$0.secret })
     }
 
-    @Test("a file that was edited after the start may be what is new; one that is not complete is asked for nothing")
+    @Test("a file edited after startup may be the newer side, and an incomplete file is not compared")
     func doubt() throws {
         let edited = try differences(store(live: ["maxmemory": "100"], written: [], age: 5))
         #expect(edited.count == 1 && edited.first?.lostOnRestart == nil)
@@ -95,7 +95,7 @@ import Testing
         #expect(try differences(present).count == 1)
     }
 
-    @Test("the backlog's default is another in Valkey 8")
+    @Test("the default backlog size is different in Valkey 8")
     func flavours() throws {
         let live = ["repl-backlog-size": "10485760"]
         #expect(try differences(store(live: live, written: [], flavour: "valkey", version: "8.1.8")).isEmpty)
@@ -171,7 +171,7 @@ import Testing
         #expect(found.allSatisfy { $0.file == "/a" } && found[0].line == 3)
     }
 
-    @Test("before 7.2 the server words commands as it likes; without any file nothing is compared")
+    @Test("before 7.2 the server rewrites ACL command rules; without a file nothing is compared")
     func old() throws {
         #expect(
             try derive([user("x", origin: "live"), user("x", origin: "/a", rules: "+get +set")], version: 60_200)

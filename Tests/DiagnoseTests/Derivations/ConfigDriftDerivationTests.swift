@@ -53,7 +53,7 @@ import Testing
     )
     func kinds(name: String, kind: String) { #expect(SettingKind.of(name) == kind && !SettingKind.isPerNode(name)) }
 
-    @Test("placement: by examination from within, else by the address that the others know")
+    @Test("placement comes from the host scan, or else from the address in gossip")
     func placement() throws {
         let store = try FactStore()
         try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("10.0.0.2:1", role: "replica")])
@@ -81,7 +81,7 @@ import Testing
         #expect(found.map(\.owner) == [false, true] && found.allSatisfy { !$0.certain })
     }
 
-    @Test("a dead node at a loopback address was on the machine that was looked at")
+    @Test("a stopped node at a loopback address is placed on the examined host")
     func deadNeighbour() throws {
         let store = try FactStore()
         try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("127.0.0.1:2", role: "replica")])
@@ -89,7 +89,7 @@ import Testing
         #expect(try store.read(PlacementDerivation.derive).map(\.host) == ["box", "box"])
     }
 
-    @Test("outside of clusters each master is compared with its own replicas, and not with one that never takes over")
+    @Test("outside a cluster, each master is compared only with those of its replicas that can be promoted")
     func groups() throws {
         let store = try FactStore()
         let values = ["h:1": "", "h:2": "", "h:3": "60 1", "h:4": "", "g:1": "900 1", "g:2": "900 1"]

@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct ConnectionAttemptDerivationTests {
-    /// A replica h:4 of h:1, and what is said of it.
+    /// A replica h:4 of h:1, with the given facts.
     private func cause(_ fill: (FactStore) throws -> Void) throws -> BrokenConnectionFact? {
         let store = try FactStore()
         try fill(store)
@@ -65,7 +65,7 @@ import Testing
         #expect(cause?.result == (seconds == 1 ? nil : .silent))
     }
 
-    @Test("the lowest layer that fails is the cause, and the link's own word only says since when")
+    @Test("the lowest failing layer is the cause, and the link status only supplies the duration")
     func lowest() throws {
         let cause = try #require(
             try cause {
@@ -85,7 +85,7 @@ import Testing
         #expect(cause == nil)
     }
 
-    @Test("a login that is accepted clears the password that an old log complains of, and no other layer")
+    @Test("successful authentication clears a password error in an old log, but no other layer")
     func refuted() throws {
         let cause = try #require(
             try cause {
@@ -104,7 +104,7 @@ import Testing
         #expect(ConnectionLayer.allCases == ConnectionLayer.allCases.sorted())
     }
 
-    /// How far a Sentinel gets with a master that it thinks down.
+    /// The result of a Sentinel's connection to a master that it marks as down.
     private func watched(_ state: String, refuses: Bool = false, locked: Bool = false) throws -> BrokenConnectionFact? {
         let store = try FactStore()
         var node = Given.node("h:1", state: state)
@@ -130,14 +130,14 @@ import Testing
         return try store.read(BrokenConnectionDerivation.derive).first { $0.purpose == .watch }
     }
 
-    @Test("a Sentinel that loses a server: it is gone, refuses the login, or only the path to it is closed")
+    @Test("a server that a Sentinel can't use is down, rejects authentication, or is unreachable from there")
     func sentinel() throws {
         #expect(try watched("refused")?.result == .refused)
         #expect(try watched("answered", refuses: true, locked: true)?.layer == .login)
         #expect(try watched("answered")?.result == .silent)
     }
 
-    @Test("a replica that its master cuts off in each sync is told apart from a link that is only down")
+    @Test("a replica that its master cuts off in each sync is distinguished from a link that is only down")
     func cutOff() throws {
         let cause = try cause {
             try $0.add([link("down")])

@@ -25,18 +25,18 @@ import Testing
     }
 
     @Test(
-        "history decides which copy contains which, not offsets or key counts",
+        "replication IDs decide which dataset contains which, not offsets or key counts",
         arguments: [
-            // Deletions along one history.
+            // Deletions under one replication ID.
             (99, "master_replid:aa master_repl_offset:900 written:1", Containment.contained, Containment.lacking),
-            // With most keys gone, the other copy is saved first.
+            // If most keys were deleted, the other dataset is backed up first.
             (3, "master_replid:aa master_repl_offset:900 written:1", .presumed, .lacking),
-            // A promoted replica that had it all.
+            // A promoted replica that had all writes.
             (
                 99, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:501 written:1",
                 .contained, .lacking
             ),
-            // An old snapshot, without and with writes since; its offset is the higher one.
+            // An old RDB file, without and with later writes; its offset is the higher one.
             (
                 300, "master_replid:bb master_repl_offset:900 master_replid2:aa second_repl_offset:101", .lacking,
                 .contained
@@ -65,7 +65,7 @@ import Testing
         #expect(replica().containment(of: master) == isHeld)
     }
 
-    @Test("a master changes its replication id after an hour without replicas, and has lost nothing")
+    @Test("a master changes its replication ID after an hour without replicas, and has lost nothing")
     func backlogFreed() {
         let master = copy(
             "master",
@@ -76,14 +76,14 @@ import Testing
         #expect(master.containment(of: replica(down: 60)) == .lacking)
     }
 
-    @Test("a copy that can't be examined is contained in nothing, and contains nothing")
+    @Test("a dataset that can't be examined is contained in nothing, and contains nothing")
     func unknown() {
         #expect(replica().containment(of: DataCopy(node: "master")) == .unknown)
         #expect(DataCopy(node: "master").containment(of: replica()) == .unknown)
     }
 
     @Test(
-        "the header of an RDB file places a stopped node in the history",
+        "the header of an RDB file gives the replication ID and offset of a stopped node",
         arguments: [(100, Containment.lacking), (500, .contained)]
     )
     func snapshot(offset: Int, holds: Containment) {

@@ -21,7 +21,7 @@ import Testing
         #expect(try sizes("db3_distrib_hashes_items", value: "1K=2") == ["3 hashes items 1024 2"])
     }
 
-    @Test("what is not a such line gives no row", arguments: ["", "x", "1=", "9999999999999E=1"])
+    @Test("other lines produce no row", arguments: ["", "x", "1=", "9999999999999E=1"])
     func broken(value: String) throws {
         #expect(try sizes("db0_distrib_lists_items", value: value).isEmpty)
         #expect(try sizes("db0_other", value: "1=1").isEmpty)

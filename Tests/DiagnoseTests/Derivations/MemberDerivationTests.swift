@@ -25,7 +25,7 @@ import Testing
         #expect(member.disconnectedVotes == 6 && member.slotCount == 100 && member.slots == "0-99")
     }
 
-    @Test("a node's own word on its role and master counts before the others'")
+    @Test("a node's own report of its role and master overrides the other views")
     func ownRole() throws {
         let found = try members([
             Given.nodeView("h:1", slots: "0-16383", observers: 2, consensus: true),
@@ -36,7 +36,7 @@ import Testing
         #expect(found[1].masterID == "id-h:1" && found[1].master == "h:1" && found[0].masterID == nil)
     }
 
-    @Test("a master whose address nobody knows is named by its id alone")
+    @Test("a master whose address nobody knows is named by its node ID alone")
     func unknownMaster() throws {
         let member = try #require(
             members([Given.nodeView("h:2", role: "replica", masterID: "gone", consensus: true)]).first
@@ -54,14 +54,14 @@ import Testing
         #expect(found.map(\.node) == ["h:2"])
     }
 
-    @Test("a lone node is a member by its own word")
+    @Test("a lone node is a member according to its own view")
     func alone() throws {
         let member = try #require(members([Given.nodeView("h:1", slots: "5", own: true)]).first)
         #expect(member.observers == 0 && member.slotCount == 1)
     }
 
     @Test(
-        "who refuses us is alive, who says nothing is not known to be",
+        "a node that rejects us is alive, and the state of a silent node is unknown",
         arguments: [
             ("answered", true), ("no_password", true), ("wrong_password", true), ("busy", true), ("loading", true),
             ("max_clients", true), ("protected", true), ("refused", false), ("timed_out", false),
@@ -74,7 +74,7 @@ import Testing
     }
 
     @Test(
-        "nobody answers at its address and nobody suspects it: it lives elsewhere, if the links stand or a ping is overdue",
+        "an unreachable node without PFAIL runs elsewhere if its links are up or a ping is overdue",
         arguments: [
             (connected: true, pingAge: nil, elsewhere: true), (connected: false, pingAge: nil, elsewhere: false),
             (connected: false, pingAge: 1_500, elsewhere: false), (connected: false, pingAge: 16_500, elsewhere: true),
@@ -91,7 +91,7 @@ import Testing
         #expect(try store.read(MemberDerivation.derive).map(\.elsewhere) == [elsewhere])
     }
 
-    @Test("a node that some suspect, or that answers, does not live elsewhere")
+    @Test("a node that is marked PFAIL, or that responds, is not considered to run elsewhere")
     func notElsewhere() throws {
         let suspected = [
             Given.nodeView("h:1", health: "pfail", observers: 1), Given.nodeView("h:1", observers: 4, consensus: true),

@@ -10,14 +10,14 @@ import Testing
         "SELECT observer, node, health, connected, mutual FROM blind_spot ORDER BY observer, node"
     private let parts = "SELECT node, part, nodes, owners, has_majority FROM partition ORDER BY node"
 
-    @Test("a node that forgot a member is named with it")
+    @Test("a node that has removed a member is reported with that member")
     func forgotten() throws {
         var six = NodeViewBuilder.six()
         six.forget("h:4", at: "h:2")
         #expect(try six.derived().lines(unknown) == ["h:2 h:4 4 1"])
     }
 
-    @Test("an id without an address is a ghost, one at an address where another lives too, one that is down is not")
+    @Test("a node ID is a ghost if it has no address or another node has its address, but not if it is down")
     func ghost() throws {
         var six = NodeViewBuilder.six()
         six.silence("h:4")
@@ -40,7 +40,7 @@ import Testing
         #expect(try store.lines("SELECT live_replicas FROM shard WHERE master = 'h:1'") == ["0"])
     }
 
-    @Test("who lost whom, in one direction or in both; the one that everybody lost is spread to everybody")
+    @Test("broken links are found in one or both directions, including a node that no other node can reach")
     func blindSpots() throws {
         var six = NodeViewBuilder.six()
         six.say("h:5", of: "h:1") { $0.connected = false }
@@ -59,7 +59,7 @@ import Testing
         #expect(try store.lines(parts).isEmpty)
     }
 
-    @Test("two sides that suspect one another are two parts, the one with most owners first")
+    @Test("two sides that mark each other PFAIL are two partitions, the one with most slot owners first")
     func partition() throws {
         var six = NodeViewBuilder.six()
         for (near, far) in [
@@ -77,7 +77,7 @@ import Testing
         )
     }
 
-    @Test("a thousand nodes that agree, one of them cut off: no row too many")
+    @Test("a thousand nodes with one isolated node produce no extra rows")
     func scale() throws {
         var nodes = (0..<500).map {
             ("h:\($0)", NodeViewBuilder.Word(slots: "\($0 * 32)-\($0 * 32 + 31)", epoch: Int64($0)))

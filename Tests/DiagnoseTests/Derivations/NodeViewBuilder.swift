@@ -3,7 +3,7 @@ import GRDB
 
 @testable import Derivations
 
-/// Builds node views and disagreements the way the collector interns them, from what each node says.
+/// Builds node views and disagreements the way the collector interns them, from what each node reports.
 struct NodeViewBuilder {
     struct Word: Hashable {
         var role = "master"
@@ -14,7 +14,7 @@ struct NodeViewBuilder {
         var master: String?
     }
 
-    /// What each node says of itself and, unless `said` otherwise, what all others say of it.
+    /// Each node's view of itself, which the other nodes share unless `said` overrides it.
     private var own: [(node: String, word: Word)] = []
     private var said: [String: [String: Word?]] = [:]
     private var silent: Set<String> = []
@@ -31,7 +31,7 @@ struct NodeViewBuilder {
         )
     }
 
-    /// The observer has another opinion about a node; nil: it does not know it.
+    /// Overrides an observer's view of a node; nil removes the node from that view.
     mutating func say(_ observer: String, of node: String, changing change: (inout Word) -> Void) {
         guard var word = own.first(where: { $0.node == node })?.word else { return }
         change(&word)
@@ -126,7 +126,7 @@ struct NodeViewBuilder {
 }
 
 extension NodeViewBuilder {
-    /// A store with these opinions and everything that is derived from them.
+    /// A store with these views and everything that is derived from them.
     func derived(_ others: (FactStore) throws -> Void = { _ in }) throws -> FactStore {
         let store = try FactStore()
         try write(to: store)

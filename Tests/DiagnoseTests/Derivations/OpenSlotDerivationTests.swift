@@ -21,7 +21,7 @@ import Testing
     private let migrating = OpenHalfFact(node: "h:1", slot: 5, direction: "migrating", peerID: "id-h:2")
     private let importing = OpenHalfFact(node: "h:2", slot: 5, direction: "importing", peerID: "id-h:1")
 
-    @Test("both halves of a move know each other, with the keys on both sides")
+    @Test("both sides of a slot migration are paired, with their key counts")
     func both() throws {
         let keys = [SlotKeysFact(node: "h:1", slot: 5, keys: 7), SlotKeysFact(node: "h:2", slot: 5, keys: 2)]
         let found = try open([migrating, importing], keys: keys)
@@ -30,13 +30,13 @@ import Testing
         #expect(found.map(\.keysHere) == [7, 2] && found.map(\.keysThere) == [2, 7])
     }
 
-    @Test("one half alone: the partner was asked and has nothing open")
+    @Test("one side only: the peer was queried and has no open slot")
     func oneHalf() throws {
         let found = try open([migrating])
         #expect(found.map(\.partnerOpen) == [false] && found.map(\.keysHere) == [nil] && found.map(\.owner) == ["h:1"])
     }
 
-    @Test("a partner that gave no answer leaves the question open", arguments: ["timed_out", "no_password", "refused"])
+    @Test("the state of an unresponsive peer is unknown", arguments: ["timed_out", "no_password", "refused"])
     func unknown(state: String) throws {
         #expect(try open([migrating], target: state).map(\.partnerOpen) == [nil])
     }
@@ -47,7 +47,7 @@ import Testing
         #expect(found.map(\.peer) == [nil] && found.map(\.peerID) == ["gone"] && found.map(\.partnerOpen) == [nil])
     }
 
-    @Test("halves that do not match are no pair: another slot, the same direction, another peer")
+    @Test("sides with a different slot, the same direction or a different peer are not paired")
     func noPair() throws {
         let others = [
             OpenHalfFact(node: "h:2", slot: 6, direction: "importing", peerID: "id-h:1"),

@@ -11,7 +11,7 @@ import Testing
             .map { "\($0.kind) \($0.hardBytes) \($0.softBytes) \($0.softSeconds)" }
     }
 
-    @Test("the value of any version is taken apart, slave is replica")
+    @Test("the value of any version is parsed, and the class slave means replica")
     func classes() throws {
         #expect(
             try limits("normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60") == [
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(
-        "what is cut off or no number costs that class alone",
+        "a truncated or non-numeric value affects only its own class",
         arguments: ["", "normal", "replica a 0 0", "replica 1 2"]
     )
     func broken(value: String) throws {

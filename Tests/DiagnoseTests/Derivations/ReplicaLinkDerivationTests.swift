@@ -35,7 +35,7 @@ import Testing
         #expect(link.attached == true && link.attachedState == "online" && link.lastIOSeconds == 3 && link.offset == 70)
     }
 
-    @Test("a master that lists no replica has not got it; one that was not asked says nothing")
+    @Test("a replica is missing if its master does not list it, and unknown if the master was not queried")
     func notAttached() throws {
         let down = [("master_link_status", "down"), ("master_link_down_since_seconds", "42")]
         let members = [Given.member("h:1"), Given.member("h:2", role: "replica", master: "h:1")]
@@ -46,7 +46,7 @@ import Testing
         #expect(unasked.attached == nil)
     }
 
-    @Test("behind NAT the master sees another address, and the port tells which replica it is")
+    @Test("behind NAT the master sees another address, and the port identifies the replica")
     func nat() throws {
         let members = [
             Given.member("203.0.113.1:7001"),

@@ -48,7 +48,7 @@ import Testing
         #expect(members["10.0.0.4:1"]?.master == "10.0.0.1:1" && members["10.0.0.4:1"]?.elsewhere == true)
     }
 
-    @Test("a master that is gone is known by its replica, under the name that other tables have for it")
+    @Test("a lost master is known from its replica, under the same name as in other tables")
     func deadMaster() throws {
         let store = try FactStore()
         try store.add([server("10.0.0.1:1", state: "refused"), server("10.0.0.2:1")])
@@ -58,7 +58,7 @@ import Testing
         #expect(master.role == "master" && !master.answered && master.failVotes == 1 && master.elsewhere == false)
     }
 
-    @Test("Sentinels remember a replica that its master has forgotten")
+    @Test("Sentinels list a replica that its master no longer lists")
     func remembered() throws {
         let store = try FactStore()
         try store.add([server("10.0.0.1:1"), server("10.0.0.2:1", state: "refused")])

@@ -11,7 +11,7 @@ import Testing
         return try store.read(ShardDerivation.derive)
     }
 
-    @Test("a shard is a master with slots and the replicas that follow it")
+    @Test("a shard is a master with slots and its replicas")
     func counts() throws {
         let found = try shards([
             Given.member("h:1", slots: "0-9"), Given.member("h:2", slots: "10-19"), Given.member("h:3"),
@@ -24,7 +24,7 @@ import Testing
     }
 
     @Test(
-        "who is dead: nothing listens, or a majority says fail and we hear nothing",
+        "a node is down if nothing listens, or if it is silent and a majority marks it FAIL",
         arguments: [
             (answered: true, fail: 5, state: "answered", alive: true),
             (answered: false, fail: 3, state: "timed_out", alive: false),
@@ -55,7 +55,7 @@ import Testing
         #expect(found.map(\.replicas) == [1] && found.map(\.liveReplicas) == [alive ? 1 : 0])
     }
 
-    @Test("nobody is at the announced address, but the others hear from it: it is alive somewhere else")
+    @Test("a node that is unreachable at its announced address but reaches its peers is running elsewhere")
     func elsewhere() throws {
         var master = Given.member("h:1", slots: "0-9", answered: false)
         master.elsewhere = true

@@ -24,7 +24,7 @@ import Testing
         #expect(try gaps([("h:1", ""), ("h:2", "")]).isEmpty)
     }
 
-    @Test("keys name the owner before anything else")
+    @Test("keys are the strongest evidence of the owner")
     func keys() throws {
         let gap = try #require(gaps(around42, keys: [("h:1", 42, 0), ("h:2", 42, 3), ("h:3", 42, 1)]).first)
         #expect(
@@ -40,7 +40,7 @@ import Testing
         #expect(counted.owner == "h:1" && counted.ownerReason == "neighbours" && counted.keys == 0)
     }
 
-    @Test("between two owners one of them is named, and that it has one side only")
+    @Test("between two owners, one is chosen and marked as adjacent on one side only")
     func oneNeighbour() throws {
         let gap = try #require(gaps(between).first)
         #expect(gap.firstSlot == 5460 && gap.owner == "h:1" && gap.ownerReason == "one_neighbour")
@@ -48,7 +48,7 @@ import Testing
         #expect(silent.owner == "h:2" && silent.ownerReason == "one_neighbour")
     }
 
-    @Test("where neither neighbour answers, the master with the fewest slots is named")
+    @Test("where neither neighbour responds, the master with the fewest slots is named")
     func fewest() throws {
         let owned = [("h:1", "0-99"), ("h:2", "200-8000"), ("h:3", "8001-16383")]
         let gap = try #require(gaps(owned, silent: ["h:1", "h:2"]).first)
@@ -57,7 +57,7 @@ import Testing
         )
     }
 
-    @Test("where nobody answers, nobody is named")
+    @Test("if no master responds, no owner is chosen")
     func nobody() throws {
         let gap = try #require(gaps(around42, silent: ["h:1", "h:2", "h:3"]).first)
         #expect(gap.owner == nil && gap.ownerReason == nil)
@@ -72,7 +72,7 @@ import Testing
         #expect(found.map(\.ownerReason) == ["keys", "keys", "one_neighbour"] && found.map(\.keys) == [3, 5, 0])
     }
 
-    @Test("a slot that most give to somebody who can't be asked is not a gap")
+    @Test("a slot that most nodes assign to an unreachable master is not a gap")
     func claimed() throws {
         let store = try FactStore()
         try store.add([
@@ -82,7 +82,7 @@ import Testing
         #expect(try store.read(SlotGapDerivation.derive).isEmpty)
     }
 
-    @Test("a slot that only a few remember somebody for, who does not claim it, is a gap")
+    @Test("a slot that only a few nodes assign to a master that does not claim it is a gap")
     func remembered() throws {
         let store = try FactStore()
         try store.add([

@@ -28,7 +28,7 @@ import Testing
         )
     }
 
-    @Test("one node gives a slot to another owner, one gives it to nobody")
+    @Test("one node assigns a slot to another owner, and one leaves it unassigned")
     func disagreement() throws {
         var six = NodeViewBuilder.six()
         six.say("h:5", of: "h:1") { $0.slots = "0-41,43-5460" }
@@ -39,7 +39,7 @@ import Testing
         try expectNothing(in: store, "slot_conflict", "slot_disowned", "slot_gap")
     }
 
-    @Test("a new owner whom only some have heard of: those who have not are named, even if they are the majority")
+    @Test("nodes that do not know the new owner yet are reported, even if they are the majority")
     func staleMajority() throws {
         var six = NodeViewBuilder.six()
         six.itself("h:2") {
@@ -52,7 +52,7 @@ import Testing
         }
         let store = try six.derived()
         let stale = ["h:3", "h:5", "h:6"].map { "\($0) h:1 h:2 5460 9" }
-        // The new owner itself and its former one know; whoever has heard is not a disagreement.
+        // The new owner and the old owner know of the change, so they are not reported.
         #expect(try store.lines(disagreements).filter { $0.contains(" h:1 ") } == stale)
         try expectNothing(in: store, "slot_conflict", "slot_disowned")
     }
@@ -71,7 +71,7 @@ import Testing
         try expectNothing(in: store, "slot_disagreement", "slot_disowned")
     }
 
-    @Test("an owner that dropped a slot which all others still give it")
+    @Test("an owner has dropped a slot that all other nodes still assign to it")
     func disownment() throws {
         var six = NodeViewBuilder.six()
         six.itself("h:1") { $0.slots = "0-41,43-5460" }
@@ -80,7 +80,7 @@ import Testing
         try expectNothing(in: store, "slot_conflict", "slot_disagreement", "slot_gap")
     }
 
-    @Test("a failover under way: the old master has stepped back, the new one claims, nobody has disowned anything")
+    @Test("during a failover, slots that pass from the old master to the new one are not disowned")
     func failover() throws {
         var six = NodeViewBuilder.six()
         six.itself("h:1") { $0 = NodeViewBuilder.Word(role: "replica", epoch: 9, master: "h:4") }

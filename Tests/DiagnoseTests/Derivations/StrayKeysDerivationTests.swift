@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct StrayKeysDerivationTests {
-    @Test("keys in a slot that its owner is giving away, or that their holder imports, are on their way")
+    @Test("keys in a migrating or importing slot are not stray")
     func moving() throws {
         let store = try FactStore()
         var holder = Given.node("h:2")

@@ -39,14 +39,14 @@ import Testing
 
     private let factor = [("cluster-replica-validity-factor", "10"), ("repl-ping-replica-period", "10")]
 
-    @Test("a replica that is well can take over, with the votes of the other owners")
+    @Test("a healthy replica can be promoted with the votes of the other slot owners")
     func eligible() throws {
         let found = try #require(try takeover(config: factor).first)
         #expect(found.eligible && found.obstacle == nil && found.votes == 2 && found.votesNeeded == 2)
         #expect(found.dataAgeSeconds == 0 && found.allowedAgeSeconds == 32 && found.standsAlone)
     }
 
-    @Test("numbers at the end of their range, as a node or a snapshot may tell them, end nothing")
+    @Test("extreme numbers from a node or a snapshot cause no crash")
     func extreme() throws {
         let most = String(Int.max)
         let config = [("cluster-replica-validity-factor", most), ("repl-ping-replica-period", most)]
@@ -86,7 +86,7 @@ import Testing
         ]
     }
 
-    @Test("passwords are compared for each ordered pair of a shard, and a real probe counts before them")
+    @Test("passwords are compared for each ordered pair of a shard, and a real probe takes precedence")
     func passwords() throws {
         #expect(
             try logins { store in
@@ -115,7 +115,7 @@ import Testing
         )
     }
 
-    @Test("a user of its own must exist at the target and may replicate there")
+    @Test("a replication user must exist on the target and be allowed to replicate")
     func users() throws {
         func account(_ node: String, user: String, canReplicate: Bool) -> ACLUserFact {
             ACLUserFact(

@@ -29,7 +29,7 @@ import Testing
         return try store.read(TakeoverLoginDerivation.derive).first { $0.node == "h:4" && $0.target == "h:1" }?.result
     }
 
-    @Test("a login that is accepted is not enough: the user must be allowed to replicate")
+    @Test("successful authentication is not enough: the user must be allowed to replicate")
     func permissions() throws {
         #expect(try result(mayReplicate: true, probe: .accepted) == "works")
         #expect(try result(mayReplicate: nil, probe: .accepted) == "works")

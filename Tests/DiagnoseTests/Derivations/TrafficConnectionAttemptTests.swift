@@ -4,7 +4,7 @@ import Testing
 @testable import Derivations
 
 @Suite struct TrafficConnectionAttemptTests {
-    @Test("a captured refusal is a word about a node that was scanned, and about no other")
+    @Test("a captured refusal counts only for a node that was scanned")
     func refused() throws {
         let store = try FactStore()
         try store.add([Given.node("h:1")])

@@ -15,7 +15,7 @@ import Testing
 @Suite struct AnonymizerTests {
     private let path = "/srv/payments-prod"
 
-    /// Three masters and three replicas at addresses that tell whose they are; what the masters want, no replica has.
+    /// Three masters and three replicas with identifying addresses, where no replica has the masters' password.
     private func cluster() throws -> SampleCluster {
         let hosts = ["192.168.7.1", "192.168.7.2", "fd12:3456::7"]
         let shares = ["0-5460", "5461-10922", "10923-16383"]
@@ -64,7 +64,7 @@ import Testing
         return try await (examiner ?? self.examiner).examine(Sources(Snapshot(file)))
     }
 
-    @Test("the same findings about pseudonyms, and no name is left in any form")
+    @Test("findings are the same with pseudonyms, and no real name remains in any form")
     func findings() async throws {
         let directory = try TemporaryDirectory("anonymous")
         defer { directory.remove() }

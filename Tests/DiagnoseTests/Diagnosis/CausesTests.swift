@@ -10,7 +10,7 @@ import Testing
         SampleRule.rule(id, severity: severity, explains: explains)
     }
 
-    @Test("a finding stands below the one that explains it on the same node, and no other")
+    @Test("a finding is a consequence only of a cause on the same node")
     func sameSubject() throws {
         let diagnosis = try Diagnosing.diagnosis([
             (rule("a/cause", explains: ["b/effect"]), ["h:1"]), (rule("b/effect"), ["h:1", "h:2"]),
@@ -28,7 +28,7 @@ import Testing
         return Dependencies(needs: needs).completing(rule)
     }
 
-    @Test("a cause explains the symptoms of all that needs what it breaks, without a list")
+    @Test("a cause explains the symptoms of all dependent functions, without an explicit list")
     func dependencies() throws {
         let diagnosis = try Diagnosing.diagnosis([
             (modelled("a/password", breaks: ["login"]), ["h:1"]), (modelled("b/down", symptomOf: ["process"]), ["h:1"]),
@@ -64,7 +64,10 @@ import Testing
         #expect(diagnosis.finding("c/effect")?.causedBy == diagnosis.finding("b/password")?.id)
     }
 
-    @Test("of two that break each other neither is the cause, unless one lists the other", arguments: [false, true])
+    @Test(
+        "if two findings break each other, neither is the cause unless one lists the other",
+        arguments: [false, true]
+    )
     func mutual(isListed: Bool) throws {
         let first = modelled("a/first", breaks: ["login"], symptomOf: ["login"])
         var second = modelled("b/second", breaks: ["login"], symptomOf: ["login"])
@@ -73,7 +76,7 @@ import Testing
         #expect(diagnosis.problems.map(\.rule.id) == (isListed ? ["b/second"] : ["a/first", "b/second"]))
     }
 
-    @Test("explains reaches over one rule that found nothing, and not over two")
+    @Test("explains skips one rule without findings, but not two")
     func transitive() throws {
         let chain = [rule("a/a", explains: ["b/b"]), rule("b/b", explains: ["c/c"]), rule("c/c", explains: ["d/d"])]
         func problems(firing ids: String...) throws -> [String] {
@@ -114,7 +117,7 @@ import Testing
         #expect(diagnosis.problems.map(\.rule.id) == ["b/incident", "a/risk", "c/minor"])
     }
 
-    @Test("what concerns no node in particular concerns the whole cluster")
+    @Test("a finding without a node applies to the entire cluster")
     func wholeCluster() throws {
         let up = try Diagnosing.diagnosis([
             (rule("a/cause", explains: ["b/effect"]), [nil]), (rule("b/effect"), ["h:1"]),
@@ -137,7 +140,7 @@ import Testing
         #expect(diagnosis.findings.count == 3 && diagnosis.count(.error) == 1)
     }
 
-    @Test("of two causes the worse one is taken, then the one that explains more")
+    @Test("the more severe cause is preferred, then the cause that explains more")
     func bestCause() throws {
         let severity = try Diagnosing.diagnosis([
             (rule("a/lesser", severity: .error, explains: ["c/effect", "x/y"]), ["h:1"]),

@@ -18,7 +18,7 @@ import Testing
         return try ClusterSummary(store)
     }
 
-    @Test("the cluster is well only if every node says so")
+    @Test("the cluster state is ok only if every node reports ok")
     func state() throws {
         #expect(try summary(["ok", "ok"]).state == "ok" && summary(["ok", "fail"]).state == "fail")
         #expect(try summary([]).state == "unknown" && summary(["ok"], served: 0).state == "fail")

@@ -19,7 +19,7 @@ import Testing
         Confirmation.keep([now], seenIn: before).flatMap(\.rows).map { $0["node"]?.text }
     }
 
-    @Test("only what stood there the first time too is kept")
+    @Test("only findings that were also in the first scan are kept")
     func keep() {
         let rule = rule("a/b", confirmed: true)
         let now = Diagnosing.outcome(rule, nodes: ["h:1", "h:2"])
@@ -27,7 +27,7 @@ import Testing
         #expect(kept(now: now, before: [Diagnosing.outcome(rule, nodes: [])]) == [] && kept(now: now, before: []) == [])
     }
 
-    @Test("a rule of which nothing is left is clean")
+    @Test("a rule without confirmed findings is clean")
     func clean() throws {
         let now = Diagnosing.outcome(rule("a/b", confirmed: true), nodes: ["h:1"])
         guard case .clean = try #require(Confirmation.keep([now], seenIn: []).first).status else {
@@ -36,7 +36,7 @@ import Testing
         }
     }
 
-    @Test("a watch waits for no second scan: its next scans tell what lasts")
+    @Test("a watch needs no second scan, because its next scans confirm the findings")
     func watching() {
         let earlier = WatchState()
         let rule = rule("a/b", confirmed: true)
@@ -50,7 +50,7 @@ import Testing
         #expect(lasting(3, nodes: []) == 0 && lasting(4, nodes: ["h:1"]) == 0)
     }
 
-    @Test("the key decides what is the same, whatever else changed")
+    @Test("findings are matched by key, regardless of other changes")
     func key() {
         let rule = rule("a/b", confirmed: true)
         func outcome(_ seconds: Int64) -> RuleOutcome {
@@ -65,7 +65,7 @@ import Testing
         #expect(kept(now: Diagnosing.outcome(rule("a/b", confirmed: false), nodes: ["h:1"]), before: []) == ["h:1"])
     }
 
-    @Test("a second scan is needed for what may pass, unless a certain cause explains it")
+    @Test("a transient finding needs a second scan, unless a certain cause explains it")
     func needed() throws {
         func needed(_ outcomes: (Rule, [String?])...) throws -> [String] {
             Confirmation.unconfirmed(in: try Diagnosing.diagnosis(outcomes)).map(\.rule.id)

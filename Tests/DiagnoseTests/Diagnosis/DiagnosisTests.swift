@@ -14,7 +14,7 @@ import Testing
         #expect(finding.id == "ee414470798ca018")
     }
 
-    @Test("ids hang on the rule and the key columns, and on nothing else")
+    @Test("finding IDs depend only on the rule and the key columns")
     func identity() {
         let rule = SampleRule.rule("a/b")
         func id(_ rule: Rule, node: FactValue, other: Int64 = 1) -> String {
@@ -42,7 +42,7 @@ import Testing
         #expect(diagnosis.problems.count == 1 && diagnosis.problems[0].consequences.count == 1)
     }
 
-    @Test("the worst comes first; findings of one rule stand together, by node")
+    @Test("the most severe finding is first, and findings are grouped by rule and sorted by node")
     func order() throws {
         let diagnosis = try Diagnosing.diagnosis([
             (SampleRule.rule("a/notice", severity: .notice), ["h:1"]), (SampleRule.rule("b/error"), ["h:3", "h:2"]),

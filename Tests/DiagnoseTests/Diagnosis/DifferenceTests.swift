@@ -4,7 +4,7 @@ import SampleCluster
 import Testing
 
 @Suite struct DifferenceTests {
-    @Test("another id at the same address is another member only in a cluster", arguments: [true, false])
+    @Test("another node ID at the same address is another member only in a cluster", arguments: [true, false])
     func identity(isCluster: Bool) throws {
         func scan(id: String, isReplica: Bool) throws -> ComparedCluster {
             var (node, member) = (NodeFact.sample("h:1"), MemberFact.sample("h:1", isReplica: isReplica))

@@ -62,7 +62,7 @@ import Testing
         #expect(found.map(\.text) == ["masterauth <not set>", "requirepass <set>"])
     }
 
-    @Test("what hundreds of findings quote is read once, not once for each: a thousand sick nodes took minutes")
+    @Test("evidence that hundreds of findings share is read only once")
     func manyFindings() throws {
         let store = try FactStore()
         let names = (1...300).map { "h:\($0)" }
@@ -91,7 +91,7 @@ import Testing
         }
     }
 
-    @Test("what nobody said is not quoted")
+    @Test("missing evidence is not quoted")
     func unknown() throws {
         #expect(
             try evidence([

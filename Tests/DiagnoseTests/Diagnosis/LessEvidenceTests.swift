@@ -12,7 +12,7 @@ import Testing
 ///
 /// These tests know no rule.
 @Suite struct LessEvidenceTests {
-    /// Of the ways to reduce the cases, every so many is tried; RCDOCTOR_TEST_SLOW=variants tries all.
+    /// Only a sample of the reductions is tested, unless RCDOCTOR_TEST_SLOW=variants is set.
     private static let step = SlowRun.current == .variants ? 1 : 60
 
     var selection = CaseSelection.sample
@@ -24,7 +24,7 @@ import Testing
         @Test func withoutNode() async throws { try await rest.withoutNode() }
     }
 
-    @Test("without the tables of one collector, no error appears that the whole case contradicts")
+    @Test("without the tables of one collector, no error appears that the complete case contradicts")
     func withoutCollector() async throws {
         var count = 0
         for name in RecordedCase.names {
@@ -47,7 +47,7 @@ import Testing
         #expect(count > RecordedCase.names.count)
     }
 
-    @Test("without what one node has said, no error appears that the whole case contradicts")
+    @Test("without what one node has reported, no error appears that the complete case contradicts")
     func withoutNode() async throws {
         var count = 0
         for name in RecordedCase.names {
@@ -80,7 +80,7 @@ import Testing
         return try recorded.examination.store.read { try Bool.fetchOne($0, sql: sql) } ?? false
     }
 
-    /// The node has answered the first commands, and then no more: its role and its view of the cluster stay.
+    /// The node replied only to the first commands, so its role and its view of the cluster remain.
     private static func forget(node: String, in db: Database) throws {
         let kept: Set<CollectorName> = [.connect, .capture, .info, .clusterNodes]
         for table in FactCatalogue.collected where kept.isDisjoint(with: table.filledBy) {

@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(
-        "these are the problems, from warnings up",
+        "each capture has exactly the expected problems of severity warning or higher",
         arguments: [
             ("acl-lacks-command", ["clients/rights-missing"]),
             ("failover-files-concatenated", ["traffic/server-gone"]),

@@ -21,7 +21,7 @@ import Testing
         try Diagnosis(outcomes: outcomes, store: FactStore())
     }
 
-    @Test("of two equals the earlier one comes first")
+    @Test("the earlier of two equally ranked findings comes first")
     func earlier() throws {
         let result = try diagnosis(
             outcome("a/late", cells: [("node", "h:1")], since: 5),
@@ -30,7 +30,7 @@ import Testing
         #expect(result.problems.map(\.rule.id) == ["b/early", "a/late"])
     }
 
-    @Test("something odd is left out where another finding quotes it, or its node has worse trouble")
+    @Test("an anomaly is omitted if another finding quotes it or its node has a worse problem")
     func unexplained() throws {
         let odd = [("node", "h:1"), ("name", "x_status"), ("source", "h:1 INFO"), ("text", "x_status:err")]
         #expect(try diagnosis(outcome("operations/unexplained", cells: odd)).findings.count == 1)
@@ -43,14 +43,14 @@ import Testing
 }
 
 @Suite struct RuleNamesTests {
-    @Test("a custom rule can't take over an id that a stock rule has or has replaced")
+    @Test("a custom rule can't reuse an id that a stock rule has or has replaced")
     func taken() {
         var (custom, stock) = (SampleRule.rule("a/custom"), SampleRule.rule("b/stock"))
         (custom.isCustom, custom.replaces, stock.replaces) = (true, ["b/stock", "b/old"], ["b/old"])
         #expect(["b/stock", "b/old"].map(RuleNames([custom, stock]).current) == ["b/stock", "b/stock"])
     }
 
-    @Test("whatever names a former rule means its successor, and the present name counts more")
+    @Test("a former rule id refers to its successor, and the current id takes precedence")
     func names() {
         var rule = SampleRule.rule("a/new")
         rule.replaces = ["a/old"]

@@ -20,7 +20,7 @@ struct RecordedCase {
     )
 
     let expected: String
-    /// Rules whose findings were gone when the scan checked them again.
+    /// Rules whose findings had disappeared when the scan checked them again.
     let transient: Set<String>
     let examination: Examination
     private let path: String

@@ -80,7 +80,7 @@ import Testing
 }
 
 extension RuleMutator {
-    /// Those survivors that the facts of a scan don't catch either.
+    /// The surviving mutants that the recorded cases don't catch either.
     ///
     /// - Parameter isUnnoticed: whether these rows, in place of the query's own, would leave the findings as they are.
     fileprivate func survivors(

@@ -15,7 +15,7 @@ import Testing
         return try Diagnosis(outcomes: outcomes, store: FactStore(), policy: policy)
     }
 
-    @Test("a muted finding is there, marked, and counts for nothing")
+    @Test("a muted finding is listed and marked, but not counted")
     func muted() throws {
         let mute = RuleMute(rule: "a/b", key: ["node": "h:1"], reason: "known to us")
         let found = try diagnosis(["h:1", "h:2"], policy: ReportPolicy(mutes: [mute], today: "2026-06-01"))
@@ -32,7 +32,7 @@ import Testing
         #expect(all.verdict == .errors, "only c/d is left")
     }
 
-    @Test("what is muted hides nothing that is not")
+    @Test("a muted finding does not hide unmuted findings")
     func hidesNothing() throws {
         let plain = try diagnosis(["h:1"], policy: ReportPolicy())
         #expect(plain.finding("c/d")?.causedBy == plain.finding("a/b")?.id)
@@ -51,7 +51,7 @@ import Testing
         #expect(found.notes == (holds ? [] : ["the mute for a/b expired on 2026-06-01"]))
     }
 
-    @Test("a mute is lifted when there are more than were accepted, and all of them count again")
+    @Test("a mute is lifted for all its findings when they exceed the accepted number")
     func grows() throws {
         let policy = ReportPolicy(mutes: [RuleMute(rule: "a/b", reason: "r", count: 2)], today: "2026-06-01")
         #expect(try diagnosis(["h:1", "h:2"], policy: policy).mutedCount == 2)
@@ -60,7 +60,7 @@ import Testing
         #expect(found.notes == ["the mute for a/b no longer applies: 3 findings exceed its limit of 2"])
     }
 
-    @Test("what the baseline has is known, and only what is new counts")
+    @Test("findings in the baseline are marked as known, and only new ones count")
     func baseline() throws {
         let before = try diagnosis(["h:1"], policy: ReportPolicy())
         let policy = ReportPolicy(baseline: (file: "old.rcd", findings: Set(before.findings.map(\.id))))
@@ -71,7 +71,7 @@ import Testing
         #expect(more.problems.flatMap(\.findings).map(\.nodes) == [["h:2"]] && more.verdict == .critical)
     }
 
-    @Test("words that can't be filled break their rule alone")
+    @Test("a template that can't be filled breaks only its own rule")
     func brokenWords() throws {
         let bad = SampleRule.rule("a/bad", message: "{node:colour}")
         let found = try Diagnosis(

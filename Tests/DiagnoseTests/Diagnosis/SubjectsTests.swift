@@ -5,7 +5,7 @@ import Rules
 import SampleCluster
 import Testing
 
-/// Where causes and consequences meet, and where they only seem to.
+/// How the subjects of causes and consequences are matched.
 @Suite struct SubjectsTests {
     private static let link: [RuleSubject] = [RuleSubject("a", kind: .from), RuleSubject("b", kind: .to)]
 
@@ -53,7 +53,7 @@ import Testing
         )
     }
 
-    @Test("a node touches its shard, and a shard its nodes; another shard is another matter")
+    @Test("a node matches its own shard and vice versa, but no other shard")
     func shards() throws {
         let shard = [RuleSubject("a", kind: .shard)]
         #expect(try folds(cause: (["a"], "h:4", nil), consequence: (shard, "h:1", nil)), "its replica")
@@ -68,7 +68,7 @@ import Testing
         #expect(try !folds(cause: (shard, "h:2", nil), consequence: (Self.link, "h:4", "h:1")))
     }
 
-    @Test("links meet at the node that makes them")
+    @Test("links match at the node that opens them")
     func links() throws {
         #expect(try folds(cause: (Self.link, "h:4", "h:1"), consequence: (Self.link, "h:4", "h:1")))
         #expect(try folds(cause: (Self.link, "h:4", nil), consequence: (Self.link, "h:4", "h:1")))
@@ -86,7 +86,7 @@ import Testing
         )
     }
 
-    @Test("slots decide alone where both sides have them")
+    @Test("only slots are compared if both findings have slots")
     func slots() throws {
         let slots: [RuleSubject] = ["a", RuleSubject("b", kind: .slots)]
         #expect(try folds(cause: (slots, "h:1", "0-100"), consequence: (slots, "h:2", "50-60")))
@@ -98,14 +98,14 @@ import Testing
         )
     }
 
-    @Test("what is named only is shown, and meets nothing")
+    @Test("a subject that is only mentioned is shown but never matched")
     func about() throws {
         let named: [RuleSubject] = ["a", RuleSubject("b", kind: .about)]
         #expect(try !folds(cause: (named, "h:1", "h:2"), consequence: (["a"], "h:2", nil)))
         #expect(try !folds(cause: (["a"], "h:2", nil), consequence: (named, "h:1", "h:2")))
     }
 
-    @Test("nodes of a finding are its addresses, in order; slots are none")
+    @Test("the nodes of a finding are its addresses in order, without slots")
     func nodes() throws {
         let rule = rule("a/b", subjects: [RuleSubject("b", kind: .about), "a"])
         let row = ResultRow(columns: ["a", "b"], values: [.text("h:1"), .text("h:2")])

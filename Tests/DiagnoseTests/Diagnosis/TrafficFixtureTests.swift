@@ -58,7 +58,7 @@ import Testing
         for file in files {
             let path = try ProjectDirectory.url().appending(path: "\(Self.directory)/\(file)").path
             let size = try FileManager.default.attributesOfItem(atPath: path)[.size] as? Int
-            // Ten minutes of a cluster can't be told in less.
+            // Ten minutes of cluster traffic need this much space.
             let limit = file.hasPrefix("healthy-ten-minutes") ? 1_500_000 : 60_000
             #expect(try #require(size) < limit, "\(file)")
         }

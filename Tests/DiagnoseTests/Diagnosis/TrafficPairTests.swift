@@ -3,7 +3,7 @@ import StockRules
 import TestSupport
 import Testing
 
-/// The claim that faults are distinguished from what looks like them, counted.
+/// Counts the faults that are distinguished from their healthy lookalikes.
 ///
 /// What fires on each capture is looked at by `TrafficFixtureTests`.
 @Suite struct TrafficPairTests {
@@ -39,7 +39,7 @@ import Testing
         return Set(line.rules.map { String($0.prefix { $0 != "<" }) })
     }
 
-    @Test("each rule fires on its fault and keeps silent on what looks like it")
+    @Test("each rule fires on its fault but not on the healthy lookalike")
     func reported() throws {
         let known = Set(Self.severities.keys)
         for pair in try pairs() {
@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test("at least sixty of the 82 faults have both, and there the rule is the only cause of all that fires")
+    @Test("at least sixty of the 82 faults have both captures, with their rule as the only root cause")
     func count() throws {
         let pairs = try pairs()
         #expect(Set(pairs.map(\.fault)).isSubset(of: Set(1...82)))

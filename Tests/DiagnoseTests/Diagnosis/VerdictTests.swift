@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct VerdictTests {
     @Test(
-        "the worst finding decides; what was not seen spoils only good news",
+        "the most severe finding decides the verdict, and missing data affects only a healthy verdict",
         arguments: [
             (nil, true, .healthy), (nil, false, .incomplete), (.notice, true, .notices), (.notice, false, .incomplete),
             (.warning, true, .warnings), (.warning, false, .incomplete), (.error, true, .errors),
@@ -21,7 +21,7 @@ import Testing
     }
 
     @Test(
-        "which answers leave a gap",
+        "which replies make a scan incomplete",
         arguments: [
             (.ok, .healthy), (.unsupported, .healthy), (.notAsked, .healthy), (.denied, .incomplete),
             (.unreachable, .incomplete), (.timedOut, .incomplete),
@@ -32,7 +32,7 @@ import Testing
         #expect(try Diagnosing.diagnosis([], collection: [fact]).verdict == verdict)
     }
 
-    @Test("a rule that broke leaves a gap, too")
+    @Test("a broken rule also makes a scan incomplete")
     func broken() throws {
         let outcome = RuleOutcome(rule: SampleRule.rule("a/b"), status: .broken("no such table"))
         #expect(try Diagnosis(outcomes: [outcome], store: FactStore()).verdict == .incomplete)

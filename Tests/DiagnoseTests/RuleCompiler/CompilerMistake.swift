@@ -1,6 +1,6 @@
 import Testing
 
-/// One way in which a rule that reads well does not compile: what is changed, where the caret stands, what is said.
+/// An edit that keeps a well-formed rule from compiling, with the expected position and message.
 struct CompilerMistake: Sendable, CustomTestStringConvertible {
     let piece: String
     let other: String

@@ -2,7 +2,7 @@ import RuleCompiler
 import RuleFormat
 import Testing
 
-/// A rule without a mistake, and what the compiler says of it when one is made.
+/// A valid rule, and the compiler's messages for edits of it.
 enum CompilerText {
     static let good = """
         title: A node is unwell

@@ -9,7 +9,7 @@ import Testing
     }
 
     @Test(
-        "a mistake is reported with its words, its place, its line and a caret below it",
+        "a mistake is reported with its message, position, source line and caret",
         arguments: CompilerMistake.all
     )
     func mistake(_ mistake: CompilerMistake) throws {
@@ -36,7 +36,7 @@ import Testing
         #expect(Set(problems.map(\.column)).count == 2)
     }
 
-    @Test("a rule that explains itself over others is reported with the way")
+    @Test("a cycle of explains is reported with its path")
     func circle() throws {
         var rule = try RuleReader.read(CompilerText.good, id: "a/b", file: "b.yaml")
         rule.rule.explains = ["c/circle"]
@@ -100,7 +100,7 @@ import Testing
         #expect(try problems("on: all.servers, run: 'CLUSTER MEET {node.peer.host} {NEW_PORT}'").isEmpty)
     }
 
-    @Test("expected rows are matched so that all find a place, whatever their order")
+    @Test("expected rows are matched in any order")
     func matching() throws {
         let two = """
             [{ node: "h:1", state: refused, uptime_seconds: 40 }, { node: "h:2", state: refused, uptime_seconds: 50 }]

@@ -10,7 +10,7 @@ import Testing
         return (result.conditions, result.survivors.map(\.problem.description))
     }
 
-    @Test("a condition that no test misses survives, with its place; one that a test misses does not")
+    @Test("removing an untested condition survives and is reported, and removing a tested one is caught")
     func survive() throws {
         let (conditions, alive) = try survivors()
         #expect(conditions == 2)
@@ -30,7 +30,7 @@ import Testing
         )
     }
 
-    @Test("a test for each condition leaves none")
+    @Test("no mutant survives if each condition has a test")
     func none() throws {
         let more =
             "node: [{ node: \"h:1\", state: answered, uptime_seconds: 90 }, { node: \"h:2\", state: refused, uptime_seconds: 3 }]"

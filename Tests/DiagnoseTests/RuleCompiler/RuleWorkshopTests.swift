@@ -55,7 +55,7 @@ import Testing
         #expect((counts[1].integer ?? 0) >= 180 && (counts[2].integer ?? 0) >= 300)
     }
 
-    @Test("a rule tells the tables and columns it reads, and what must be asked for them")
+    @Test("a rule lists the tables and columns that it reads, and the queries that they need")
     func sheet() throws {
         var rule = try RuleReader.read(CompilerText.good, id: "a/b", file: "b.yaml").rule
         rule.sql = """

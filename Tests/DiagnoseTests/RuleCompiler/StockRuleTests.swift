@@ -8,7 +8,7 @@ import Testing
 
 @testable import RuleCompiler
 
-/// What `rules check` does not say of the rules of this project; `RuleDirectoryTests` runs it.
+/// Checks of the stock rules in addition to `rules check`, which `RuleDirectoryTests` runs.
 @Suite struct StockRuleTests {
     /// Every rule file, by the id that its path gives it.
     private static let ids = paths.filter { RuleFileKind($0) == .rule }.map { String($0.dropLast(5)) }
@@ -46,7 +46,7 @@ import Testing
         #expect(rule.applies.wholeMatch(of: #/>=[0-9]+(\.[0-9]+){0,2}/#) != nil)
     }
 
-    @Test("texts speak of every rule of their area, with the same placeholders", arguments: texts)
+    @Test("translations cover every rule of their area, with the same placeholders", arguments: texts)
     func translated(path: String) throws {
         let area = String(path.prefix { $0 != "/" })
         let rules = try Self.ids.filter { $0.hasPrefix(area + "/") }.map { try file($0).rule }
@@ -112,7 +112,7 @@ import Testing
         }
     }
 
-    @Test("a rule finds under pseudonyms what it finds under names")
+    @Test("a rule has the same findings with pseudonyms as with real names")
     func anonymous() throws {
         let bench = try TestBench()
         let collected = Set(FactCatalogue.collected.map(\.name))
@@ -132,7 +132,7 @@ import Testing
         }
     }
 
-    @Test("the tables that the binary knows a rule to need are those that SQLite says it reads")
+    @Test("the precomputed tables of each rule match those that SQLite reports")
     func neededTables() throws {
         let connection = try RuleConnection(FactStore())
         for rule in StockRules.all.flatMap(\.queries) {

@@ -3,7 +3,7 @@ import RuleCompiler
 import RuleFormat
 import Testing
 
-/// The compiler's word on texts in other languages.
+/// The compiler's checks of translations.
 @Suite struct TextsCheckTests {
     private static let rule = {
         var rule = plain
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test("good texts pass, and the rule speaks them, with its own commands")
+    @Test("valid translations pass and are used with the rule's own commands")
     func good() throws {
         #expect(problems(Self.good) == [])
         let file = try TextsReader.read(Self.good, file: "texts.zh.yaml")

@@ -5,7 +5,7 @@ import Testing
     private static let keys = ["severity", "sql", "explain", "explains", "subjects"]
 
     @Test(
-        "a slip of the keyboard finds the word that was meant",
+        "a typo suggests the intended word",
         arguments: [
             ("severty", "severity"), ("sevreity", "severity"), ("sqll", "sql"), ("explan", "explain"),
             ("subject", "subjects"), ("severity", "severity"), ("seveeeerity", "severity"),
@@ -15,12 +15,12 @@ import Testing
         #expect(didYouMean(word, among: Self.keys) == meant)
     }
 
-    @Test("a word that is like none gets no suggestion", arguments: ["kubernetes", "falsepositives", "versions"])
+    @Test("a word without a close match gets no suggestion", arguments: ["kubernetes", "falsepositives", "versions"])
     func none(word: String) {
         #expect(didYouMean(word, among: Self.keys) == nil)
     }
 
-    @Test("of two words equally near the first in the alphabet is named, always")
+    @Test("ties are broken alphabetically")
     func tie() {
         #expect(didYouMean("cot", among: ["cut", "cat"]) == "cat")
         #expect(didYouMean("cot", among: ["cat", "cut"]) == "cat")

@@ -2,7 +2,7 @@ import RuleFormat
 import TestSupport
 import Testing
 
-/// Rule files with damage: a rule or problems that name a line, and never the end of us.
+/// A damaged rule file yields a rule or errors with line numbers, and never causes a crash.
 @Suite struct RuleDamageTests {
     @Test("three thousand damaged rule files")
     func damaged() {

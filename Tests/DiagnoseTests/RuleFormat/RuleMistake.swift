@@ -1,6 +1,6 @@
 import Testing
 
-/// One way in which a rule file is wrong, and what the reader must say.
+/// One way in which a rule file is wrong, and what the reader must report.
 struct RuleMistake: Sendable, CustomTestStringConvertible {
     let piece: String
     let other: String

@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(
-        "files that are no mapping",
+        "files that are not mappings",
         arguments: [("", "the file is empty"), ("# nothing\n", "the file is empty"), ("- a\n", "expected a mapping")]
     )
     func noMapping(text: String, message: String) throws {

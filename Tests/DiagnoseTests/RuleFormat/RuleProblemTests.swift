@@ -2,7 +2,7 @@ import RuleFormat
 import Testing
 
 @Suite struct RuleProblemTests {
-    @Test("the caret stands below the column")
+    @Test("the caret is below the column")
     func caret() {
         let problem = RuleFileError(file: "a/b.yaml", line: 3, column: 5, message: "wrong", source: "key: value")
         #expect(problem.description == "a/b.yaml:3:5: error: wrong\n    key: value\n        ^")
@@ -13,14 +13,14 @@ import Testing
         #expect(RuleFileError(file: "f", line: 9, column: 1, message: "wrong").description == "f:9:1: error: wrong")
     }
 
-    @Test("line 0 means the whole file")
+    @Test("line 0 means the complete file")
     func wholeFile() {
         #expect(
             RuleFileError(file: "f", line: 0, column: 0, message: "wrong", source: "x").description == "f: error: wrong"
         )
     }
 
-    @Test("several problems stand below one another")
+    @Test("several problems are printed one below the other")
     func several() {
         let problems = ["one", "two"].map { RuleFileError(file: "f", line: 0, column: 0, message: $0) }
         #expect(InvalidRulesError(problems: problems).description == "f: error: one\nf: error: two")

@@ -15,7 +15,7 @@ import Testing
         #expect(file.tests[0].expect == [["node": .text("h:1")]] && file.tests[1].expect.isEmpty)
     }
 
-    @Test("further tests stand in a file of their own, which holds nothing else")
+    @Test("additional tests are in a separate file that contains only tests")
     func furtherTests() throws {
         let rule = try read(RuleTexts.good).rule
         let text = "tests:\n  - name: needs a state\n    given: {}\n    expect: []\n"

@@ -32,7 +32,7 @@ import Testing
     }
 
     @Test(
-        "optional are the tables that are only joined with LEFT JOIN",
+        "tables that appear only in a LEFT JOIN are optional",
         arguments: [
             ("SELECT 1 FROM a LEFT JOIN b ON 1", ["b"]),
             ("SELECT 1 FROM a LEFT OUTER JOIN b ON 1 JOIN c ON 1", ["b"]),
@@ -95,7 +95,7 @@ import Testing
         #expect(SQLTokens(sql).rowSources == wanted)
     }
 
-    @Test("words inside of texts, names and comments are no keywords")
+    @Test("words inside of texts, names and comments are not keywords")
     func banned() {
         #expect(SQLTokens("SELECT 'using' AS \"natural\" FROM a -- using\n").bannedJoins.isEmpty)
         #expect(SQLTokens("SELECT 1 FROM a natural JOIN b using (x)").bannedJoins.map(\.text) == ["natural", "using"])

@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(
-        "words are bent as English does",
+        "English words are inflected correctly",
         arguments: [
             (1, "slot", "1 slot"), (0, "slot", "0 slots"), (16384, "slot", "16,384 slots"), (2, "copy", "2 copies"),
             (2, "key", "2 keys"), (2, "switch", "2 switches"), (2, "address", "2 addresses"), (1, "copy", "1 copy"),

@@ -5,11 +5,12 @@ import Rules
 import SampleCluster
 import Testing
 
-/// Rules of an operator's folder are hostile input: each of these is stopped, named, and harms nothing.
+/// Custom rules are untrusted input, so each of these must be stopped and reported without harm.
 ///
-/// One after the other, for SQLite counts the memory of the whole process.
+/// The tests are serialized, because SQLite counts memory per process.
 @Suite(.serialized) struct HostileRuleTests {
-    /// Evaluates a rule of an operator beside a good one, on forty nodes, and checks that both facts and neighbour are whole.
+    /// Evaluates a custom rule and a valid rule on forty nodes, and checks that the facts and the valid rule are
+    /// unaffected.
     private func reason(_ sql: String, changing change: (inout Rule) -> Void = { _ in }) throws -> String {
         let store = try FactStore()
         try store.add((1...40).map { NodeFact.sample("h:\($0)") })
@@ -26,7 +27,7 @@ import Testing
     }
 
     @Test(
-        "a rule that does not only read fact tables is refused by its kind",
+        "a rule that does more than read fact tables is rejected with the reason",
         arguments: [
             ("ATTACH '/etc/passwd' AS p", "a rule may not attach another database"),
             ("DETACH main", "a rule may not attach another database"),
@@ -60,7 +61,7 @@ import Testing
         #expect(try reason(sql).hasPrefix("a/hostile: \(why)"))
     }
 
-    @Test("an endless join is stopped when its time is over")
+    @Test("an endless join times out")
     func endless() throws {
         let tables = ["a", "b", "c", "d", "e", "f"].map { "node AS \($0)" }.joined(separator: ", ")
         let sql =
@@ -68,7 +69,7 @@ import Testing
         #expect(try reason(sql) == "a/hostile: the query was stopped after 1.0 s")
     }
 
-    @Test("more rows than anybody reads break the rule")
+    @Test("too many rows break the rule")
     func rows() throws {
         let sql = "SELECT a.node AS node FROM node AS a, node AS b, node AS c"
         #expect(try reason(sql) == "a/hostile: the query returns more than 10000 rows")
@@ -81,7 +82,7 @@ import Testing
         #expect(try reason(sql) == "a/hostile: the query result has more than 4000000 characters")
     }
 
-    @Test("one text beyond all measure is refused")
+    @Test("an oversized text is rejected")
     func length() throws {
         let long = String(repeating: "x", count: 30_000)
         let sql = "SELECT length(replace(replace('\(long)', 'x', '\(long)'), 'x', 'yy')) AS node FROM node"

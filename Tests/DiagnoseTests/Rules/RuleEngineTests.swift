@@ -38,7 +38,7 @@ import Testing
         }
     }
 
-    @Test("a rule whose query was refused everywhere is not evaluated, with the server's words")
+    @Test("a rule whose query was refused everywhere is not evaluated, with the server's error")
     func refusedEverywhere() throws {
         let rule = SampleRule.rule("a/b", sql: "SELECT node FROM secret WHERE is_set")
         let status = try outcome(rule) { store in
@@ -51,7 +51,7 @@ import Testing
         #expect(reason(status) == "CONFIG GET did not succeed on any node: NOPERM no CONFIG")
     }
 
-    @Test("without logs, a stock rule still reports what the nodes say, and does not call the rest clean")
+    @Test("without logs, a stock rule still uses the nodes' replies, and does not call the rest clean")
     func withoutLogs() throws {
         var rule = SampleRule.rule(
             "a/b",
@@ -68,7 +68,7 @@ import Testing
         #expect(try RuleOutcome(rule: rule, status: status("refused")).rows.count == 1)
     }
 
-    @Test("one node that answered is enough to evaluate")
+    @Test("one node that responded is enough to evaluate")
     func answeredOnce() throws {
         let rule = SampleRule.rule("a/b", sql: "SELECT node FROM secret")
         let status = try outcome(rule) { store in
@@ -80,7 +80,7 @@ import Testing
         #expect(reason(status) == nil)
     }
 
-    @Test("where no node responded at all, nothing that nodes tell is clean")
+    @Test("if no node responded, no rule that needs replies is clean")
     func nobodyAnswered() throws {
         let refused = CollectionFact(
             node: "h:1",
@@ -95,7 +95,7 @@ import Testing
         }
     }
 
-    @Test("a rule about silent nodes speaks even if all are silent")
+    @Test("a rule about silent nodes fires even if all are silent")
     func allSilent() throws {
         let status = try outcome(SampleRule.rule("a/b")) { store in
             try store.add([NodeFact.sample("h:1", state: "refused")])
@@ -127,7 +127,7 @@ import Testing
         #expect(reason(status) == (skipped ? "server version \(applies) is required, and all nodes are older" : nil))
     }
 
-    @Test("a rule that fails is broken, and the others go on")
+    @Test("a rule that fails is broken, and the others continue")
     func broken() throws {
         let store = try FactStore()
         try store.add([NodeFact.sample("h:1")])
@@ -144,7 +144,7 @@ import Testing
         #expect(outcomes[2].rows.count == 1)
     }
 
-    @Test("a rule that floods is cut")
+    @Test("a rule with too many rows is truncated")
     func flood() throws {
         let sql = "SELECT a.node AS node, b.node AS other FROM node AS a, node AS b"
         let store = try FactStore()

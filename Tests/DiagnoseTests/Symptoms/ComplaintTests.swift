@@ -44,7 +44,7 @@ import Testing
         }
     }
 
-    @Test("so is that of each message of a job queue, a cache library or a proxy")
+    @Test("the true cause of each message of a job queue, a cache library or a proxy is a candidate")
     func applications() throws {
         let lines = try ProjectDirectory.text("fixtures/messages/applications.tsv").split(separator: "\n").dropFirst()
         #expect(lines.count > 10)
@@ -91,7 +91,7 @@ import Testing
     }
 
     @Test(
-        "credentials that a library took for the host are no details",
+        "credentials that a library took for the host are not details",
         arguments: [
             "java.net.UnknownHostException: hunter.two@cache.internal: Name or service not known",
             "getaddrinfo ENOTFOUND app:hunter2@cache.internal", "getaddrinfo ENOTFOUND hunter two@cache.internal",

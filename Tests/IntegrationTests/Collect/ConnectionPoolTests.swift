@@ -10,7 +10,7 @@ import Testing
 @Suite(.scheduled) struct ConnectionPoolTests {
     private let soon = ContinuousClock.now + .seconds(20)
 
-    @Test("never more sockets than places, and everybody gets a turn")
+    @Test("the number of sockets never exceeds the limit, and every request is served")
     func bound() async throws {
         var access = ClusterAccess()
         access.maxConnections = 3
@@ -31,7 +31,7 @@ import Testing
         #expect(await pool.acquirePermit() == false)
     }
 
-    @Test("a kept connection is used again, and given up when its place is needed")
+    @Test("an idle connection is reused, and is closed when the pool is full")
     func kept() async throws {
         let script = ScriptedBehaviour.table(["PING": "+PONG\r\n", "AUTH secret": "+OK\r\n"])
         try await ScriptedNode.with(script) { first in
@@ -46,14 +46,14 @@ import Testing
                     #expect(pong == "PONG")
                 }
                 await pool.closeAll()
-                // Logged in once for each connection: the second query went over the first one's.
+                // Each connection authenticates once, so the second query reused the first connection.
                 #expect(first.commands == [["AUTH", "secret"], ["PING"], ["PING"], ["AUTH", "secret"], ["PING"]])
                 #expect(second.commands == [["AUTH", "secret"], ["PING"]])
             }
         }
     }
 
-    @Test("a node that can't be reached costs no place")
+    @Test("an unreachable node does not count against the limit")
     func unreachable() async throws {
         var access = ClusterAccess()
         access.maxConnections = 1
@@ -67,7 +67,7 @@ import Testing
     }
 }
 
-/// Counts who is there at once.
+/// Counts concurrent users.
 private final class Guests: Sendable {
     private let counts = Mutex((now: 0, most: 0))
 

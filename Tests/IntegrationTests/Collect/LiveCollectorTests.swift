@@ -6,7 +6,7 @@ import Testing
 @testable import Nodes
 
 @Suite(.scheduled) struct LiveCollectorTests {
-    @Test("a node that is found after the timeout is still given time to answer")
+    @Test("a node that is found after the timeout is still given time to respond")
     func foundLate() {
         let now = ContinuousClock.now
         #expect(LiveCollector(access: ClusterAccess()).deadline(from: now - .seconds(60)) > now + .seconds(1))
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    @Test("a query without an answer is not blamed on the version of the server")
+    @Test("a query without a reply is not blamed on the version of the server")
     func unanswered() async throws {
         let port = try Ports.claim()
         let script = ServerScript(port: port)

@@ -14,7 +14,7 @@ import Testing
     }
 
     @Test(
-        "the fixes of Debian's package count only for a process that runs its program",
+        "the fixes of Debian's package count only for a process that runs its binary",
         .requires(.debianServer)
     )
     func installed() async throws {

@@ -12,11 +12,11 @@ import Testing
 @testable import Nodes
 @testable import Platform
 
-/// The host's files, edited into a folder that stands for `/`.
+/// Host files in a directory that replaces `/`.
 @Suite(.scheduled) struct SystemCollectorTests {
     private static let pid = 4711
 
-    /// A machine on which the sample's node on port 9001 runs.
+    /// A host on which the sample's node on port 9001 runs.
     private func host(
         _ changes: [String: String] = [:],
         listensOn port: Int = 9001,
@@ -78,7 +78,7 @@ import Testing
         return await SystemCollector(files: FileTree(root.path)).collect([node])
     }
 
-    @Test("the machine, the process, its limits and its control group")
+    @Test("the host, the process, its limits and its control group")
     func facts() async throws {
         let sample = try await collect(host())
         let host = try #require(sample.hosts.first)
@@ -93,7 +93,7 @@ import Testing
         #expect(process.cgroupLimitBytes == 1 << 30 && process.cgroupOomKills == 2 && process.startedSeconds == 100)
     }
 
-    @Test("where the machine has no huge pages, no process is gone through for them")
+    @Test("processes are not searched for huge pages if the host has none")
     func noHugePages() async throws {
         let sample = try await collect(host(["/proc/meminfo": "MemTotal: 8000000 kB\nAnonHugePages:   0 kB\n"]))
         #expect(sample.processes.map(\.hugeBytes) == [0])
@@ -112,7 +112,7 @@ import Testing
         #expect(sample.processes.map(\.pid) == [Self.pid] && sample.listeners.compactMap(\.node).count == 1)
     }
 
-    @Test("a process with that number that does not listen on the node's port is somebody else")
+    @Test("a process with the same PID that does not listen on the node's port is not the server")
     func foreign() async throws {
         let sample = try await collect(host(listensOn: 9999))
         #expect(sample.hosts.isEmpty && sample.processes.isEmpty && sample.listeners.isEmpty)
@@ -169,7 +169,7 @@ import Testing
         #expect(bare.processes.first?.stopped == nil && bare.processes.first?.user == nil)
     }
 
-    @Test("of a server that takes no more connections the process is found, and who holds them")
+    @Test("if a server accepts no more connections, its process and its clients are found")
     func fullServer() async throws {
         try await TestServer.with(settings: ["maxclients 3"]) { server in
             let access = ClusterAccess()
@@ -187,7 +187,7 @@ import Testing
         }
     }
 
-    @Test("a real server on this machine is found, with its disk and its own listeners")
+    @Test("a real server on this host is found, with its disk and its own listeners")
     func real() async throws {
         try await TestServer.with(settings: ["cluster-enabled yes"]) { server in
             let access = ClusterAccess()

@@ -57,7 +57,7 @@ import Testing
         }
     }
 
-    @Test("the containers of a remote engine are not looked for on this machine", arguments: ["host", "bridge"])
+    @Test("the containers of a remote engine are not looked for on this host", arguments: ["host", "bridge"])
     func remoteEngine(network: String) async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
             try await group[1].lockOut()

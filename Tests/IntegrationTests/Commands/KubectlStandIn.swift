@@ -2,12 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Prepares what `Tests/Support/kubectl` answers, and runs the program with it.
+/// Prepares the output of `Tests/Support/kubectl`, and runs rcdoctor with it.
 struct KubectlStandIn {
     let directory: TemporaryDirectory
     private var secrets: [String] = []
 
-    /// - Parameter directory: also the home of the program.
+    /// - Parameter directory: also the home directory of rcdoctor.
     init(in directory: TemporaryDirectory) throws {
         self.directory = directory
         try FileManager.default.createDirectory(atPath: directory.file("pods"), withIntermediateDirectories: true)

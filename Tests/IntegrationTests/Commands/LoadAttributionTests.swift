@@ -42,7 +42,7 @@ import Testing
         let observations: [String]
         let gaps: [String]
 
-        /// What is said of the load; whether it is a cause or only stands out depends on the machine.
+        /// The text about the load, which is a cause or only an observation depending on the host.
         var text: String {
             (candidates.compactMap(\.summary) + observations).joined(separator: " ").replacing("probably ", with: "")
         }

@@ -4,7 +4,7 @@ import RESP
 import TestSupport
 import Testing
 
-/// Which pods belong together, and how rcdoctor logs in to them: real servers behind a stand-in for kubectl.
+/// Which pods belong together, and how rcdoctor authenticates to them: real servers behind a stand-in for kubectl.
 @Suite(.scheduled) struct PodLoginTests {
     private static let password = "example-password-0123456789"
 
@@ -51,7 +51,7 @@ import Testing
         }
     }
 
-    @Test("the servers say which workloads are one set, and a selector only picks where to start", .tags(.quick))
+    @Test("the servers' replies group the workloads, and a selector only picks the starting point", .tags(.quick))
     func sets() async throws {
         try await TestCluster.withDaemons(nodes: 2) { group in
             try await TestServer.with(settings: ["requirepass \(Self.password)"]) { other in

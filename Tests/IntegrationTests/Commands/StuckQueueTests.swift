@@ -3,7 +3,7 @@ import RESP
 import TestSupport
 import Testing
 
-/// What `why` says about lists, consumer groups and subscribers while clients work on them.
+/// What `why` reports about lists, consumer groups and subscribers while clients work on them.
 @Suite(.scheduled) struct StuckQueueTests {
     private typealias Candidates = [String: (status: String, text: String)]
 
@@ -65,7 +65,7 @@ import Testing
     }
 
     @Test(
-        "a list that grows is told from its neighbours",
+        "a list that grows is distinguished from its neighbours",
         arguments: [
             (["LPUSH jobs a# b#", "LPUSH other #", "BRPOP other 1"], "queue-unread"),
             (["LPUSH jobs #", "LPUSH other #", "RPOPLPUSH other active", "LREM active 1 #"], "queue-unread"),
@@ -133,7 +133,7 @@ import Testing
         }
     }
 
-    @Test("a consumer with a recent job is dead only if its connection is gone", arguments: [true, false])
+    @Test("a consumer with a recent job is dead only if its connection is closed", arguments: [true, false])
     func silentConsumer(isConnected: Bool) async throws {
         try await TestServer.with { server in
             try Self.send(["XADD events 0-1 a b", "XGROUP CREATE events workers 0"], to: server)

@@ -27,7 +27,7 @@ import Testing
         #expect(await Sockets.probe(endpoint, deadline: .after(.milliseconds(100))).outcome == .timedOut)
     }
 
-    @Test("whoever gives up does not wait for the attempt to end")
+    @Test("a cancelled caller does not wait for the connection attempt")
     func cancelled() async throws {
         let queue = try FullAcceptQueue(port: Ports.claim())
         defer { queue.close() }

@@ -26,7 +26,7 @@ import Testing
         RESPCommand("FLUSHALL"), RESPCommand("MIGRATE"), RESPCommand("NEWCOMMAND"), RESPCommand("BGSAVE"),
     ]
 
-    @Test("looking is permitted", arguments: reads)
+    @Test("read-only commands are permitted", arguments: reads)
     func read(command: RESPCommand) {
         #expect(Permission.observe.allows(command))
     }
@@ -37,7 +37,7 @@ import Testing
         #expect(Permission.repair.allows(command))
     }
 
-    @Test("no command of which servers say that it writes is permitted")
+    @Test("no command with the write flag is permitted")
     func reported() {
         for command in ServerCommand.all where command.writes {
             let argv = command.name.split(separator: " ").map(String.init)

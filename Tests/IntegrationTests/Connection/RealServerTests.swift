@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @Suite(.scheduled) struct RealServerTests {
-    @Test("ten thousand pipelined commands are answered in order")
+    @Test("ten thousand pipelined commands get their replies in order")
     func pipeline() async throws {
         try await TestServer.with { server in
             let connection = try await connect(server.endpoint)
@@ -72,7 +72,7 @@ import Testing
                 _ = try await before.send([RESPCommand("PING")], deadline: .after(.milliseconds(50)))
             }
             server.thaw()
-            // The late PONG must never answer a later command.
+            // The late PONG must never be taken as the reply to a later command.
             let late = try await connectionError {
                 _ = try await before.send([RESPCommand("ECHO", "x")], deadline: .after(.seconds(2)))
             }
@@ -112,12 +112,12 @@ import Testing
         }
     }
 
-    @Test("a server out of connections says so")
+    @Test("a server at maxclients returns an error")
     func outOfConnections() async throws {
         try await TestServer.with(settings: ["maxclients 1"]) { server in
             let first = try await connect(server.endpoint)
             _ = try await first.send([RESPCommand("PING")], deadline: .after(.seconds(5)))
-            // Many times: the server's last words race with its closing and with our commands.
+            // Repeat, because the server's error races with its close and with our commands.
             for _ in 0..<100 {
                 let error = try await connectionError {
                     let second = try await connect(server.endpoint)
@@ -134,7 +134,7 @@ import Testing
         }
     }
 
-    @Test("a server that dies closes the connection")
+    @Test("a server that crashes closes the connection")
     func dies() async throws {
         try await TestServer.with { server in
             let connection = try await connect(server.endpoint)

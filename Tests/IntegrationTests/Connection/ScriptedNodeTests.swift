@@ -36,7 +36,7 @@ import Testing
         ("HTTP/1.1 400 Bad Request\r\n", 0), ("+PONG\r\nSSH-2.0\r\n", 7), ("$999999999999\r\n", 0), ("*-5\r\n", 0),
     ]
 
-    @Test("garbage is named with its place", arguments: garbage)
+    @Test("invalid bytes are reported with their offset", arguments: garbage)
     func namesGarbage(bytes: String, offset: Int) async throws {
         try await ScriptedNode.with(.sendAndClose(bytes)) { node in
             let connection = try await connect(node.endpoint)
@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    @Test("one byte at a time is an answer too")
+    @Test("a reply may arrive one byte at a time")
     func drip() async throws {
         try await ScriptedNode.with(.drip("$5\r\nhello\r\n", everyMilliseconds: 2)) { node in
             let connection = try await connect(node.endpoint)
@@ -68,7 +68,7 @@ import Testing
         }
     }
 
-    @Test("push messages answer no command")
+    @Test("push messages are not replies")
     func pushes() async throws {
         try await ScriptedNode.with(.send(">2\r\n+invalidate\r\n*0\r\n+PONG\r\n>1\r\n+more\r\n")) { node in
             let connection = try await connect(node.endpoint)
@@ -81,7 +81,7 @@ import Testing
     }
 
     @Test(
-        "who is turned away learns why",
+        "a rejected connection reports the reason",
         arguments: [
             ("-DENIED Redis is running in protected mode\r\n", "DENIED"),
             ("-ERR max number of clients reached\r\n", "ERR"),

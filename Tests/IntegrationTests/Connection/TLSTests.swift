@@ -14,7 +14,7 @@ import Testing
         return reply?.string
     }
 
-    @Test("the right authority, by address and by name")
+    @Test("the right CA, by address and by name")
     func accepted() async throws {
         try await TestServer.withTLS { endpoint, certificates in
             let strict = TLSOptions(authorityFile: certificates.authority, hostCheck: .always)
@@ -42,7 +42,7 @@ import Testing
         }
     }
 
-    @Test("an unknown authority is named")
+    @Test("an unknown CA is reported")
     func unknownAuthority() async throws {
         try await TestServer.withTLS { endpoint, certificates in
             for options in [TLSOptions(), TLSOptions(authorityFile: certificates.otherAuthority)] {
@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test("an expired certificate is named with its day")
+    @Test("an expired certificate is reported with its date")
     func expired() async throws {
         try await TestServer.withTLS(days: -1) { endpoint, certificates in
             let options = TLSOptions(authorityFile: certificates.authority)
@@ -78,7 +78,7 @@ import Testing
         }
     }
 
-    @Test("a server that wants a client certificate")
+    @Test("a server that requires a client certificate")
     func clientCertificate() async throws {
         try await TestServer.withTLS(authenticatesClients: true) { endpoint, certificates in
             let error = try await connectionError {

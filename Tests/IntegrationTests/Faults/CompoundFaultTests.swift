@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Two faults at a time: each is one root cause, and what follows stands below the right one.
+    /// Each of two simultaneous faults is one root cause with its own consequences.
     @Suite struct CompoundFaultTests {
         private let settings = ["requirepass usual", "masterauth usual"]
 
@@ -122,7 +122,7 @@ extension RealClusters {
                 for finding in report.consequences(of: "auth/password-differs-between-nodes") {
                     #expect(!finding.nodes.contains(frozen.name), "\(report.tree)")
                 }
-                // A replica has taken over meanwhile, and the scan checks twice: the password is as wrong as before.
+                // A replica was promoted meanwhile, and the second check finds that the password is still wrong.
                 try await wait(for: "the failover") {
                     try cluster.view(of: shards[1].replicas[0], password: "usual").myself?.slots.isEmpty == false
                 }
@@ -162,19 +162,19 @@ extension ScanReport {
         problems.filter { ["error", "critical"].contains($0.severity) }.map(\.rule).sorted()
     }
 
-    /// The rule below which a finding stands.
+    /// The rule of a finding's cause.
     fileprivate func cause(of rule: String, on node: String) -> String? {
         let id = finding(rule, on: node)?.causedBy
         return findings.first { $0.id == id }?.rule
     }
 
-    /// All that stands below the findings of a rule, direct or not.
+    /// All direct and indirect consequences of a rule's findings.
     fileprivate func consequences(of rule: String) -> [Finding] {
         let ids = problems.filter { $0.rule == rule }.flatMap(\.consequences)
         return findings.filter { ids.contains($0.id) }
     }
 
-    /// Causes with their consequences, for a message that says what was seen instead.
+    /// Causes with their consequences, for a message that reports what was seen instead.
     fileprivate var tree: String {
         findings.map { finding in
             let cause = findings.first { $0.id == finding.causedBy }?.rule ?? "-"

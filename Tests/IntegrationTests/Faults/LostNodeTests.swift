@@ -5,7 +5,7 @@ import Testing
 
 extension RealClusters {
     @Suite struct LostNodeTests {
-        @Test("a dead replica leaves an orphaned master; its master's death takes the shard down; one problem each")
+        @Test("a lost replica orphans its master, and losing that master takes the shard down; one problem each")
         func shard() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shard = try cluster.shards()[1]
@@ -38,7 +38,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a dead master with a living replica is down and gets replaced; the rest of the shard is told apart")
+        @Test("a failed master is replaced by its replica, and the rest of the shard is reported separately")
         func failover() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let shard = try cluster.shards()[2]

@@ -4,11 +4,14 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// The fault of the tutorial: a password for the masters, and replication dies silently.
+    /// The tutorial's fault: the masters get a password, and replication stops silently.
     @Suite struct MasterauthTests {
         private let password = "tutorial-pass"
 
-        @Test("the tutorial's fault is one problem; it is healed in memory and in the files, and undone", .tags(.quick))
+        @Test(
+            "the tutorial's fault is one problem; it is repaired in memory and in the files, and undone",
+            .tags(.quick)
+        )
         func tutorial() async throws {
             try await TestCluster.with(settings: ["appendonly yes"], examinesHost: true) { cluster in
                 let keys = try cluster.writeKeys(count: 200)
@@ -54,7 +57,7 @@ extension RealClusters {
                 #expect(try await cluster.apply(password: password).exit == 0)
                 try await expectHealed(cluster)
 
-                // All six ask for the password, none has it for its master.
+                // All six nodes require the password, and none has masterauth.
                 try cluster.set("masterauth", to: "", password: password)
                 try await cluster.breakLinks(password: password)
                 let second = try await cluster.scan(password: password)
@@ -65,7 +68,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a frozen replica keeps no other from being healed; it is left to a person, and healed once it is back")
+        @Test("a frozen replica does not block the repair of the others, and is repaired once it is back")
         func frozen() async throws {
             try await TestCluster.with { cluster in
                 try await cluster.lockMasters(password: password)

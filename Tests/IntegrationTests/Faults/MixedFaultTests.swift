@@ -5,7 +5,7 @@ import Testing
 
 extension RealClusters {
     @Suite struct MixedFaultTests {
-        @Test("frozen, killed and locked nodes are each named for what they are, beside the rest", .tags(.long))
+        @Test("frozen, killed and locked nodes are each reported with their own state", .tags(.long))
         func mixed() async throws {
             let password = "usual-pass"
             let settings = ["requirepass \(password)", "masterauth \(password)"]
@@ -49,7 +49,7 @@ extension RealClusters {
             }
         }
 
-        @Test("nobody listens: exit 69; every node refuses the password: exit 77, and says what to do")
+        @Test("no listener exits with 69; a password that all nodes reject exits with 77 and advice")
         func noWayIn() async throws {
             let settings = ["requirepass right", "masterauth right"]
             try await TestCluster.with(nodes: 3, settings: settings, password: "right") { cluster in

@@ -33,7 +33,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a reshard that is running, and one that rests with both halves open, are no fault")
+        @Test("a running reshard and a paused reshard with both sides open are not faults")
         func reshard() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 try cluster.writeKeys(count: 20_000)

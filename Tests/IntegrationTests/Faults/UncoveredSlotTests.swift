@@ -13,7 +13,7 @@ extension RealClusters {
             try await TestCluster.with { cluster in
                 let masters = try cluster.masters()
                 let border = try #require(try cluster.view(of: masters[1]).myself?.slots.ranges.first?.lowerBound)
-                // The first slot of the second master: only its key tells that it was not the first master's.
+                // The first slot of the second master: only its key shows that it was not the first master's.
                 let key = TestCluster.key(inSlot: border)
                 try masters[1].execute("SET", key, "value of \(key)")
                 let inside = border + 1_000...border + 1_009
@@ -45,7 +45,7 @@ extension RealClusters {
             }
         }
 
-        @Test("with a master that can't be asked, lost slots are given to nobody")
+        @Test("lost slots are not assigned while a master can't be queried")
         func partialView() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let masters = try cluster.masters()
@@ -59,7 +59,7 @@ extension RealClusters {
             }
         }
 
-        /// Takes slots from everybody; gossip that is under way may bring them back, so until it stays so.
+        /// Unassigns slots on all nodes, and repeats that until gossip no longer restores them.
         private func lose(_ slots: [Int], in cluster: TestCluster) async throws {
             let owners = try cluster.members.sorted { left, _ in
                 try cluster.view(of: left).myself?.slots.contains(slots[0]) == true

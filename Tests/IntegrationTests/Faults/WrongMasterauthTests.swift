@@ -57,7 +57,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a masterauth that sleeps on the masters is a warning while links are up, and can be repaired")
+        @Test("a wrong masterauth on the masters is a warning while links are up, and can be repaired")
         func latent() async throws {
             let settings = ["requirepass \(password)", "masterauth \(password)"]
             try await TestCluster.with(settings: settings, password: password) { cluster in

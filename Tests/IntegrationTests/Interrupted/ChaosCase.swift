@@ -4,7 +4,7 @@ import RESP
 import TestSupport
 import Testing
 
-/// A repair to be killed in: how a cluster that is well is broken for it.
+/// A repair that is killed midway, and the fault that makes it necessary.
 struct ChaosCase: Sendable, CustomTestStringConvertible {
     let name: String
     let members: Int
@@ -12,7 +12,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
     /// The targets of the repair, and its options.
     let targets: @Sendable (TestCluster) -> [String]
     let breakIt: @Sendable (TestCluster) async throws -> Void
-    /// How many kills it must at least have seen.
+    /// The minimum number of kills.
     let minKills: Int
 
     init(
@@ -35,7 +35,7 @@ struct ChaosCase: Sendable, CustomTestStringConvertible {
 
     static let slot = 100
 
-    /// All, or those whose names begin as RCDOCTOR_TEST_CASES says.
+    /// All cases, or those that match a prefix in RCDOCTOR_TEST_CASES.
     static let wanted = all.filter { SlowRun.includesCase(named: $0.name) }
 
     static let all: [ChaosCase] = [

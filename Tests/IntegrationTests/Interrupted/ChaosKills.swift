@@ -1,6 +1,6 @@
 import Synchronization
 
-/// How often doctors were killed in this run.
+/// How often rcdoctor was killed in this run.
 enum ChaosKills {
     private static let count = Atomic<Int>(0)
 

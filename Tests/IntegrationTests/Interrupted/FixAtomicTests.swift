@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Servers that can move slots by themselves (Valkey 9) are let do so.
+    /// Atomic slot migration is used on servers that support it (Valkey 9).
     @Suite struct FixAtomicTests {
 
         @Test(
@@ -46,7 +46,7 @@ extension RealClusters {
                 #expect(try slots(of: second, in: cluster) == 5_462 + 1_500)
                 #expect(try cluster.lostKeys(keys).isEmpty)
 
-                // The source gives no password that the target would take, so the servers refuse, and MIGRATE does it.
+                // The source can't authenticate to the target, so the repair falls back to MIGRATE.
                 let before = try calls("migrate", at: second)
                 try first.execute("CONFIG", "SET", "requirepass", "s3cr3t-atomic")
                 let locked = try await cluster.doctor(
@@ -59,7 +59,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Ctrl-C calls a migration off: no slot and no key has moved", .requires(.server(.valkey91)))
+        @Test("Ctrl-C aborts a migration: no slot and no key has moved", .requires(.server(.valkey91)))
         func interrupted() async throws {
             let server = ServerExecutable.valkey91
             try await TestCluster.with(nodes: 3, executable: server.path, settings: ["enable-debug-command yes"]) {

@@ -8,12 +8,12 @@ import Testing
 /// Every procedure, killed before and after each of its steps and each of its commands; and with a node frozen or crashed
 /// meanwhile.
 ///
-/// Only in `make chaos`: it takes its time.
+/// These tests are slow, so only `make chaos` runs them.
 extension RealClusters {
     @Suite(.serialized, .only(in: .chaos))
     struct FixChaosEverywhereTests {
-        /// KEYS, by which the tests count, is slow on a busy machine, a freeze in the middle of MIGRATE stays in the slow
-        /// log, links broke as often as the test broke them, and some faults need DEBUG: nothing that a repair could repair.
+        /// Side effects of the tests that no repair can remove: slow KEYS and MIGRATE calls, broken links, and DEBUG
+        /// being enabled.
         private static let ignored = [
             "auth/dangerous-commands-open", "clients/event-loop-blocked", "clients/slow-commands",
             "config/node-timeout-too-low", "replication/link-flapping", "slots/migrate-big-key-stall",
@@ -30,7 +30,8 @@ extension RealClusters {
                 if !databases.isEmpty { try cluster.writeKeys(count: 900, database: 2) }
                 var kills = 0
                 for variable in ["RCDOCTOR_TEST_DIE_AFTER", "RCDOCTOR_TEST_DIE_AFTER_COMMANDS"] {
-                    // The first journal line begins no step; a move has far more commands than are of interest.
+                    // The first journal line begins no step; a slot migration has far more commands than are of
+                    // interest.
                     for point in 1...(variable.hasSuffix("COMMANDS") ? 14 : 24) {
                         try await chaos.breakIt(cluster)
                         let call = ["fix"] + chaos.targets(cluster) + ["--apply", "--yes"] + Self.ignored
@@ -90,7 +91,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a server crashes while slots move and comes back: nothing that it had acknowledged is lost")
+        @Test("a server that crashes during a slot migration and restarts loses no acknowledged write")
         func crashed() async throws {
             let settings = ["enable-debug-command yes", "appendonly yes", "appendfsync always"]
             try await TestCluster.with(nodes: 3, settings: settings) { cluster in
@@ -114,7 +115,7 @@ extension RealClusters {
             }
         }
 
-        @Test("that were at least a hundred kills")
+        @Test("there were at least a hundred kills")
         func total() {
             print("chaos: \(ChaosKills.soFar) kills so far")
             if ChaosCase.wanted.count == ChaosCase.all.count { #expect(ChaosKills.soFar >= 100) }
@@ -127,7 +128,7 @@ extension RealClusters {
             TestServer.executable.contains("valkey-9") ? ["cluster-databases 4"] : []
         }
 
-        /// What an operator would do: go on if there is something to continue, else look again.
+        /// Resumes an interrupted repair or else plans a new one, as an operator would.
         private func recover(_ cluster: TestCluster, call: [String], byResume: Bool) async throws {
             // Slots that an interrupted rebalancing has left open are another finding.
             if !byResume, let only = call.firstIndex(of: "--only") {
@@ -142,7 +143,7 @@ extension RealClusters {
                 run = try await cluster.doctor(isCutOff ? ["fix", "--resume", "--yes"] : call)
                 said.append(run.text)
             }
-            // It may meet gossip that is still under way, and then says so; that all is well is looked at next.
+            // The repair may report gossip that is still spreading. The cluster's health is checked next.
             #expect(
                 run.exit == 0 || run.output.contains("precondition failed"),
                 "\(said.joined(separator: "\n----\n"))"

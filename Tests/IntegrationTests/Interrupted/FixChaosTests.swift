@@ -5,7 +5,7 @@ import RESP
 import TestSupport
 import Testing
 
-/// The doctor is killed again and again, at its first journal line, at its second, and whenever a clock says so.
+/// Kills rcdoctor repeatedly: at its first journal line, at its second, and after timed delays.
 ///
 /// `make chaos` multiplies the rounds.
 extension RealClusters {
@@ -25,7 +25,7 @@ extension RealClusters {
             }
         }
 
-        @Test("passwords, killed before and after each step, end the same on every node")
+        @Test("a password repair that is killed before and after each step leaves all nodes consistent")
         func passwords() async throws {
             let password = "s3cr3t-chaos"
             try await TestCluster.with { cluster in
@@ -62,14 +62,14 @@ extension RealClusters {
                     try await wait(for: "the first step") {
                         !doctor.process.isRunning || (try? cluster.journals().contains("\"event\":\"begin\"")) == true
                     }
-                    // From there to the middle of the moves.
+                    // From there to the middle of the slot migrations.
                     try await Task.sleep(for: .milliseconds(137 * (round % 11)))
                     if doctor.process.isRunning {
                         killed += 1
                     }
                     doctor.process.signal(SIGKILL)
                     _ = try await doctor.end()
-                    // Either way ends it; where nothing was begun there is nothing to resume.
+                    // Both outcomes are final, because a repair that never began can't be resumed.
                     let argv = round.isMultiple(of: 2) ? ["fix", "--resume", "--yes"] : call
                     var run = try await cluster.doctor(argv)
                     if run.exit != 0 || argv == call {
@@ -89,7 +89,7 @@ extension RealClusters {
 
         // MARK: -
 
-        /// Runs a repair that dies at its third line, then resumes that die at their first and second, then one that lives.
+        /// Kills a repair at its third journal line and resumed runs at their first and second, then lets one finish.
         private func killAndResume(
             _ cluster: TestCluster,
             first: [String],

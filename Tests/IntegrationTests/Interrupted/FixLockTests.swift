@@ -6,7 +6,7 @@ extension RealClusters {
     @Suite struct FixLockTests {
         private let rule = "config/node-timeout-drift"
 
-        @Test("a doctor on another machine is seen, named, and left alone; a later claim gives way; nothing is written")
+        @Test("a repair on another host is reported and not disturbed; a later claim yields; nothing is written")
         func twoDoctors() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let member = cluster.members[2]
@@ -47,12 +47,12 @@ extension RealClusters {
             }
         }
 
-        @Test("of two doctors started together at most one works, and the cluster is well afterwards")
+        @Test("at most one of two concurrent repairs runs, and the cluster is healthy afterwards")
         func together() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 try cluster.members[0].execute("CONFIG", "SET", "cluster-node-timeout", "9000")
                 let call = ["fix", cluster.names[0], "--only", rule, "--apply", "--yes"]
-                // Different state folders stand for different machines: the file lock does not help.
+                // Different state directories stand for different hosts: the file lock does not help.
                 let directories = ["one", "two"].map { cluster.directory.file($0) }
                 let doctors = try directories.map { try cluster.startDoctor(call, environment: ["XDG_STATE_HOME": $0]) }
                 var exits: [Int] = []

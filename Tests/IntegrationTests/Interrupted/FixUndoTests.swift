@@ -6,9 +6,9 @@ import Testing
 extension RealClusters {
     /// A repair that is undone leaves settings, roles and owners as they were when it began.
     @Suite struct FixUndoTests {
-        /// Keys that went home stay there, and what was forgotten or met is not a setting, role or owner.
+        /// Keys that were moved to their owner stay there, and CLUSTER FORGET and MEET are not compared.
         ///
-        /// The tests of the further ones undo them, too.
+        /// The other cases are undone in their own tests.
         private static let reversible = Variants.of(
             ["reclaim-slots", "add-uncovered-slots"],
             more: [
@@ -38,7 +38,8 @@ extension RealClusters {
                 }
                 #expect(after.settings == before.settings)
                 #expect(after.roles == before.roles, "\(undo.text)")
-                // A finished move is undone whole: the slot is closed, and all its keys are at the source.
+                // A finished slot migration is undone completely: the slot is closed, and all its keys are on the
+                // source.
                 #expect(after.owners == before.owners, "\(undo.text)")
                 if repair.name == "close-open-slot" { #expect(after.open == before.open) }
                 if !repair.name.contains("slots") { #expect(try cluster.lostKeys(keys).isEmpty) }
@@ -47,7 +48,7 @@ extension RealClusters {
             }
         }
 
-        /// What every node says about itself.
+        /// What every node reports about itself.
         private struct State: Equatable {
             var settings: [String: [String: String]] = [:]
             var roles: [String: String] = [:]

@@ -26,7 +26,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Ctrl-C while waiting for the second scan: what was seen once is named, and held against nobody")
+        @Test("after Ctrl-C before the second scan, unconfirmed findings are listed but not counted")
         func secondScan() async throws {
             try await TestCluster.with(nodes: 3, nodeTimeout: 2_000) { cluster in
                 try cluster.members[2].execute("CONFIG", "SET", "cluster-announce-bus-port", "9")
@@ -99,7 +99,7 @@ extension RealClusters {
             let settings = ["repl-diskless-sync-delay 6", "enable-debug-command yes"]
             try await TestCluster.with(settings: settings) { cluster in
                 try await cluster.lockMasters(password: password)
-                // Without a common history the link needs a full sync, which waits for the delay.
+                // Without a common replication ID the link needs a full sync, which waits for the delay.
                 for master in try cluster.masters(password: password) {
                     try master.execute("DEBUG", "CHANGE-REPL-ID", password: password)
                 }
@@ -123,7 +123,7 @@ extension RealClusters {
 }
 
 extension TestCluster {
-    /// Waits until a scan has begun to ask this member and has not asked it anything for half a second.
+    /// Waits until a scan has queried this member and then sent it nothing for half a second.
     ///
     /// For clusters without replicas, which send commands of their own.
     fileprivate func waitUntilAsked(_ member: TestServer) async throws {

@@ -92,12 +92,12 @@ import Testing
         await #expect {
             try await Lab.start(in: directory, ports: LabPorts(ports), server: "/bin/false")
         } throws: { "\($0)".contains("did not start") }
-        // What is left is a lab, so that it can be ended.
+        // The remains still count as a lab, so that they can be removed.
         try await Lab.open(directory).down()
         #expect(!directory.exists)
     }
 
-    /// No file beyond 64 MB, no death by SIGXFSZ (signal 25), low priority.
+    /// No file beyond 64 MB, SIGXFSZ (signal 25) ignored, low priority.
     private func checkLimits(_ pid: Int32) throws {
         let limits = try String(contentsOfFile: "/proc/\(pid)/limits", encoding: .utf8)
         let size = try #require(limits.split(separator: "\n").first { $0.hasPrefix("Max file size") })

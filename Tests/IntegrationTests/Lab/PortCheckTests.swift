@@ -20,7 +20,7 @@ import Testing
         #expect(PortCheck.isFree(port))
     }
 
-    @Test("among more listeners than the kernel's first piece of its table holds")
+    @Test("with more listeners than fit into the first chunk of the kernel's table")
     func namesEveryHolder() throws {
         let ports = try (0..<6).flatMap { _ in try Ports.claim(10) }
         let listeners = try ports.map(listen)

@@ -24,7 +24,7 @@ extension RealClusters {
             return try await run
         }
 
-        @Test("nothing runs if a gone node has returned", arguments: [false, true])
+        @Test("nothing runs if a lost node has returned", arguments: [false, true])
         func lostNodeReturns(isCluster: Bool) async throws {
             try await TestCluster.withDaemons(
                 nodes: 3,

@@ -25,7 +25,7 @@ extension RealClusters {
                     "--apply"
                 )
                 #expect(silent.exit == 3 && silent.errors.contains("Add --yes"), "\(silent.text)")
-                // A slip is asked about again.
+                // A typo repeats the prompt.
                 let run = try await type("yse\\nyes\\n", in: cluster)
                 #expect(run.exit == 0, "\(run.text)")
                 #expect(run.output.contains("Type yes to continue"))
@@ -50,7 +50,7 @@ extension RealClusters {
         private func type(_ text: String, in cluster: TestCluster, options: String = "") async throws -> ProcessRun {
             let call =
                 "\(try BuiltBinary.path()) fix \(cluster.names[0]) --only config/node-timeout-drift --apply \(options)"
-            // script gives the program a terminal, and writes down what it shows there.
+            // script gives rcdoctor a terminal and records its output.
             let line = """
                 shown=$(mktemp)
                 (until grep -Eq 'Type|Nothing' "$shown"; do sleep 0.1; done; printf '\(text)'; sleep 1) |

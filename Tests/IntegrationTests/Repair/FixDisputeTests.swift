@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Two masters that have forgotten each other can claim one slot for long; when they meet again, one drops its keys.
+    /// Two masters that don't know each other can both claim a slot, and one drops its keys when they meet.
     @Suite struct FixDisputeTests {
         private let slot = 100
 
@@ -20,7 +20,7 @@ extension RealClusters {
                         < (try cluster.view(of: $1).myself?.configEpoch ?? 0)
                 }
                 let owner = try #require(byEpoch.first { holds($0, in: cluster) })
-                // Whoever has the higher epoch wins, so it is the rightful owner that gives way.
+                // The higher config epoch wins, so the rightful owner loses the slot.
                 let rival = try #require(byEpoch.last { $0 != owner })
                 let (name, other) = (TestCluster.key(inSlot: slot), TestCluster.key(inSlot: slot) + "other")
                 try owner.execute("SET", name, "kept")

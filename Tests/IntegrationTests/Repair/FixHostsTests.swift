@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Repairs of a cluster whose nodes live on machines of their own.
+    /// Repairs of a cluster whose nodes run on separate hosts.
     @Suite struct FixHostsTests {
         @Test(
             "no machine gets the 127.0.0.1 of another one, and a cluster that comes back on new addresses is joined again",
@@ -26,7 +26,7 @@ extension RealClusters {
                 ])
                 #expect(key.output.contains("OK"), "\(key.text)")
 
-                // A replica that listens on loopback alone, repaired from its own machine.
+                // A replica that listens on loopback alone, repaired from its own host.
                 let line = try #require(try await nodes("10.78.0.1").first { $0.contains("slave") })
                 let number = try #require(line.firstMatch(of: /10\.78\.0\.(\d)/).flatMap { Int($0.1) })
                 try await hosts.restart(number, bind: "127.0.0.1")

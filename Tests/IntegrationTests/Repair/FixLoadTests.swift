@@ -30,7 +30,7 @@ extension RealClusters {
                     "i=0; while [ $i -lt 100000 ]; do echo SET live:$i v$i; i=$((i+1)); done | redis-cli -c -p \(port)"
                 let writer = try ProcessRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
                 try await Task.sleep(for: .milliseconds(500))
-                // The open slot first; slots that stand open keep shares from being made equal.
+                // Close the open slot first, because open slots prevent rebalancing.
                 for only in [[], ["--only", "slots/slots-unbalanced"]] {
                     let fix = try await cluster.doctor(
                         ["fix", cluster.names[0], "--apply", "--yes"] + only
@@ -39,7 +39,7 @@ extension RealClusters {
                 }
                 #expect(writer.process.isRunning || writer.output.contains("OK"))
                 for running in [benchmark, writer] {
-                    // What the shell started is the one that writes.
+                    // The writer is a child of the shell.
                     running.process.signal(SIGTERM)
                 }
                 let said = writer.output.split(whereSeparator: \.isNewline)

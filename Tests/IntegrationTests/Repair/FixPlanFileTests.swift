@@ -42,7 +42,7 @@ extension RealClusters {
             }
         }
 
-        @Test("what is not a plan, and modes that exclude each other, are refused")
+        @Test("invalid plan files and conflicting modes are rejected")
         func refused() async throws {
             let directory = try TemporaryDirectory("plan")
             defer { directory.remove() }

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Procedures for faults that do not come by easily.
+    /// Procedures for faults that are hard to reproduce.
     @Suite struct FixRareTests {
 
         @Test(
@@ -16,7 +16,7 @@ extension RealClusters {
             try await TestCluster.with(nodes: 3, executable: server.path) { cluster in
                 let keys = try cluster.writeKeys(count: 300)
                 let masters = try cluster.masters()
-                // Of two claimants the one with the higher epoch is believed, so the wrong one must have that.
+                // The claimant with the higher config epoch wins, so the wrong one must have the higher epoch.
                 let byEpoch = try masters.sorted {
                     (try cluster.view(of: $0).myself?.configEpoch ?? 0)
                         < (try cluster.view(of: $1).myself?.configEpoch ?? 0)
@@ -54,7 +54,7 @@ extension RealClusters {
                 #expect(fix.exit == 1, "\(fix.text)")
                 #expect(try cluster.view(of: lost).myself?.masterID?.text == cluster.id(of: shards[1].master))
                 #expect(try cluster.linkStatus(of: lost) == "up")
-                // The shard that it left gets it back as one without a replica.
+                // The replica returns to its old shard, which now has no replica.
                 let rest = try await cluster.apply()
                 #expect(rest.exit == 0, "\(rest.text)")
                 #expect(try cluster.shards().map(\.replicas.count) == [1, 1, 1])
@@ -62,7 +62,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a node that is well and still marked fail is forgotten and met again by those who mark it")
+        @Test("a healthy node that is still marked FAIL gets CLUSTER FORGET and MEET on the nodes that mark it")
         func meetAgain() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let keys = try cluster.writeKeys(count: 300)
@@ -74,7 +74,7 @@ extension RealClusters {
                 try await wait(for: "the mark") {
                     try cluster.view(of: observer).nodes.first { $0.id.text == id }?.flags.contains(.fail) == true
                 }
-                // The mark comes and goes; a doctor who looks while it is gone has nothing to do.
+                // The FAIL flag is intermittent, and rcdoctor has nothing to repair while it is clear.
                 var fix = try await Self.forget(in: cluster, observer: observer, storm: storm)
                 for _ in 0..<4 where fix.output.contains("Nothing to repair") {
                     fix = try await Self.forget(in: cluster, observer: observer, storm: storm)
@@ -89,7 +89,7 @@ extension RealClusters {
             }
         }
 
-        /// Whatever brings the mark back ends when the id is forgotten: it is the doctor's FORGET that is tried.
+        /// The FAIL messages stop when the node ID is removed, so this tests rcdoctor's CLUSTER FORGET.
         private static func forget(
             in cluster: TestCluster,
             observer: TestServer,
@@ -99,7 +99,7 @@ extension RealClusters {
                 "fix", cluster.names[0], "--apply", "--yes", "--only", "topology/fail-flag-stuck",
             ])
             try await wait(for: "the FORGET", atMost: .seconds(60)) {
-                // It is known again at once: what was asked stays in the statistics.
+                // The node rejoins at once, but the command statistics show the commands.
                 guard doctor.process.isRunning else { return true }
                 let asked = try observer.ask("INFO", "commandstats").string?.contains("cmdstat_cluster|forget:calls=1")
                 if asked == true { storm.cancel() }
@@ -136,7 +136,7 @@ extension RealClusters {
             }
         }
 
-        /// FAIL messages about a node, again and again, as a node would send them that lives in the past.
+        /// Sends FAIL messages about a node repeatedly, as a node with a stale view would.
         private static func staleFailures(
             to observer: TestServer,
             from sender: String,

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Repairs whose first way is refused, and what becomes of the others.
+    /// Repairs whose first method is rejected, and the effect on other repairs.
     @Suite struct FixRefusalTests {
         @Test(
             "a script that has written can't be killed: a replica takes over if that is allowed"
@@ -70,12 +70,12 @@ extension RealClusters {
                 try await wait(for: "the link to break") {
                     try cluster.linkStatus(of: replica, password: password) == "down"
                 }
-                // The one that is asked first has another password before the repair than after it.
+                // The repair changes the password of the seed node.
                 try cluster.directory.write("\(password)\n", to: "usual")
                 let others = cluster.names.filter { $0 != odd.name }
                 let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.directory.file("usual"))"] }
                 let argv = ["fix", odd.name, "--apply", "--yes"] + passwords
-                // What a master demands changes only on request.
+                // A master's password changes only on request.
                 let unasked = try await cluster.doctor(argv, password: "of-last-year")
                 #expect(try odd.ask("PING", password: "of-last-year").string == "PONG", "\(unasked.text)")
                 let choice = try #require(unasked.choices.first, "\(unasked.text)")
@@ -89,7 +89,7 @@ extension RealClusters {
             }
         }
 
-        @Test("two clusters that do not know each other are not one sick cluster")
+        @Test("two clusters that do not know each other are not one unhealthy cluster")
         func twoClusters() async throws {
             try await TestCluster.withShared { one in
                 try await TestCluster.with(nodes: 3) { two in

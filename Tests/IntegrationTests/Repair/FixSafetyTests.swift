@@ -29,7 +29,7 @@ extension RealClusters {
                     #expect(try cluster.missing(keys, at: target, database: database).isEmpty, "database \(database)")
                 }
 
-                // A key where no client looks for it, in a database where few tools do.
+                // A key on the wrong node, in a database that few tools check.
                 let stray = "\(TestCluster.key(inSlot: 12))stray"
                 let (owner, other) = try cluster.ownerAndOther(of: 12)
                 try other.execute("CLUSTER", "SETSLOT", "12", "IMPORTING", try cluster.id(of: owner))
@@ -41,11 +41,11 @@ extension RealClusters {
             }
         }
 
-        @Test("masters that are silent may live on the other side of a split: nobody takes over from them")
+        @Test("silent masters may be running across a partition, so no replica is promoted")
         func minority() async throws {
             try await TestCluster.with(nodeTimeout: 1_000) { cluster in
                 let shards = try cluster.shards()
-                // Dead servers refuse at once; behind these ports nobody says anything, as on a machine that is cut off.
+                // Stopped servers refuse connections at once, but these ports stay silent like an isolated host.
                 for master in shards.prefix(2).map(\.master) { master.kill() }
                 var walls: [FullAcceptQueue] = []
                 defer { for wall in walls { wall.close() } }
@@ -83,7 +83,7 @@ extension RealClusters {
             }
         }
 
-        @Test("passwords that run and are in no file, and replicas that alone have masterauth, are repaired together")
+        @Test("unsaved passwords and a masterauth that only replicas have are repaired together")
         func twoFindings() async throws {
             let password = "s3cr3t-both"
             try await TestCluster.with(examinesHost: true) { cluster in

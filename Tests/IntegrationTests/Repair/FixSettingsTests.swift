@@ -8,7 +8,7 @@ extension RealClusters {
     @Suite struct FixSettingsTests {
         private let rule = "config/node-timeout-drift"
 
-        @Test("what is muted, ignored or known is not repaired; a folder's rule is; it can't play its risk down")
+        @Test("muted, ignored and known findings are not repaired; custom rules are, but can't understate risk")
         func settings() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let odd = cluster.members[1]

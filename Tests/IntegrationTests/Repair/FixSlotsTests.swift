@@ -56,7 +56,7 @@ extension RealClusters {
                 let meet = ["CLUSTER", "MEET", "127.0.0.1", "\(target.port)"]
                 for member in cluster.members.dropFirst() { try member.askAll([meet]) }
                 try await cluster.waitUntilSettled()
-                // An earlier move in the other direction: the old owner hears the new one before that claims the slot.
+                // After an earlier migration the other way, the new owner's packets don't claim the slot yet.
                 try open(slot, from: target, to: source, in: cluster)
                 let owner = try cluster.id(of: source)
                 try target.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
@@ -108,7 +108,7 @@ extension RealClusters {
             }
         }
 
-        @Test("passwords are given to MIGRATE and stand nowhere")
+        @Test("passwords are passed to MIGRATE but never printed or saved")
         func password() async throws {
             let settings = ["requirepass s3cr3t-slots", "masterauth s3cr3t-slots"]
             try await TestCluster.with(nodes: 3, settings: settings, password: "s3cr3t-slots") { cluster in
@@ -135,7 +135,7 @@ extension RealClusters {
             }
         }
 
-        @Test("stray keys go to their owner; equal copies become one; different ones stop it and are left alone")
+        @Test("stray keys move to their owner; equal duplicates are merged; different ones stop the repair")
         func strays() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
@@ -166,7 +166,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a slot that its owner was told to give up, and nobody to take, is the owner's again")
+        @Test("a slot that its owner dropped and no other node claimed is assigned to the owner again")
         func halfHandedOver() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let (owner, other) = (cluster.members[0], cluster.members[1])
@@ -182,7 +182,7 @@ extension RealClusters {
             }
         }
 
-        @Test("shares are made equal while a client reads and writes; everything that was acknowledged is there")
+        @Test("slots are rebalanced while a client reads and writes, and no acknowledged write is lost")
         func shareUnderTraffic() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 try cluster.writeKeys(count: 4_000)

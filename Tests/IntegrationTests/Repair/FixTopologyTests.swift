@@ -6,7 +6,7 @@ import Testing
 
 extension RealClusters {
     @Suite struct FixTopologyTests {
-        @Test("a replica that lost its identity is forgotten under the old id, met, and a replica of its master again")
+        @Test("a replica with a new node ID rejoins and replicates from its master, and the old ID is removed")
         func identityLost() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let keys = try cluster.writeKeys(count: 300)
@@ -18,7 +18,7 @@ extension RealClusters {
                 try lost.execute("CLUSTER", "RESET", "HARD")
                 try lost.ask("FLUSHALL")
                 try await wait(for: "the others to notice") {
-                    // The new id answers at the old address, so the old one loses its link rather than fails.
+                    // The new node ID responds at the old address, so the old one loses its link rather than fails.
                     try cluster.view(of: shard.master).nodes.first { $0.id.text == oldID }?.linkConnected == false
                 }
                 let fix = try await cluster.doctor("fix", shard.master.name, "--apply", "--yes")
@@ -61,7 +61,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a node that another cluster still lists is joined only under a new id, and that cluster keeps its keys")
+        @Test("a node that another cluster still lists joins only with a new node ID, and that cluster keeps its keys")
         func listedElsewhere() async throws {
             try await TestCluster.with(nodes: 3, formed: false) { cluster in
                 let (ours, theirs, stray) = (cluster.members[0], cluster.members[1], cluster.members[2])
@@ -148,7 +148,7 @@ extension RealClusters {
                     "fix", start, "--apply", "--yes", "--allow", "destructive", "--only",
                     "topology/master-majority-lost",
                 ]
-                // Neither --yes nor leave is enough: the nodes must be named.
+                // Neither --yes nor --allow is enough: the nodes must be named.
                 let unnamed = try await cluster.doctor(call)
                 #expect(unnamed.exit == 3 && unnamed.errors.contains("--confirm \(word) "), "\(unnamed.text)")
                 let other = try await cluster.doctor(call + ["--confirm", start])
@@ -169,7 +169,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a node of its own is introduced; where no shard has a replica it stays a master")
+        @Test("a lone node is joined, and stays a master if no shard has a replica")
         func isolated() async throws {
             try await TestCluster.with(nodes: 4, formed: false) { cluster in
                 let names = Array(cluster.names.prefix(3))
@@ -182,7 +182,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a member that one node has forgotten is introduced to it again")
+        @Test("a member that one node has removed is introduced to it again")
         func asymmetric() async throws {
             try await TestCluster.with { cluster in
                 let (missingPeers, member) = (try cluster.masters()[0], try cluster.shards()[2].replicas[0])

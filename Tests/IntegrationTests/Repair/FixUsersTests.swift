@@ -12,7 +12,7 @@ extension RealClusters {
         )
         func replicationUser() async throws {
             try await TestCluster.with { cluster in
-                // Made by the first three only, and without the permissions.
+                // The user exists only on the first three nodes, and lacks the permissions.
                 for member in cluster.members.prefix(3) {
                     try member.execute("ACL", "SETUSER", "repl", "on", ">\(secret)", "+ping")
                 }
@@ -27,7 +27,7 @@ extension RealClusters {
                     }
                 }
                 let scan = try await cluster.scan()
-                // Between two attempts a link counts as syncing; then only what it would come to is known.
+                // Between two attempts a link counts as syncing, so only the predicted failure is known.
                 let named = ["replication/replication-user-noperm", "replication/replication-user-latent"]
                 #expect(named.contains { !scan.report.findings(of: $0).isEmpty }, "\(scan.report.findings.map(\.rule))")
                 let unasked = try await cluster.apply()
@@ -50,7 +50,7 @@ extension RealClusters {
                 for text in [fix.text, try cluster.journals()] {
                     #expect(!text.contains(hash) && !text.contains(secret))
                 }
-                // What a user may do is as it was, and users that were created are gone.
+                // Permissions are restored, and users that the repair created are deleted.
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")
                 for (index, member) in cluster.members.enumerated() {
@@ -62,7 +62,7 @@ extension RealClusters {
             }
         }
 
-        @Test("who may do what is for a person to say: no repair gives a user back that somebody took away")
+        @Test("permissions are the operator's decision: no repair restores a deleted user")
         func drift() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 for member in cluster.members {

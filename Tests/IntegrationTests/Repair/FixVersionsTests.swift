@@ -4,9 +4,12 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// The moves of keys and slots on servers of other versions.
+    /// Key and slot migrations on other server versions.
     @Suite struct FixVersionsTests {
-        @Test("a cut-off move is finished and undone on other versions", arguments: ServerExecutable.sample)
+        @Test(
+            "an interrupted slot migration is finished and undone on other versions",
+            arguments: ServerExecutable.sample
+        )
         func move(server: ServerExecutable) async throws {
             try await TestCluster.with(nodes: 3, executable: server.path) { cluster in
                 let (source, target) = (cluster.members[0], cluster.members[1])

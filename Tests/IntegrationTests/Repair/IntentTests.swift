@@ -147,7 +147,7 @@ extension RealClusters {
             }
         }
 
-        @Test("edits that wait in a config file survive, and an undo leaves new servers at the same addresses alone")
+        @Test("pending edits in a config file survive, and an undo leaves new servers at the same addresses alone")
         func files() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try await group[1].lockOut()
@@ -222,7 +222,7 @@ extension RealClusters {
             }
         }
 
-        @Test("if a copy can't be saved, the command that would erase it is neither run nor advised")
+        @Test("if a dataset can't be backed up, the command that would erase it is neither run nor advised")
         func unsaved() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 100, prefix: "key", replicas: 1)
@@ -271,7 +271,7 @@ extension RealClusters {
             }
         }
 
-        @Test("client certificates that only some nodes demand stay as they are")
+        @Test("client certificates that only some nodes require stay as they are")
         func certificates() async throws {
             let settings = { (index: Int) in ["tls-auth-clients \(index == 0 ? "yes" : "no")"] }
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster, settings: settings) { group in

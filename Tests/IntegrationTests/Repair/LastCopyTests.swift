@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Repairs that have to choose between copies of the data.
+    /// Repairs that have to choose between datasets.
     @Suite struct LastCopyTests {
         private let executables = [TestServer.executable]
         private let tag = TestCluster.key(inSlot: 100)
@@ -81,7 +81,7 @@ extension RealClusters {
             }
         }
 
-        @Test("under Sentinel the only copy is promoted by Sentinel, or saved", arguments: [100, 0])
+        @Test("under Sentinel the only replica with data is promoted by Sentinel, or backed up", arguments: [100, 0])
         func sentinel(priority: Int) async throws {
             try await TestCluster.withDaemons(
                 nodes: 2,
@@ -108,7 +108,7 @@ extension RealClusters {
             }
         }
 
-        @Test("the replica of a frozen master is not forced to take over")
+        @Test("the replica of a frozen master is not promoted by force")
         func frozen() async throws {
             try await TestCluster.withDaemons(
                 nodes: 6,
@@ -142,7 +142,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a shard that is down starts from its newest copy, and the older files can be brought back")
+        @Test("a shard that is down starts from its newest dataset, and the older files can be restored")
         func newestCopy() async throws {
             try await TestCluster.withDaemons(
                 nodes: 2,
@@ -250,7 +250,7 @@ extension RealClusters {
                 group[0].kill()
                 for index in [1, 2] { try group[index].ask("CLUSTER", "FORGET", old) }
                 try group[1].askAll([["CLUSTER", "ADDSLOTS"] + slots.map(String.init), ["CLUSTER", "BUMPEPOCH"]])
-                // The others answer its pings, and would tell it that it has lost its slots.
+                // The other nodes reply to its pings, and would inform it that it has lost its slots.
                 _ = try await group.shell(
                     "cd \(group[0].path) && sed -i '/myself/!s/127.0.0.1:[0-9]*@[0-9]*/127.0.0.1:9001@9002/' nodes.conf"
                 )

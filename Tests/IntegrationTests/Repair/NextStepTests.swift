@@ -97,7 +97,7 @@ extension RealClusters {
             }
         }
 
-        @Test("two stopped masters without persistence are started only after their replicas have taken over")
+        @Test("two stopped masters without persistence are started only after their replicas are promoted")
         func twoMasters() async throws {
             try await withCluster { cluster in
                 for index in [0, 1] { cluster[index].kill() }
@@ -124,7 +124,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a hung master is neither started nor given up")
+        @Test("a hung master is neither started nor treated as lost")
         func hungMaster() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in
                 cluster[0].freeze()
@@ -170,7 +170,7 @@ extension RealClusters {
             }
         }
 
-        @Test("with one master stopped and another removed, only the removed one is given up")
+        @Test("with one master stopped and another removed, only the removed one is treated as lost")
         func stoppedAndRemoved() async throws {
             try await withCluster(settings: ["appendonly yes"]) { cluster in
                 cluster[0].kill()
@@ -202,7 +202,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a dead id is forgotten after the outage has ended")
+        @Test("the ID of a lost node is removed after the outage has ended")
         func deadID() async throws {
             try await withCluster(settings: ["appendonly yes"]) { cluster in
                 remove(cluster[5])

@@ -157,7 +157,7 @@ extension RealClusters {
                     && (group.sentinels.isEmpty || target.ask("SENTINEL", "CKQUORUM", "main").error == nil)
             }
             guard state.outcome == .harmful else { return #expect(try isIntact()) }
-            // A paused replica does not answer a write.
+            // A paused replica does not reply to a write.
             for node in shard where node.processID != nil { try node.execute("CLIENT", "UNPAUSE") }
             try await wait(for: "the harm to show") { try !isIntact() }
         }

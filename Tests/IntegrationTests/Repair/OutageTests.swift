@@ -70,7 +70,7 @@ extension RealClusters {
                 group[0].kill()
                 let targets = group.names.dropFirst() + group.sentinels.prefix(1).map(\.name)
                 let fix = try await group.shell(try await printedCommand(group, from: Array(targets)) + " --yes")
-                // Once both have the best copy, a Sentinel picks either.
+                // Once both replicas have the most recent data, Sentinel may pick either.
                 let port =
                     try count == 0
                     ? "\(group.ports[2])"

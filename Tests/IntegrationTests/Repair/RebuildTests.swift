@@ -28,7 +28,7 @@ extension RealClusters {
             for index in group.ports.indices { try await group[index].start() }
         }
 
-        @Test("empty nodes that have met get slots and replicas, if all of them answer")
+        @Test("empty nodes that have met get slots and replicas, if all of them respond")
         func met() async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
                 try await restart(group, after: "sed -i -E 's/connected .*/connected/; s/slave [0-9a-f]+/master -/'")
@@ -41,7 +41,7 @@ extension RealClusters {
             }
         }
 
-        @Test("slots follow their keys")
+        @Test("slots are assigned to the nodes that hold their keys")
         func metWithKeys() async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { group in
                 try fill(group, count: 300)
@@ -107,7 +107,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a replica that was reset and pulled back in follows its master again", .requires(.server(.valkey91)))
+        @Test(
+            "a replica that was reset and has rejoined replicates from its master again",
+            .requires(.server(.valkey91))
+        )
         func resetReplica() async throws {
             let executables = [ServerExecutable.valkey91.path]
             try await TestCluster.withDaemons(
@@ -157,7 +160,7 @@ extension RealClusters {
             }
         }
 
-        @Test("an interrupted move says that slots are still open")
+        @Test("an interrupted migration reports that slots are still open")
         func interruptedMove() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .cluster) { group in
                 let ids = try [0, 1].map { try #require(try group[$0].ask("CLUSTER", "MYID").string) }

@@ -4,14 +4,14 @@ import Testing
 
 extension RealClusters {
     @Suite struct StartedServerTests {
-        @Test("a server of this machine that was killed is started again, and keeps no connection of the repair")
+        @Test("a server of this host that was killed is started again, and keeps no connection of the repair")
         func killed() async throws {
             try await TestCluster.withLab { lab in
                 let node = lab[4].name
                 _ = try? lab[4].ask("SHUTDOWN", "NOSAVE")
                 let found = try await lab.scan(until: { $0.hasFinding("host/server-not-started", on: node) })
                 #expect(found.findings.first?.rule == "host/server-not-started", "\(found.overview)")
-                // Not with another version than its log names.
+                // The server is not started with a different version than the one in its log.
                 let path = "lab/\(lab.ports[4])/redis.log"
                 let log = try #require(lab.directory.read(path))
                 try lab.directory.write(log.replacing(" version=", with: " version=9"), to: path)

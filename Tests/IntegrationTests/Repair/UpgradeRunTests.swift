@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// The printed plan, run as it stands.
+    /// Runs the printed plan unchanged.
     @Suite struct UpgradeRunTests {
         struct Case: CustomTestStringConvertible {
             let topology: String

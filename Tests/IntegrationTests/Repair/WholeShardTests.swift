@@ -19,7 +19,7 @@ extension RealClusters {
             try await group[index].start()
         }
 
-        @Test("a replica that was stopped during a flush is not started unsaved", arguments: [false, true])
+        @Test("a replica that was stopped during a flush is not started without a backup", arguments: [false, true])
         func stoppedReplica(isRefilled: Bool) async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in
                 try group[0].writeKeys(count: 215, prefix: "key", replicas: 1)
@@ -129,7 +129,7 @@ extension RealClusters {
             }
         }
 
-        @Test("servers that follow themselves get one master", arguments: [0, 1])
+        @Test("servers that replicate from themselves get one master", arguments: [0, 1])
         func followThemselves(sentinels count: Int) async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: count)) { group in
                 try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
@@ -213,7 +213,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Sentinels follow the choice of a replica with priority 0", arguments: [2, 3])
+        @Test("Sentinels accept the choice of a replica with priority 0", arguments: [2, 3])
         func priorityUnderSentinel(servers count: Int) async throws {
             try await TestCluster.withDaemons(
                 nodes: count,
@@ -236,7 +236,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a Sentinel is started as one")
+        @Test("a Sentinel is started in Sentinel mode")
         func startSentinel() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
                 _ = try await group.shell("rcdoctor scan \(group.sentinels[0].name)")

@@ -5,11 +5,11 @@ import Testing
 
 extension RealClusters {
     @Suite struct BusPortTests {
-        @Test("a bus port where nobody answers is found while every node still says cluster_state:ok")
+        @Test("an unresponsive bus port is found while every node still reports cluster_state:ok")
         func announced() async throws {
             try await TestCluster.with(nodeTimeout: 2_000) { cluster in
                 let deaf = try cluster.masters()[1]
-                // The others are sent to a port that swallows them: what a firewall that drops packets does.
+                // The other nodes connect to a port that never responds, as if a firewall dropped the packets.
                 let queue = try FullAcceptQueue(port: Ports.claim())
                 defer { queue.close() }
                 try deaf.execute("CONFIG", "SET", "cluster-announce-bus-port", "\(queue.port)")

@@ -32,7 +32,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a few connections at a time find what all at once find")
+        @Test("limiting concurrent connections does not change the findings")
         func parallel() async throws {
             try await TestCluster.with { cluster in
                 try await cluster.lockMasters(password: "few-at-a-time")
@@ -47,12 +47,12 @@ extension RealClusters {
     }
 }
 
-/// Nodes that say another address than the one at which they are reached.
+/// Nodes that announce a different address than the one at which they are reached.
 @Suite(.scheduled) struct MapTests {
     private let ids = ["a", "b"].map { String(repeating: $0, count: 40) }
 
     @Test(
-        "behind a map, by port and by host, nodes answer and keep the names that they have inside",
+        "with an address map, by port or by host, nodes respond and keep their internal names",
         arguments: [
             true, false,
         ]
@@ -102,9 +102,9 @@ extension RealClusters {
 }
 
 extension ScanReport {
-    /// What does not depend on the moment: replicas that are turned away try again without a pause, and counters rise.
+    /// The findings that don't depend on timing, since rejected replicas retry constantly and counters rise.
     ///
-    /// A link that is down is a finding of its own after ten seconds, and later keeps its replica from taking over.
+    /// A link that is down is a finding of its own after ten seconds, and later keeps its replica from being promoted.
     fileprivate var lasting: Set<String> {
         let passing = [
             "clients/", "host/", "replication/replication-link-down", "topology/replica-too-stale-to-fail-over",

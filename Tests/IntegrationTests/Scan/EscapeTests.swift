@@ -3,8 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Titles, bells, colours and turned reading orders in everything that a node may name; ``HostileScan`` expects none of
-/// them on the terminal.
+/// Escape sequences and bidirectional overrides in all text from a node, which ``HostileScan`` expects to be escaped.
 @Suite(.scheduled) struct EscapeTests {
     private static let evil = "\u{1B}]0;owned\u{7}\u{1B}[2J\u{202E}\u{9B}31m\u{8}"
 
@@ -46,7 +45,7 @@ import Testing
     }
 
     @Test(
-        "in the words with which a node turns us away",
+        "in the error with which a node rejects the connection",
         arguments: ["-DENIED ", "-NOAUTH ", "-ERR ", "-NOPERM ", "-BUSY "]
     )
     func refusals(code: String) async throws {

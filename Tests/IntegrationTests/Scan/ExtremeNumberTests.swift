@@ -3,10 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Every number of every answer at the end of its range, beyond it, and no number at all: none of them ends the doctor.
+/// Extreme, out-of-range and invalid numbers in any reply never crash rcdoctor.
 @Suite(.scheduled) struct ExtremeNumberTests {
     @Test(
-        "in real answers, with each number in its place",
+        "in place of each number in real replies",
         arguments: Variants.of(
             ["9223372036854775807", "-9223372036854775808", "nan"],
             more: ["18446744073709551616", "1e308"]
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test("epochs of 2^31 to 2^64 and beyond, ids of other lengths and alphabets, slots and ports that are none")
+    @Test("epochs of 2^31 to 2^64 and beyond, and invalid node IDs, slots and ports")
     func gossip() async throws {
         let id = String(repeating: "a", count: 40)
         let epochs = [
@@ -56,7 +56,7 @@ import Testing
         }
     }
 
-    /// What a real server said, its numbers replaced.
+    /// What a real server reported, its numbers replaced.
     private func replies(_ sample: String, number: String) throws -> [String: String] {
         let info = try ProjectDirectory.text("fixtures/samples/\(sample)/info-all.txt")
             .components(separatedBy: "# ====")[1]
@@ -77,7 +77,7 @@ import Testing
             .replacing(/=-?[0-9]+/) { _ in "=\(number)" }
         func list(_ elements: String...) -> String { ServerScript.array(elements) }
         let text = ServerScript.bulk(number)
-        // What is not an integer goes over the wire as a string, as some answers send their numbers.
+        // Non-integers are sent as strings, as in some real replies.
         let n = Int64(number) == nil ? text : ":\(number)\r\n"
         let words128 = list(ServerScript.bulk("GET"), ServerScript.bulk("... (\(number) more arguments)"))
         func name(_ name: String) -> String { ServerScript.bulk(name) }

@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// A user who may ask only part of the queries.
+    /// A user who may run only some of the queries.
     @Suite struct FewPermissionsTests {
         @Test("what was not evaluated is listed, and the ACL line that would change it")
         func fewPermissions() async throws {
@@ -17,7 +17,7 @@ extension RealClusters {
                 #expect(run.text.contains("not evaluated"))
                 #expect(run.text.contains("ACL SETUSER NAME "))
 
-                // Without the files of this machine, which would answer in the place of CONFIG GET.
+                // Exclude the files of this host, which would substitute for CONFIG GET.
                 let json = try await cluster.scan(options: "--no-host", "--user", "some", password: "somepw")
                 #expect(json.report.verdict == "incomplete")
                 let rules = json.run.output
@@ -25,7 +25,8 @@ extension RealClusters {
                 #expect(rules.contains("\"aclLine\" : \"ACL SETUSER NAME "))
                 let unasked = json.report.rules.notEvaluated.filter { $0.because.contains("NOPERM") }
                 #expect(unasked.count >= 10)
-                // Each says what could not be asked; those that a full scan could not evaluate either have other reasons.
+                // Each says what could not be queried; those that a full scan could not evaluate either have other
+                // reasons.
                 let refusals = [
                     "CONFIG GET", "CLIENT LIST", "SLOWLOG", "ACL", "LATENCY", "MEMORY", "MODULE", "FUNCTION",
                 ]

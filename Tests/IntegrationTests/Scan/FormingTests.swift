@@ -69,7 +69,7 @@ extension RealClusters {
 
         @Test("nodes with a password and no masterauth get it first, so that their replicas sync")
         func locked() async throws {
-            // As hard a password as a config file can hold.
+            // The most awkward password that a config file can contain.
             let password = #"p"a s\s'é#"#
             try await TestCluster.with(formed: false) { cluster in
                 try cluster.set("requirepass", to: password)

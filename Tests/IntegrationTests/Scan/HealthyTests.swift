@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Silence when all is well.
+    /// Healthy clusters produce no findings.
     @Suite struct HealthyTests {
         @Test("right after creation and first sync, and during a failover of every shard, nothing is called broken")
         func creationAndFailover() async throws {

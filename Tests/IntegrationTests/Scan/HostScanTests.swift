@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// Scans and repairs over ssh, of servers on machines of their own.
+    /// Scans and repairs over SSH, of servers on separate hosts.
     ///
     /// One at a time: labs that start together would choose the same network.
     @Suite(.serialized, .only(in: .hosts), .requires(.root, .ip, .sshd))
@@ -14,7 +14,7 @@ extension RealClusters {
         )
         fileprivate func causes(faults: [Fault]) async throws {
             try await PracticeHosts.with(6) { hosts in
-                // From this one it is known where each server has its files.
+                // This scan records the location of each server's files.
                 let well = try await hosts.scan()
                 #expect(!well.findings.contains { $0.rule.hasPrefix("host/") || $0.rule.hasPrefix("topology/") })
                 #expect(
@@ -104,7 +104,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a server whose port is taken is not started: the plan names the program")
+        @Test("a server whose port is taken is not started: the plan names the process")
         func takenPort() async throws {
             try await PracticeHosts.with(3) { hosts in
                 _ = try await hosts.scan()
@@ -115,7 +115,7 @@ extension RealClusters {
             }
         }
 
-        @Test("all machines capture at the same time, and one that can't is named")
+        @Test("all hosts capture at the same time, and one that can't is named")
         func capture() async throws {
             try await PracticeHosts.with(3) { hosts in
                 _ = try await hosts.run(["mount", "--bind", "/dev/null", "/usr/bin/tcpdump"], on: 3)
@@ -128,12 +128,12 @@ extension RealClusters {
                 ])
                 #expect(count.output.contains("files 2"), "\(count.text)")
                 let bus = try await hosts.doctor(["query", "SELECT 'nodes ' || count(*) FROM bus_node"])
-                // What the third one sends, only its own machine would capture.
+                // Only the third host would capture what the third node sends.
                 #expect(bus.output.contains("nodes 2"), "\(bus.text)")
             }
         }
 
-        @Test("scans from several machines are one")
+        @Test("scans from several hosts are merged")
         func joined() async throws {
             try await PracticeHosts.with(3) { hosts in
                 try await hosts.inject("host-kernel-setting", on: 2)
@@ -149,7 +149,7 @@ extension RealClusters {
     }
 }
 
-/// A practice lab on hosts of its own, and the doctor who looks at it by ssh.
+/// A lab on separate hosts, which rcdoctor examines over SSH.
 struct PracticeHosts: Sendable {
     private static let password = "tutorial"
 
@@ -186,7 +186,7 @@ struct PracticeHosts: Sendable {
         try ScanReport(try await doctor(["scan", node(1), "--format", "json"] + ssh))
     }
 
-    /// Runs a program on a host.
+    /// Runs a process on a host.
     func run(_ argv: [String], on host: Int) async throws -> ProcessRun {
         let pid = try String(contentsOfFile: directory.file("lab/\(host)/pid"), encoding: .utf8)
             .trimmingCharacters(in: .whitespacesAndNewlines)
@@ -199,7 +199,7 @@ struct PracticeHosts: Sendable {
         #expect(run.exit == 0, "\(run.text)")
     }
 
-    /// Scans made on the machines themselves.
+    /// Scans made on the hosts themselves.
     func scanFromWithin(_ numbers: [Int]) async throws -> [String] {
         var files: [String] = []
         for host in numbers {
@@ -228,7 +228,7 @@ struct PracticeHosts: Sendable {
     private static func doctor(_ argv: [String], in directory: TemporaryDirectory) async throws -> ProcessRun {
         let run = try await ProcessRun.start(BuiltBinary.path(), arguments: argv, environment: environment(directory))
             .end(within: .seconds(120))
-        // The lab itself tells how to look at it, with its password.
+        // The lab prints the command that examines it, including the password.
         if argv.first != "lab" { #expect(!run.text.contains(password), "a password on the screen") }
         return run
     }

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Nodes that lie, flood, stall and cut off: an error that says so, or a finding, and always an end.
+/// Nodes that send false data, flood, stall or disconnect cause an error or a finding, and never a hang.
 @Suite(.scheduled) struct HostileNodeTests {
     static let floods: [(name: String, behaviour: ScriptedBehaviour, expectedText: String)] = [
         ("an endless line", .flood("+", then: "x"), "a line of more than"),
@@ -25,13 +25,13 @@ import Testing
         ("a byte a second", .drip("$5\r\nhello\r\n", everyMilliseconds: 1_000), "topology/node-unresponsive"),
     ]
 
-    /// As long as a string may be.
+    /// The maximum length of a string.
     private static let large = "$16000000\r\n" + String(repeating: "x", count: 16_000_000) + "\r\n"
 
-    @Test("a flood, a stall and a cut end within the deadline, and are named", arguments: 0..<floods.count)
+    @Test("a flood, a stall and a disconnect are reported within the deadline", arguments: 0..<floods.count)
     func flood(number: Int) async throws {
         let (name, behaviour, expectedText) = Self.floods[number]
-        // A flood must be ended by its limit, so the timeout is out of its way.
+        // The timeout is long, because the size limit must stop the flood.
         let isStall = expectedText == "topology/node-unresponsive"
         let scan = try await ScriptedNode.with(behaviour) {
             try await HostileScan.of($0, options: isStall ? [] : ["--timeout", "40"])
@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test(
-        "a million lines of CLUSTER NODES: so many are read, so many asked, and the rest is reported",
+        "a million lines of CLUSTER NODES are read and queried up to the limits, and the rest is reported",
         .only(in: .scale)
     )
     func gossip() async throws {
@@ -63,14 +63,14 @@ import Testing
                 #expect(scan.run.output.contains("905 more nodes"), "\(scan.run.output.suffix(3000))")
             }
         }
-        // A million of them is more than any string that is read.
+        // A million lines exceed the limit for a string.
         let million = Array(repeating: lines[0], count: 400_000).joined(separator: "\n")
         let script = ServerScript(port: 7_000, ["CLUSTER NODES": ServerScript.bulk(million)])
         let scan = try await ScriptedNode.with(script.behaviour) { try await HostileScan.of($0) }
         #expect(scan.run.exit == 69 && scan.run.errors.contains("exceeds 16777216 bytes"), "\(scan.run.text)")
     }
 
-    @Test("a hundred thousand lines in every other answer", .only(in: .scale))
+    @Test("a hundred thousand lines in every other reply", .only(in: .scale))
     func lines() async throws {
         let count = 100_000
         let errors = (0..<count).map { "errorstat_E\($0):count=1\r\n" }.joined()
@@ -107,7 +107,7 @@ import Testing
         #expect([1, 2].contains(scan.run.exit), "\(scan.run.text.prefix(3000))")
     }
 
-    @Test("whatever the answers are cut at, what came before is kept and the rest is said to be missing")
+    @Test("wherever replies are truncated, earlier data is kept and the rest is reported as missing")
     func cutAtEachByte() async throws {
         let script = ServerScript(port: 7_000)
         let length = ["CLUSTER NODES", "CLUSTER INFO", "INFO", "CONFIG GET *", "TIME"].reduce(0) { sum, line in
@@ -123,7 +123,7 @@ import Testing
             let seeds = (0..<(length + 20)).map { "127.1.\($0 >> 8).\($0 & 255):\(node.endpoint.port)" }
             let directory = try TemporaryDirectory("cut")
             defer { directory.remove() }
-            // No node stalls here, so no result may depend on how busy the machine is.
+            // No node stalls here, so no result may depend on how busy the host is.
             let run = try await directory.doctor(
                 ["scan"] + seeds + ["--no-host", "--timeout", "30", "--format", "json"]
             )
@@ -140,7 +140,7 @@ import Testing
     }
 }
 
-/// A line of CLUSTER NODES under a made-up id.
+/// A line of CLUSTER NODES under a made-up node ID.
 struct NodeLine {
     let text: String
 

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A scan of nodes that mean no good, with all that must hold whatever they do.
+/// A scan of malicious nodes, with the invariants that must always hold.
 struct HostileScan {
     let run: ProcessRun
     let megabytes: Int

@@ -10,7 +10,11 @@ extension RealClusters {
         @Test("the dump has the keys of the live server, with every type and encoding", .tags(.quick))
         func dumpOfSystemServer() async throws { try await Self.compareDump(TestServer.executable) }
 
-        @Test("so it has on every other server", .requires(.server(.redis88)), arguments: ServerExecutable.here)
+        @Test(
+            "the dump has the keys of the live server on every other version",
+            .requires(.server(.redis88)),
+            arguments: ServerExecutable.here
+        )
         func dump(server: ServerExecutable) async throws { try await Self.compareDump(server.path) }
 
         private static func compareDump(_ executable: String) async throws {
@@ -28,7 +32,7 @@ extension RealClusters {
                 #expect(live["complete"] == .bool(true) && dump["complete"] == .bool(true))
                 for key in live.list("largest") {
                     let saved = try #require(dump.list("largest").first { $0["name"] == key["name"] })
-                    // A live expiry is the time of the reply plus PTTL.
+                    // The expiration time of a live key is the time of the reply plus PTTL.
                     let gap = (key["expires_at_ms"]?.number ?? 0) - (saved["expires_at_ms"]?.number ?? 0)
                     #expect(abs(gap) < 20_000, "\(key)")
                 }
@@ -39,7 +43,7 @@ extension RealClusters {
             }
         }
 
-        /// Returns the number of keys; what a server does not know, it refuses.
+        /// Returns the number of keys, which excludes types that the server does not support.
         private static func fill(_ server: TestServer) throws -> Int {
             func members(_ count: Int) -> [String] { (0..<count).map { "member-\($0)" } }
             let long = String(repeating: "compressible ", count: 1000)
@@ -152,7 +156,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a sample is called so, a refused command is named, and Ctrl-C reports what was read")
+        @Test("a sample is labelled, a refused command is named, and Ctrl-C reports what was read")
         func partial() async throws {
             try await TestServer.with { server in
                 let fill = "for i = 1, 5000 do redis.call('SET', 'sess:' .. (ARGV[1] + i), 'v') end"

@@ -2,9 +2,9 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// What faults keep going beside the servers, and what heal undoes.
+    /// The background processes of faults, and what heal undoes.
     @Suite struct LabHealTests {
-        @Test("a setting, a client that stays, a server too many: each is found, and heal leaves nothing of them")
+        @Test("a setting, a persistent client and an extra server are each found, and heal removes them")
         func healing() async throws {
             try await TestCluster.withLab { lab in
                 let faults = [

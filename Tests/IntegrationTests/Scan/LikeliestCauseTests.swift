@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// States that resemble another fault, and that only the collectors can tell from it.
+    /// States that resemble another fault, and that only the collectors can distinguish from it.
     @Suite struct LikeliestCauseTests {
         @Test(
             "a port 10000 above a stopped server is in its way only in a cluster",
@@ -44,7 +44,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a lookup that gets no answer is not a firewall", .requires(.compiler))
+        @Test("a lookup that gets no reply is not a firewall", .requires(.compiler))
         func slowLookup() async throws {
             try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["replica-announce-ip gone.invalid"] }) {
                 group in

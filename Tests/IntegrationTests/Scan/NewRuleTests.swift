@@ -36,7 +36,7 @@ extension RealClusters {
             }
         }
 
-        @Test("hostile and broken rules of a folder are counted and named, and the scan goes on")
+        @Test("hostile and broken rules of a directory are counted and named, and the scan continues")
         func hostile() async throws {
             try await TestCluster.withShared { cluster in
                 let texts = [

@@ -7,7 +7,7 @@ import Testing
 extension RealClusters {
     /// Plain servers, replication, and Sentinels.
     @Suite struct OutsideClusterTests {
-        @Test("a server alone is examined by whatever names it, and no rule about clusters counts as clean")
+        @Test("a standalone server is examined by any form of its address, and no cluster rule counts as clean")
         func alone() async throws {
             try await TestServer.with { server in
                 let port = "\(server.endpoint.port)"
@@ -63,7 +63,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a server that can't save gets one answer: from a Sentinel's scan, from why, and from each fix")
+        @Test("a server that can't save gets the same diagnosis: from a Sentinel's scan, from why, and from each fix")
         func oneAnswer() async throws {
             try await TestServer.with(settings: ["save 3600 1", "dbfilename taken"]) { master in
                 var client = try NodeClient(port: master.endpoint.port)
@@ -120,7 +120,7 @@ extension RealClusters {
             try await wait(for: "the dead master to be the first finding, not:\n\(seen)") {
                 let report = try await scan(replica, ["\(replica.endpoint)"]).report
                 seen = report.overview
-                // On this machine the scan also sees that nobody has restarted it.
+                // On this host the scan also sees that nobody has restarted it.
                 let first = report.problems.first?.rule ?? ""
                 return ["host/server-not-started", "replication/master-down"].contains(first)
                     && report.findings.prefix(3).contains { $0.rule == "replication/master-down" }
@@ -142,7 +142,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Sentinels that the master refuses are told its password", .tags(.quick))
+        @Test("Sentinels that the master rejects are given its password", .tags(.quick))
         func password() async throws {
             try await TestServer.with(settings: ["requirepass secret"]) { master in
                 try await TestServer.withSentinel(monitoring: master) { sentinel in
@@ -150,7 +150,7 @@ extension RealClusters {
                     try await wait(for: "the refused login to be the first finding") {
                         try await scan(sentinel, targets).report.problems.first?.rule == "sentinel/login-refused"
                     }
-                    // The master knows no name of a Sentinel that it does not let in.
+                    // The master has no client name for a Sentinel that fails to authenticate.
                     let byMaster = ["\(master.endpoint)"] + targets.dropFirst()
                     #expect(try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused")
                     let run = try await sentinel.directory.doctor(["fix"] + targets + ["--apply", "--yes"])

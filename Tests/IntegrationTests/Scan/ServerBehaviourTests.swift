@@ -92,7 +92,7 @@ extension RealClusters {
             }
         }
 
-        @Test("Valkey 9.1.0 answers CLUSTER SETSLOT with NOREPLICAS while a replica lags")
+        @Test("Valkey 9.1.0 replies to CLUSTER SETSLOT with NOREPLICAS while a replica lags")
         func setSlotWaits() async throws {
             try await TestCluster.with(executable: ServerExecutable.valkey91.path) { cluster in
                 try cluster[0].writeKeys(count: 1, prefix: TestCluster.key(inSlot: 0), replicas: 1)
@@ -117,7 +117,7 @@ extension RealClusters {
             }
         }
 
-        @Test("after redis-cli 8.8.0 says that the value check failed, why warns against --cluster-replace")
+        @Test("after redis-cli 8.8.0 reports that the value check failed, why warns against --cluster-replace")
         func duplicateKey() async throws {
             try await TestCluster.with(executable: ServerExecutable.redis88.path) { cluster in
                 try cluster.cutOffMove(of: 0)

@@ -4,11 +4,11 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// The tutorial's fault on other servers than the installed one: healthy, broken, named, healed, healthy.
+    /// The tutorial's fault is diagnosed and repaired on other server versions.
     @Suite struct ServerMatrixTests {
         private let password = "tutorial-pass"
 
-        @Test("the tutorial's fault is named and healed on other versions", arguments: ServerExecutable.sample)
+        @Test("the tutorial's fault is named and repaired on other versions", arguments: ServerExecutable.sample)
         func tutorial(_ server: ServerExecutable) async throws {
             try await TestCluster.with(executable: server.path, examinesHost: true) { cluster in
                 let healthy = try await cluster.scan()
@@ -27,12 +27,12 @@ extension RealClusters {
                 for replica in replicas { #expect(try cluster.linkStatus(of: replica, password: password) == "up") }
                 let healed = try await cluster.scan(password: password)
                 #expect(healed.run.exit == 0)
-                // A busy machine may leave a notice of its pauses.
+                // A busy host may leave a notice of its pauses.
                 #expect(["healthy", "notices"].contains(healed.report.verdict), "\(healed.report.findings)")
             }
         }
 
-        @Test("a cluster that speaks TLS only is found whole on other versions", arguments: ServerExecutable.sample)
+        @Test("all nodes of a TLS-only cluster are found on other versions", arguments: ServerExecutable.sample)
         func tls(_ server: ServerExecutable) async throws {
             let certificates = try await TestCertificates(hosts: "IP:127.0.0.1", days: 400)
             defer { certificates.directory.remove() }

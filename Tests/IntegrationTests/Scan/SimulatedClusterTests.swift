@@ -6,7 +6,7 @@ import Testing
 
 /// Clusters that are too large for real servers; 1000 nodes are scanned by `make test-full`.
 @Suite(.scheduled) struct SimulatedClusterTests {
-    @Test("a hundred nodes, with 64 files open at most: all answer, all is well, and memory stays small")
+    @Test("a hundred nodes with at most 64 open files: all respond, all are healthy, and memory stays small")
     func hundred() async throws {
         try await with(nodes: 100) { seed, directory in
             let call = "ulimit -n 64; exec \"$0\" \"$@\""
@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test(
-        "in a large cluster a lasting finding is confirmed by a part of the nodes, and one that has gone by all",
+        "in a large cluster, some nodes confirm a persistent finding, and all are queried to dismiss one",
         arguments: [false, true]
     )
     func secondScan(dissentPasses: Bool) async throws {
@@ -93,7 +93,7 @@ import Testing
         }
     }
 
-    @Test("no answer comes before the delay, on any of 64 connections")
+    @Test("no reply comes before the delay, on any of 64 connections")
     func delay() async throws {
         let delay = 250
         try await with(nodes: 6, delay: delay) { seed, _ in

@@ -3,9 +3,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Certificates that must not be taken, against a real server: each named, and nothing asked over such a connection.
+/// Invalid certificates of a real server are reported, and no command is sent over the connection.
 @Suite(.scheduled) struct TLSRefusalTests {
-    @Test("verification is on unless it is switched off: an unknown authority, also of the system's own list")
+    @Test("verification is on by default, and rejects an unknown CA also with the system's trust store")
     func unknown() async throws {
         try await with(hosts: "DNS:localhost,IP:127.0.0.1", days: 2) { node, certificates in
             for trust in [[], ["--cacert", certificates.otherAuthority]] {
@@ -23,7 +23,7 @@ import Testing
         }
     }
 
-    @Test("an expired certificate with its day, one for other hosts with their names")
+    @Test("an expired certificate is reported with its date, and one for other hosts with their names")
     func expiredAndWrong() async throws {
         try await with(hosts: "DNS:localhost,IP:127.0.0.1", days: -1) { node, certificates in
             let run = try await scan(node, ["--tls", "--cacert", certificates.authority])

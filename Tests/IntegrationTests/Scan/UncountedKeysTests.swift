@@ -2,7 +2,7 @@ import ClusterModel
 import TestSupport
 import Testing
 
-/// Masters whose keys can't be counted slot by slot: nobody may take them for masters without stray keys.
+/// A master whose keys can't be counted per slot must not be assumed to have no stray keys.
 @Suite(.scheduled) struct UncountedKeysTests {
     @Test("a node that stalls when its keys are counted is named, and nothing is called healthy")
     func stalling() async throws {
@@ -32,7 +32,7 @@ import Testing
         }
     }
 
-    @Test("a node that refuses to count is not a node that was counted")
+    @Test("a node that rejects the count is not treated as counted")
     func refusing() async throws {
         let refusal = "NOPERM this user has no permissions to run the 'cluster|countkeysinslot' command"
         let id = String(repeating: "a", count: 40)
@@ -40,7 +40,7 @@ import Testing
             port: 7_000,
             id: id,
             [
-                // A few slots: a busy machine need not answer for thousands.
+                // Only a few slots, because thousands of queries could time out on a busy host.
                 "CLUSTER NODES": ServerScript.bulk("\(id) 127.0.0.1:7000@17000 myself,master - 0 0 1 connected 0-9"),
                 "DBSIZE": ":5\r\n", "CLUSTER COUNTKEYSINSLOT": "-\(refusal)\r\n",
             ]

@@ -3,9 +3,9 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// What speaks the protocol and is neither Redis nor Valkey, with the replies of Kvrocks 2.14.0 and twemproxy 0.5.0.
+    /// Servers other than Redis and Valkey, with the replies of Kvrocks 2.14.0 and twemproxy 0.5.0.
     @Suite struct UnsupportedServerTests {
-        /// Neither command goes on, and both say why.
+        /// Both commands stop and print the reason.
         private func expectRefusal(_ target: String, exit: Int, message expectedText: String) async throws {
             let directory = try TemporaryDirectory("unsupported")
             defer { directory.remove() }

@@ -69,7 +69,7 @@ extension RealClusters {
             }
         }
 
-        @Test("what concerns another user or slot confirms nothing")
+        @Test("evidence about another user or slot confirms nothing")
         func otherSubjects() async throws {
             try await TestCluster.with(nodes: 3, settings: ["user app on >secret ~* +@all"]) { cluster in
                 let (seed, last) = (cluster.names[0], cluster.members[2])

@@ -29,7 +29,7 @@ import Testing
         )
     }
 
-    @Test("slots that go one by one are one line, votes stand with their election")
+    @Test("slots that migrate one by one share a line, and votes are listed with their election")
     func timeline() throws {
         let store = try FactStore()
         try store.add([Self.quality(1)])
@@ -64,7 +64,7 @@ import Testing
         #expect(long.contains("resync unknown") && long.contains("vote  "))
     }
 
-    @Test("what a strange snapshot says neither stops the report nor reaches the terminal raw")
+    @Test("text in an untrusted snapshot neither stops the report nor reaches the terminal unescaped")
     func hostile() throws {
         let store = try FactStore()
         let evil = "a\(HostileTextTests.hostile)b"

@@ -16,7 +16,7 @@ import Testing
         return try HTMLReport(report).text
     }
 
-    /// What stands in the page outside of its own script and style.
+    /// The content of the page without its own script and style.
     private func visibleText(_ page: String) -> String {
         page.replacing(/<(script|style) nonce[^>]*>[\s\S]*?<\/\1>/, with: "")
     }
@@ -34,7 +34,7 @@ import Testing
         #expect(try self.page(try SampleReport.brokenStore()).firstMatch(of: /nonce-([0-9a-z]+)/)?.1 != nonce)
     }
 
-    @Test("the problem stands with its proof, what it means, what to do and what follows from it")
+    @Test("a problem is shown with its evidence, impact, fix and consequences")
     func problem() throws {
         let page = try page(try SampleReport.brokenStore())
         #expect(page.contains("<span class=\"verdict critical\">critical</span>"))
@@ -47,7 +47,7 @@ import Testing
     }
 
     @Test(
-        "what servers say is text, whatever it holds; long names are cut",
+        "text from servers is always escaped, and long names are truncated",
         arguments: [
             "<script>alert(1)</script>", "\" onmouseover=\"alert(1)", "</title><img src=x>", "\u{202E}live",
             String(repeating: "long", count: 2500),
@@ -142,7 +142,7 @@ import Testing
         return try NodeTable(store, labels: NodeLabels())
     }
 
-    @Test("a dead master stays in its shard if its files or the only failover tell which that is; it is not guessed")
+    @Test("a failed master stays in its shard if its files or the only failover identify the shard")
     func formerMaster() throws {
         for (files, promoted) in [(true, ["h1:2", "h3:1"]), (false, ["h1:2", "h2:1"])] {
             let table = try replaced(files: files, promoted: promoted)

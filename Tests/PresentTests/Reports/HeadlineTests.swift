@@ -34,14 +34,14 @@ import Testing
         #expect(mild.headline(.english) == "All slots are served. Problem: A node is full (127.0.0.1:9001).")
     }
 
-    @Test("slots that are down count, though the nodes say ok and no rule is left to report them")
+    @Test("slots that are down count, though the nodes report ok and no rule is left to report them")
     func unnoticedOutage() throws {
         let down = try report([], changing: "UPDATE shard SET master_alive = 0 WHERE master = '127.0.0.1:9001'")
         #expect(down.headline(.english) == "5,461 of 16,384 slots are not served.")
         #expect(down.diagnosis.cluster.state == "fail")
     }
 
-    @Test("a master that asks for a password has answered, but proves nothing about its slots")
+    @Test("a master that requires a password has responded, but proves nothing about its slots")
     func refusals() throws {
         let locked = try report([], changing: "UPDATE node SET state = 'no_password' WHERE node <= '127.0.0.1:9003'")
         #expect(locked.headline(.english).hasPrefix("The effect on clients is not known"))

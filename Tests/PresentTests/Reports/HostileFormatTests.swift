@@ -20,7 +20,7 @@ import Testing
         "\u{2028}\u{2029}\u{FEFF}\u{200B}", "\u{FFFE}\u{FFFF}", "{{7*7}}${x}%n%s",
     ]
 
-    @Test("they stay names", arguments: Format.allCases, names)
+    @Test("malicious names are escaped", arguments: Format.allCases, names)
     func harmless(format: Format, name: String) throws {
         let text = try text(format, name: name)
         let raw = text.unicodeScalars.filter { $0 != "\n" && TerminalText.isUnsafe($0) }
@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test("JSON says exactly what the node said")
+    @Test("JSON preserves the node's text exactly")
     func exact() throws {
         for name in Self.names {
             let report = try JSON(parsing: Data(text(.json, name: name).utf8))

@@ -5,7 +5,7 @@ import SampleCluster
 import Testing
 
 @Suite struct HostileTextTests {
-    /// Clears the screen, rings, turns the reading order, hides itself, moves the line.
+    /// Control sequences that clear the screen, ring the bell, reverse or hide text, and move the cursor.
     static let hostile = "\u{1B}[2J\u{7}\u{202E}\u{2066}\u{200B}\u{9B}31m\r\u{8}\u{2028}"
 
     private func unsafe(_ text: String) -> [Unicode.Scalar] {
@@ -24,7 +24,7 @@ import Testing
         #expect(TerminalText.clean("größer 中文") == "größer 中文")
     }
 
-    @Test("nothing that a server says reaches the terminal raw", arguments: [false, true])
+    @Test("nothing that a server reports reaches the terminal raw", arguments: [false, true])
     func report(verbose: Bool) throws {
         let store = try SampleReport.brokenStore()
         let evil = "10.0.0.1\(Self.hostile):9001"

@@ -79,7 +79,7 @@ import Testing
         #expect(try schema().problems(in: report) == [])
     }
 
-    @Test("a number that JSON can't hold is unknown, and does not cost the report")
+    @Test("a number that JSON can't hold is unknown, and does not break the report")
     func infinite() throws {
         let rule = SampleRule.rule("a/b", sql: "SELECT '127.0.0.1:9001' AS node, 9e999 AS ratio")
         let data = try JSONReport.data(SampleReport.report(SampleReport.healthyStore(), rules: [rule]))

@@ -66,7 +66,7 @@ import Testing
         #expect(table.nodes[3].state == .linkDown && table.nodes[3].lag == nil && table.nodes[3].commandsPerSecond == 7)
     }
 
-    @Test("replicas that follow each other are listed once, and control characters are escaped")
+    @Test("replicas that replicate from each other are listed once, and control characters are escaped")
     func hostile() {
         let names = ["a\u{1B}[2J:1", "b\nforged:1"]
         let nodes = zip(names, names.reversed()).map { NodeStatus(address: $0, role: .replica, master: $1) }

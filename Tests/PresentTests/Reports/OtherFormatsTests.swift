@@ -8,7 +8,7 @@ import Testing
 
 /// Markdown, JUnit, SARIF and Prometheus, from the same data as the terminal and JSON.
 @Suite struct OtherFormatsTests {
-    @Test("Markdown: the problem, its proof, its remedy and what follows from it")
+    @Test("Markdown: the problem, its evidence, its fix and its consequences")
     func markdown() throws {
         let text = MarkdownReport(try SampleReport.report(SampleReport.brokenStore())).text
         #expect(text.hasPrefix("# rcdoctor: critical\n"))
@@ -53,7 +53,7 @@ import Testing
         #expect(!text.contains(#"rule="replication/link-down",severity"#))
     }
 
-    @Test("a node's words can't break out of any format")
+    @Test("text from a node can't break out of any format")
     func hostile() throws {
         var report = try SampleReport.report(SampleReport.brokenStore())
         let name = "</testsuite>\"`|<b>\u{1B}[31m\n# HELP x\n```"

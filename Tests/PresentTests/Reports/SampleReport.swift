@@ -5,7 +5,7 @@ import RuleFormat
 import Rules
 import SampleCluster
 
-/// Reports made from real stores, with a rule set of the tests' own: what the stock rules say may change.
+/// Reports made from real stores, with a rule set of the tests' own: what the stock rules report may change.
 enum SampleReport {
     static let rules: [Rule] = [
         passwordMissing, linkDown, broken, SampleRule.rule("z/silent", sql: "SELECT node FROM node WHERE 0"),
@@ -44,7 +44,7 @@ enum SampleReport {
 
     private static var broken: Rule { SampleRule.rule("z/unseen", sql: "SELECT node FROM slot_keys") }
 
-    /// Six nodes that are well.
+    /// Six nodes that are healthy.
     static func healthyStore() throws -> FactStore {
         let store = try FactStore()
         let ports = 9001...9006
@@ -63,7 +63,7 @@ enum SampleReport {
         return store
     }
 
-    /// Two replicas without masterauth; a third node that gave no answer.
+    /// Two replicas without masterauth; a third node that did not respond.
     static func brokenStore() throws -> FactStore {
         let store = try healthyStore()
         for port in [9004, 9005] {

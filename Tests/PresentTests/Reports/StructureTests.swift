@@ -8,7 +8,7 @@ import SampleCluster
 import TestSupport
 import Testing
 
-/// SARIF, JUnit and Prometheus as their specifications want them.
+/// SARIF, JUnit and Prometheus output conforms to the specifications.
 @Suite struct StructureTests {
     /// A finding about two config files, one with a line; and one that is muted.
     private func report() throws -> Report {
@@ -69,7 +69,7 @@ import Testing
         #expect(other?["region"]?["startLine"]?.number == 7 && result["level"]?.string == "warning")
     }
 
-    @Test("JUnit: an area is a suite, a rule is a case; counts agree, and each element stands where the schema has it")
+    @Test("JUnit: an area is a suite, a rule is a case; counts agree, and elements match the schema")
     func junit() throws {
         let document = try XMLDocument(xmlString: JUnitReport(report()).text)
         let root = try #require(document.rootElement())
@@ -97,7 +97,7 @@ import Testing
                 }
             }
         }
-        // A warning is output, no failure.
+        // A warning is output, not a failure.
         #expect(number(root, name: "failures") == 2)
     }
 
@@ -136,7 +136,7 @@ import Testing
     }
 
     @Suite(.integration) struct Integration {
-        @Test("promtool finds nothing to say", .requires(.promtool))
+        @Test("promtool reports no problems", .requires(.promtool))
         func promtool() async throws {
             let text = PrometheusReport(try StructureTests().report()).text
             let directory = try TemporaryDirectory("metrics")

@@ -49,7 +49,7 @@ import Testing
         #expect(try text == GoldenFile.expected("terminal/healthy-verbose-\(language.rawValue).txt", actual: text))
     }
 
-    @Test("in few words, one line for each finding", arguments: Language.allCases)
+    @Test("the brief report has one line for each finding", arguments: Language.allCases)
     func brief(language: Language) throws {
         let style = TerminalStyle(color: false, unicode: true, width: 80, language: language)
         let text =

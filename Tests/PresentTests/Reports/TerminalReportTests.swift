@@ -7,7 +7,7 @@ import Testing
 @Suite struct TerminalReportTests {
     private let plain = TerminalStyle(color: false, unicode: true, width: 80)
 
-    @Test("no line is wider than the terminal, but for a word that is", arguments: [40, 60, 80, 100, 120])
+    @Test("no line is wider than the terminal, unless a single word is", arguments: [40, 60, 80, 100, 120])
     func width(width: Int) throws {
         let style = TerminalStyle(color: false, unicode: true, width: width)
         let text = TerminalReport(try SampleReport.report(SampleReport.brokenStore()), style: style).text
@@ -26,7 +26,7 @@ import Testing
         #expect(text.contains("` ERROR replication/link-down   consequence"))
     }
 
-    @Test("meaning never hangs on colour: without its codes the coloured text is the plain one")
+    @Test("meaning never depends on colour: without its codes the coloured text is the plain one")
     func color() throws {
         let report = try SampleReport.report(SampleReport.brokenStore())
         let colored = TerminalReport(report, style: TerminalStyle(color: true, unicode: true, width: 80)).text
@@ -34,7 +34,7 @@ import Testing
         #expect(colored.replacing(#/\u{1B}\[[0-9;]*m/#, with: "") == TerminalReport(report, style: plain).text)
     }
 
-    @Test("of hundreds of silent nodes the first are named and the rest counted, unless everything is wanted")
+    @Test("only the first of hundreds of silent nodes are listed, unless full detail is requested")
     func silent() throws {
         let store = try SampleReport.healthyStore()
         try store.add(
@@ -54,7 +54,7 @@ import Testing
         #expect(lines(TerminalReport(report, style: plain, verbose: true).text) == 200)
     }
 
-    @Test("one fault on many nodes is said once, with the other nodes and one piece of advice")
+    @Test("one fault on many nodes is reported once, with the other nodes and one piece of advice")
     func many() throws {
         let store = try SampleReport.healthyStore()
         try store.add((9010...9013).map { NodeFact.sample("127.0.0.1:\($0)") })

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Watch
 
-/// Which events people are told, and in which words.
+/// Which events are reported, and their wording.
 struct EventTextTests {
     private let now = Date(timeIntervalSince1970: 1_800_000_000)
     private let style = TerminalStyle(color: false, unicode: true, width: 120)
@@ -45,7 +45,7 @@ struct EventTextTests {
         #expect(line.contains("ERROR       a/b h:1 is ill (and 2 more like it; 4 consequences)"), "\(line)")
     }
 
-    @Test("time without a watch is named, and never passes for a quiet one")
+    @Test("a period without a watch is reported as a gap, never as quiet")
     func unwatched() throws {
         let directory = try TemporaryDirectory("history")
         defer { directory.remove() }
@@ -66,7 +66,7 @@ struct EventTextTests {
         )
     }
 
-    @Test("of changes that are alike three are named")
+    @Test("at most three similar changes are listed")
     func changes() {
         let reported = Event.collapsed((1...6).map { restarted("h:\($0)") })
         #expect(reported.map(\.text) == ["h:1 was restarted", "h:2 was restarted", "h:3 was restarted"])

@@ -7,7 +7,7 @@ import Testing
 
 @testable import History
 
-/// The file that remembers.
+/// The history file.
 struct HistoryTests {
     private let now = Date(timeIntervalSince1970: 1_800_000_000)
 
@@ -23,7 +23,7 @@ struct HistoryTests {
         return moment
     }
 
-    @Test("a cluster is known again by its members' ids, a strange one is not")
+    @Test("a cluster is recognized by its node IDs, and a different cluster is not")
     func identity() throws {
         try with { directory in
             var first: History? = try directory.open(["a", "b", "c"])
@@ -108,7 +108,7 @@ struct HistoryTests {
         }
     }
 
-    @Test("whatever a kill leaves of the last write, the history opens and lacks one look at most")
+    @Test("after a kill during a write, the history opens and lacks at most one scan")
     func kill() throws {
         try with { directory in
             let history = try directory.open(["a"])

@@ -66,7 +66,7 @@ struct ProblemTrackerTests {
         #expect(events.map(\.kind) == [.opened] && events.map(\.time) == [start + 10])
     }
 
-    @Test("problems that were told are handed over when they end, also those that only one scan saw")
+    @Test("reported problems are returned when they end, including those that only one scan saw")
     func ended() {
         var tracker = ProblemTracker()
         for second in 0...4 {
@@ -82,7 +82,7 @@ struct ProblemTrackerTests {
         #expect(watch(["", "a", "", ""]) == ["opened a 10", "closed a 20"])
     }
 
-    @Test("consequences are not told, not even while they outlive their cause for some scans")
+    @Test("consequences are not reported, not even while they outlive their cause for some scans")
     func consequences() {
         let scans = ["", "b", "a b<a", "a b<a", "b", "b", "b", "", ""]
         #expect(watch(scans) == ["opened a 20", "closed a 40"])
@@ -97,14 +97,14 @@ struct ProblemTrackerTests {
         )
     }
 
-    @Test("what comes back again and again is reported once more and then counted")
+    @Test("a flapping problem is reported once more and then counted")
     func flapping() {
         let once = ["a", "a", "", ""]
         let reported = watch([""] + once + once + once + once + once)
         #expect(reported == ["opened a 10", "closed a 30", "opened a 50", "closed a 70", "flapping a 90"])
     }
 
-    @Test("a new watch goes on where the last one ended")
+    @Test("a new watch continues where the last one ended")
     func resumed() {
         var tracker = ProblemTracker()
         tracker.resume([sighting("a", at: start - 3600).episode, sighting("c", at: start - 3600).episode])

@@ -14,7 +14,7 @@ struct WatchSiteTests {
         return await site.response(to: HTTPRequest(method: "GET", uri: path, headers: headers)).status
     }
 
-    @Test("without a token only names of this machine are answered, so no other page can read it through a browser")
+    @Test("without a token only local host names are accepted, so other sites can't read it through a browser")
     func loopback() async {
         for host in ["127.0.0.1:9188", "localhost", "[::1]:9188"] {
             #expect(await status("/metrics", headers: ["host": host]) == 200, "\(host)")
@@ -24,7 +24,7 @@ struct WatchSiteTests {
         }
     }
 
-    @Test("with a token nothing but the page that asks for it is served to those who lack it")
+    @Test("a client without the required token gets only the page that asks for it")
     func tokens() async {
         for path in ["/metrics", "/api", "/live", "/past", "/at?time=0", "/clusters", "/login"] {
             #expect(await status(path, token: token, headers: ["host": "127.0.0.1"]) == 401, "\(path)")
@@ -34,7 +34,7 @@ struct WatchSiteTests {
         #expect(await status("/", token: token, headers: [:]) == 200)
     }
 
-    @Test("the files of the page are served, others are not, and a watch without a scan is not well")
+    @Test("only the files of the page are served, and a watch without a scan is unhealthy")
     func files() async {
         let host = ["host": "localhost"]
         for file in ["watch.js", "watch.css", "report.css", "report.js", "icon.svg"] {

@@ -3,7 +3,7 @@ import Testing
 
 @testable import ClusterBus
 
-/// Lengths that lie: never believed, and never more than the liar's own message lost.
+/// A false length is never trusted, and affects only its own message.
 @Suite struct BusLengthTests {
     static let ping = HandMade.heartbeat(0).bytes
 
@@ -15,7 +15,7 @@ import Testing
             let after = Array(repeating: Self.ping, count: 4).flatMap(\.self)
             let (messages, decoder) = decode(Self.ping + liar + after)
             if name == "unknown" {
-                // Nothing but the length itself says how long it is: the step may be lost for as long as it says.
+                // Only the length field delimits the message, so the decoder may be out of sync for that many bytes.
                 #expect(messages.count >= 1 && decoder.counters.messages == messages.count)
                 continue
             }
@@ -42,7 +42,7 @@ import Testing
                 BusPacketBuilder.ext(1, data: Array("name\0".utf8)),
             ]
             let (messages, decoder) = decode(packet.bytes + Self.ping + Self.ping)
-            // Header and gossip are good, so the message counts; only what the lie hides is missing.
+            // The header and gossip are valid, so the message counts. Only the part beyond the false length is missing.
             let isRight = lie == 16
             #expect(messages.suffix(2).map(\.envelope.length) == [Self.ping.count, Self.ping.count])
             #expect(decoder.counters.wrongLengths == (isRight ? 0 : 1))

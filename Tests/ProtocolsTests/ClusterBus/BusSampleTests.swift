@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What 18 server versions really sent, against what `CLUSTER NODES` said at that time.
+/// What 18 server versions really sent, against what `CLUSTER NODES` reported at that time.
 @Suite struct BusSampleTests {
     static let captures = (try? ProjectDirectory.files(below: "fixtures/samples", ending: ".pcap")) ?? []
     static let running = captures.filter { $0.hasSuffix("/bus.pcap") }

@@ -24,7 +24,7 @@ import Testing
             let part = Array(bytes[..<count])
             let (messages, decoder) = decode(part)
             #expect(messages.isEmpty && decoder.pendingBytes == count && decoder.counters == BusStreamCounters())
-            // What there is of it can be looked at without waiting for the rest, and never says anything else.
+            // A partial message can be read before the rest arrives, and gives the same values.
             part.view { view in
                 #expect((view == nil) == (count < 16))
                 guard let cut = view.map(BusMessage.init) else { return }
@@ -81,7 +81,7 @@ import Testing
             BusPacketBuilder.big(UInt32(0)) + BusPacketBuilder.big(UInt32(inner.count + 10)) + inner
             + [UInt8](repeating: 0x2E, count: 10)
         let ping = HandMade.heartbeat(1).bytes
-        // In step it is passed over; found by searching, what follows it shows that it is not a message.
+        // A decoder that is in sync skips it. During a search, the next bytes show that it is not a message.
         #expect(decode(carrier.bytes + ping).messages.map(\.type) == [.publish, .pong])
         let (messages, decoder) = decode(Array(carrier.bytes[10...]) + ping + ping)
         #expect(messages.map(\.type) == [.pong, .pong])

@@ -153,7 +153,7 @@ import Testing
         let packets =
             Self.start + [
                 Self.packet(1, from: 3, slots: 0...5460, epoch: 7, current: 7),
-                // Sent before it won, seen after: on the way to another member.
+                // This message to another member was sent before the election was won, but captured afterwards.
                 Self.packet(5, from: 3, master: 0, slots: 0...5460, epoch: 1, current: 7),
                 Self.packet(1, from: 0, master: 3, slots: 0...5460, epoch: 7, current: 7),
                 Self.packet(1, from: 0, slots: 0...5460, epoch: 1, current: 6),

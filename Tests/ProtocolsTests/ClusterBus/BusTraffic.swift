@@ -42,7 +42,7 @@ extension PacketCapture {
     func forEachBusMessage(_ body: (BusMessageView, Segment) -> Void) -> [BusStreamDecoder] {
         var streams: [String: BusStreamDecoder] = [:]
         for segment in segments {
-            // As everywhere, the signature tells; the client port's traffic is in the captures, too.
+            // The captures also contain client traffic, so the signature identifies the cluster bus.
             guard streams[segment.stream] != nil || segment.payload.starts(with: "RCmb".utf8) else { continue }
             segment.payload.withUnsafeBytes { bytes in
                 streams[segment.stream, default: BusStreamDecoder()].feed(bytes) { body($0, segment) }

@@ -30,7 +30,7 @@ import Testing
         #expect(Array("123456789".utf8).withUnsafeBytes { CRC64.update(0, with: $0) } == 0xE9C6_D914_C4B8_D9CA)
     }
 
-    @Test("version 6: linked lists, scores as text, expiry in seconds, a number as a name")
+    @Test("version 6: linked lists, scores as text, expiration time in seconds, a number as a name")
     func version6() {
         let (a, b) = (Self.string("a"), Self.string("b"))
         let file = Self.file(

@@ -25,7 +25,7 @@ import Testing
         (".\r\n", .streamedType(46), 0),
     ]
 
-    @Test("garbage is named with its place", arguments: garbage)
+    @Test("invalid bytes are reported with their offset", arguments: garbage)
     func namesGarbage(wire: String, reason: RESPError.Reason, offset: Int) throws {
         let error = #expect(throws: RESPError.self) { try parse(wire) }
         #expect(error == RESPError(reason, at: offset))
@@ -46,13 +46,13 @@ import Testing
         ("*4\r\n$9\r\n123456789\r\n$9\r\n123456789\r\n$9\r\n", .tooManyBytes(limit: 40), 0),
     ]
 
-    @Test("what exceeds a limit is refused before it is stored", arguments: excess)
+    @Test("a value over a limit is rejected before it is stored", arguments: excess)
     func refusesExcess(wire: String, reason: RESPError.Reason, offset: Int) throws {
         let error = #expect(throws: RESPError.self) { try parse(wire, limits: Self.limits) }
         #expect(error == RESPError(reason, at: offset))
     }
 
-    @Test("what just fits is accepted")
+    @Test("a value at the limit is accepted")
     func justFits() throws {
         let wire = "*2\r\n*2\r\n$10\r\n1234567890\r\n:1\r\n:2\r\n"
         #expect(try parse(wire, limits: Self.limits).count == 1)

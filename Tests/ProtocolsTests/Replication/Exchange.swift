@@ -1,6 +1,6 @@
 import Replication
 
-/// A conversation as bytes of both sides, and what the decoder tells about it.
+/// The bytes of both sides of a connection, and the decoded events.
 struct Exchange {
     var decoder: ReplicationDecoder
     private(set) var events: [ReplicationEvent] = []

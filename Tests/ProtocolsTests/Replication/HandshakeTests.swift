@@ -1,10 +1,10 @@
 import Replication
 import Testing
 
-/// From the first word of a replica to the stream.
+/// The replication handshake, from the replica's first command to the stream.
 @Suite struct HandshakeTests {
     static let id = String(repeating: "0123456789", count: 4)
-    /// A snapshot whose start tells who wrote it.
+    /// An RDB file whose header identifies its writer.
     static let snapshot: [UInt8] =
         Array("REDIS0011".utf8) + [0xFA, 9] + Array("redis-ver".utf8) + [5] + Array("7.4.1".utf8) + [0xFA, 10]
         + Array("redis-bits".utf8) + [0xC0, 64] + [0xFA, 8] + Array("used-mem".utf8) + [0xC2, 0, 0, 16, 0] + [0xFE, 0]
@@ -68,7 +68,7 @@ import Testing
             exchange.replica(command: "PSYNC", Self.id, "4341", "FAILOVER")
             exchange.master(Array(reply.utf8) + Exchange.array(["PING"]))
             let psync = ReplicationRequest.psync(id: Self.id, offset: 4341)
-            let answer = ReplicationAnswer.partialResync(id: reply.utf8.count > 15 ? Self.id : nil)
+            let answer = ReplicationReply.partialResync(id: reply.utf8.count > 15 ? Self.id : nil)
             #expect(exchange.events == [.request(psync), .answer(answer, to: psync)])
             #expect(exchange.decoder.streamOffset == 4354)
         }
@@ -80,7 +80,7 @@ import Testing
         exchange.master("-NOAUTH Authentication required.\r\n")
         exchange.replica("REPLCONF listening-port 7002\r\nREPLCONF capa eof\r\nPSYNC ? -1\r\nSYNC\r\n")
         exchange.master(String(repeating: "-NOAUTH Authentication required.\r\n", count: 4))
-        let refused = ReplicationAnswer.refused(code: "NOAUTH", text: "Authentication required.")
+        let refused = ReplicationReply.refused(code: "NOAUTH", text: "Authentication required.")
         let answers = exchange.events.filter { if case .answer(refused, _) = $0 { true } else { false } }
         #expect(answers.count == 5 && exchange.events.count == 10)
         #expect(exchange.events.last == .answer(refused, to: .sync))

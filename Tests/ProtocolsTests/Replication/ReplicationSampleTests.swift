@@ -2,7 +2,7 @@ import Replication
 import TestSupport
 import Testing
 
-/// What an old master says to the new one after a manual failover, and what streams besides.
+/// What an old master sends to the new master after a manual failover, and the other streams.
 @Suite struct ReplicationSampleTests {
     @Test(arguments: [("redis-6.2.16", nil), ("redis-7.4.1", nil), ("valkey-9.1.2", "9.1.2")])
     func partialResyncAfterAFailover(sample: String, version: String?) throws {
@@ -43,7 +43,7 @@ import Testing
         let links = try links(in: sample)
         #expect(links.count >= 3)
         for link in links {
-            // A replica that is just loading its snapshot has acknowledged nothing yet.
+            // A replica that is just loading its RDB file has acknowledged nothing yet.
             #expect(link.exchange.decoder.acknowledged != nil || link.exchange.decoder.streamedBytes == 0)
         }
     }

@@ -1,7 +1,7 @@
 import Replication
 import Testing
 
-/// The endless part: offsets, holes, starts in the middle.
+/// The replication stream: offsets, gaps, and captures that start midway.
 @Suite struct StreamTests {
     private static let write = Exchange.array(["SET", "key:1", String(repeating: "v", count: 300)])
 

@@ -1,7 +1,7 @@
 import Foundation
 package import TestSupport
 
-/// The folders of a tutorial, with nothing running in them, and `rcdoctor scan` on them.
+/// The directories of a tutorial, with nothing running in them, and `rcdoctor scan` on them.
 package struct FileClusterDirectory {
     package let directory: TemporaryDirectory
 

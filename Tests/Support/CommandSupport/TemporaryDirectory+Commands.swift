@@ -4,9 +4,9 @@ import Platform
 package import TestSupport
 
 extension TemporaryDirectory {
-    /// Runs a command in this process, with the folder as its home: much cheaper than `doctor`, which starts the program.
+    /// Runs a command in this process with the directory as its home, which is much cheaper than `doctor`.
     ///
-    /// Not for what depends on a process of its own: signals, standard input, limits, the working folder.
+    /// Not for what depends on a process of its own: signals, standard input, limits, the working directory.
     package func run(_ arguments: [String], environment more: [String: String] = [:]) async throws -> ProcessRun {
         let files = try TemporaryDirectory("run")
         defer { files.remove() }

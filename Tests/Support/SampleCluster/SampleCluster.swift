@@ -1,9 +1,9 @@
 package import ClusterModel
 package import Nodes
 
-/// A made-up cluster in memory: three masters at ports 9001 to 9003, their replicas at 9004 to 9006, all well.
+/// A made-up cluster in memory: three masters at ports 9001 to 9003, their replicas at 9004 to 9006, all healthy.
 ///
-/// Its answers are texts in the servers' formats, read by the parsers that read real servers.
+/// Its replies are texts in the servers' formats, read by the parsers that read real servers.
 package struct SampleCluster: Sendable {
     package var members: [SampleMember]
 
@@ -24,7 +24,7 @@ package struct SampleCluster: Sendable {
         SampleMember(Endpoint(host: "127.0.0.1", port: port), id: try id(port), master: master, slots: slots)
     }
 
-    /// The id of the node at this port.
+    /// The ID of the node at this port.
     package static func id(_ port: Int) throws -> NodeID {
         guard let id = NodeID(String(repeating: "a", count: 36) + "\(port)") else { throw MissingIDError(port: port) }
         return id
@@ -42,7 +42,7 @@ package struct SampleCluster: Sendable {
         return place
     }
 
-    /// What all members said.
+    /// The replies of all members.
     package var samples: [NodeSample] { members.map(sample) }
 
     private func sample(_ member: SampleMember) -> NodeSample {

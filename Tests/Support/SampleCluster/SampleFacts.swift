@@ -1,14 +1,14 @@
 package import Facts
 
 extension NodeFact {
-    /// A node that answered, unless told otherwise.
+    /// A node that responded, by default.
     package static func sample(_ node: String, state: String = "answered", version: Int = 70_206) -> NodeFact {
         NodeFact(node: node, host: "127.0.0.1", port: 9001, state: state, seed: false, versionNumber: version)
     }
 }
 
 extension MemberFact {
-    /// A member that everybody thinks well of.
+    /// A member that all nodes consider healthy.
     package static func sample(_ node: String, isReplica: Bool = false) -> MemberFact {
         MemberFact(
             id: "id-\(node)",
@@ -42,7 +42,7 @@ extension ShardFact {
 }
 
 extension ClusterInfoFact {
-    /// A node that says that all is well.
+    /// A node that reports a healthy cluster.
     package static func sample(_ node: String) -> ClusterInfoFact {
         ClusterInfoFact(
             node: node,

@@ -9,7 +9,7 @@ package struct SampleMember: Sendable {
     package var slots = ""
     /// Open slots as it writes them in its own line: `[10->-id]`.
     package var openSlots: [String] = []
-    /// What the others think of it: `fail?`, `fail`, `handshake`; nil for nothing.
+    /// Its flag in the other nodes' views: `fail?`, `fail`, `handshake` or nil.
     package var failure: String?
     package var requirepass = ""
     package var masterauth = ""
@@ -21,7 +21,7 @@ package struct SampleMember: Sendable {
     package var forgotten: Set<NodeID> = []
     /// Further lines of its INFO.
     package var infoLines: [String] = []
-    /// False: it is a member of the cluster, but gave no answer.
+    /// False: it is a member of the cluster, but did not respond.
     package var answers = true
 
     package init(_ endpoint: Endpoint, id: NodeID, master: NodeID? = nil, slots: String = "") {
@@ -33,7 +33,7 @@ package struct SampleMember: Sendable {
 
     package var name: String { endpoint.description }
 
-    /// Its line in the answer of one observer to CLUSTER NODES.
+    /// Its line in the reply of one observer to CLUSTER NODES.
     func line(myself: Bool) -> String {
         var flags = [master == nil ? "master" : "slave"]
         if myself { flags.insert("myself", at: 0) }

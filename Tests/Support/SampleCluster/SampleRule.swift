@@ -1,6 +1,6 @@
 package import RuleFormat
 
-/// Rules for tests: complete, and about nothing.
+/// Minimal valid rules for tests.
 package enum SampleRule {
     package static func rule(
         _ id: String,

@@ -9,9 +9,9 @@ package enum Browser {
         var size: (width: Int, height: Int) { self == .phone ? (390, 664) : (1200, 750) }
     }
 
-    /// Loads a page, lets its scripts run for four seconds of its own time, and hands over what became of it.
+    /// Loads a page, runs its scripts for four seconds of virtual time, and returns the result.
     ///
-    /// That time stops while the page waits for an answer, so no answer may be endless.
+    /// Virtual time stops while a request is pending, so every response must end.
     ///
     /// - Returns: also errors and warnings of the console.
     package static func load(_ address: String, appearance: Appearance) async throws -> (
@@ -28,7 +28,7 @@ package enum Browser {
         if appearance == .dark { arguments.append("--blink-settings=preferredColorScheme=0") }
         let run = try await ProcessRun.start(path, arguments: arguments + [address]).end(within: .seconds(120))
         let console = run.errors.split(separator: "\n").filter {
-            // Chromium itself calls the network slow on a busy machine; the page has none.
+            // Chromium itself calls the network slow on a busy host; the page has none.
             $0.contains("CONSOLE") && !$0.contains("source: chrome://") && !$0.contains("Slow network is detected")
         }
         return (run.output, console.map(String.init))

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The programs of this build, which lie beside the test bundle.
+/// The binaries of this build, next to the test bundle.
 package enum BuiltBinary {
     /// The absolute path.
     package static func path(of name: String = "rcdoctor") throws -> String {

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-/// What keeps the load of this machine out of the reports of rcdoctor, in tests that are tagged `.quick`.
+/// What keeps the load of this host out of the reports of rcdoctor, in tests that are tagged `.quick`.
 enum BusyHost {
     static let timeoutSeconds = 30
 

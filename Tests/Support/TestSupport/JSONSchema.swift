@@ -1,6 +1,6 @@
 /// As much of JSON Schema (draft 2020-12) as the schemas of this project use.
 ///
-/// A keyword that it does not know is an error of the schema, so that no promise stands there unchecked.
+/// An unknown keyword is an error, so that no constraint goes unchecked.
 package struct JSONSchema: Sendable {
     private static let silent: Set<String> = ["$schema", "$id", "$defs", "title", "description", "examples"]
     private let root: JSON

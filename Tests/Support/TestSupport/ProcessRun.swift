@@ -1,8 +1,8 @@
 import Glibc
 
-/// A program that was run to its end: what it said and how it ended.
+/// The output and exit status of a finished process.
 package struct ProcessRun: Sendable {
-    /// The exit code; the negated signal number if a signal ended it.
+    /// The exit code; the negated signal number if a signal killed the process.
     package let exit: Int
     package let output: String
     package let errors: String
@@ -19,7 +19,7 @@ package struct ProcessRun: Sendable {
     /// Both outputs.
     package var text: String { output + errors }
 
-    /// A program that still runs.
+    /// A running process.
     package struct Running: Sendable {
         package let process: SpawnedProcess
         private let started = ContinuousClock.now
@@ -38,7 +38,7 @@ package struct ProcessRun: Sendable {
             )
         }
 
-        /// What it has said so far.
+        /// The output so far.
         package var output: String { directory.read("output") ?? "" }
 
         /// As ``end(within:)``, and how much memory it had at most, in megabytes.
@@ -63,7 +63,7 @@ package struct ProcessRun: Sendable {
             }
         }
 
-        /// Waits for its end; kills it and throws if it hangs, by a limit that leaves room for a busy machine.
+        /// Waits for the process to exit, or kills it and throws after a timeout that allows for a busy host.
         package func end(within limit: Duration = .seconds(300)) async throws -> ProcessRun {
             defer { directory.remove() }
             guard let status = await process.waitForEnd(limit) else {
@@ -80,7 +80,7 @@ package struct ProcessRun: Sendable {
         }
     }
 
-    /// Starts a program with both outputs kept apart.
+    /// Starts a process with both outputs kept apart.
     package static func start(
         _ executable: String,
         arguments: [String],

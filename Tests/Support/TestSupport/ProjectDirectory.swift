@@ -1,6 +1,6 @@
 package import Foundation
 
-/// The folder of the project: the ancestor of this file that holds `fixtures`.
+/// The directory of the project: the ancestor of this file that holds `fixtures`.
 package enum ProjectDirectory {
     package static func url() throws -> URL {
         var directory = URL(filePath: #filePath).resolvingSymlinksInPath().deletingLastPathComponent()
@@ -16,7 +16,7 @@ package enum ProjectDirectory {
         try String(contentsOf: url().appending(path: path), encoding: .utf8)
     }
 
-    /// Paths of all files below a folder of the project whose name ends so, relative to that folder, in order.
+    /// The sorted relative paths of all files with this suffix below a project directory.
     package static func files(below directory: String, ending: String) throws -> [String] {
         try FileManager.default.subpathsOfDirectory(atPath: url().appending(path: directory).path)
             .filter { $0.hasSuffix(ending) }

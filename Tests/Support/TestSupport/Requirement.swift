@@ -1,12 +1,12 @@
 import Foundation
 package import Testing
 
-/// Something that a test needs and a machine may lack: a tool, a server, a privilege.
+/// Something that a test needs and a host may lack: a tool, a server, a privilege.
 ///
 /// `.ci/tools` and `.ci/servers` install them, and name those that they can't.
 package struct Requirement: Sendable {
     package let name: String
-    /// Where it is on this machine; nil if it is missing.
+    /// Where it is on this host; nil if it is missing.
     private let place: String?
 
     package static let chromium = executable("chromium", "chromium-browser", "google-chrome")
@@ -35,7 +35,7 @@ package struct Requirement: Sendable {
         Requirement(name: server.name, place: server.isHere ? server.path : nil)
     }
 
-    /// The path of the program.
+    /// The path of the executable.
     package var path: String {
         get throws {
             guard TestLevel.current != .quick else {

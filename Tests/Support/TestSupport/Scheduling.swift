@@ -1,7 +1,7 @@
 import Foundation
 package import Testing
 
-/// For tests that talk to servers or start programs: each waits for a free CPU, and gets its own thread and ports.
+/// For tests that talk to servers or start processes: each waits for a free CPU, and gets its own thread and ports.
 package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
     package var isRecursive: Bool { true }
 
@@ -44,10 +44,11 @@ private final class OwnThread: TaskExecutor {
     }
 }
 
-/// Starts tests for as long as the machine keeps up.
+/// Starts tests for as long as the host keeps up.
 ///
-/// No fixed number fits: a test either waits for gossip or keeps a CPU busy. With too many of the second kind, scans run
-/// into their timeouts and report nodes that are well. The few tests of `make test` need no more than four at a time.
+/// No fixed number fits: a test either waits for gossip or keeps a CPU busy. With too many of the second kind, scans
+/// run into their timeouts and report nodes that are healthy. The few tests of `make test` need no more than four at a
+/// time.
 private actor Scheduler {
     static let shared = Scheduler()
 
@@ -55,7 +56,7 @@ private actor Scheduler {
     private let maxLoad = 2 * Double(ProcessInfo.processInfo.activeProcessorCount) + 1
     private var running = 0
     private var waiting: [CheckedContinuation<Void, Never>] = []
-    /// Threads that want a CPU, averaged over about a second.
+    /// Runnable threads, averaged over about a second.
     private var load = 0.0
 
     /// Simulated clusters need more sockets than the usual limit of 1024 open files allows.

@@ -49,10 +49,10 @@ package struct SpawnedProcess: Sendable {
         _ = kill(processID, number)
     }
 
-    /// Whether it has not ended yet; a process that has is left to be waited for.
+    /// Whether the process is still running, without reaping it.
     package var isRunning: Bool { child.isRunning }
 
-    /// The most memory that it had so far (VmHWM); 0 when it is gone.
+    /// The peak memory so far (VmHWM); 0 after the process has exited.
     package var peakKilobytes: Int {
         guard let file = fopen("/proc/\(processID)/status", "r") else { return 0 }
         defer { fclose(file) }
@@ -65,15 +65,15 @@ package struct SpawnedProcess: Sendable {
         return 0
     }
 
-    /// The wait status when it has ended, nil while it runs.
+    /// The wait status when it has exited, nil while it runs.
     ///
-    /// Ask no more once it has answered.
+    /// Don't call this again after it has returned a status.
     package func status() -> CInt? {
         var status: CInt = 0
         return waitpid(processID, &status, WNOHANG) == processID ? status : nil
     }
 
-    /// Waits until it has ended, at most so long; nil when it has not.
+    /// Waits for the process to exit; nil on timeout.
     package func waitForEnd(_ limit: Duration) async -> CInt? {
         let deadline = ContinuousClock.now + limit
         while true {
@@ -83,7 +83,7 @@ package struct SpawnedProcess: Sendable {
         }
     }
 
-    /// Runs a program to its end and throws with its output unless it succeeds.
+    /// Runs a process to completion and throws with its output unless it succeeds.
     package static func run(_ executable: String, arguments: [String], in directory: TemporaryDirectory) async throws {
         let output = directory.file("output-of-\(executable.split(separator: "/").last ?? "program")")
         let process = try SpawnedProcess(executable, arguments: arguments, output: output)

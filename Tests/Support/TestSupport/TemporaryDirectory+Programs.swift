@@ -1,8 +1,8 @@
 import Foundation
 
-/// Programs that are at home in the folder.
+/// Processes that use the directory as their home.
 extension TemporaryDirectory {
-    /// Nothing but what is needed, so that no setting of the user's own account gets in.
+    /// A minimal environment, so that the user's own settings have no effect.
     package var environment: [String: String] {
         [
             "PATH": getenv("PATH").map { String(cString: $0) } ?? "/usr/bin:/bin",
@@ -11,7 +11,7 @@ extension TemporaryDirectory {
         ].merging(BusyHost.environment) { $1 }
     }
 
-    /// The processes whose working folder is this one, or below it.
+    /// The processes whose working directory is this one, or below it.
     var processIDs: [Int32] {
         let files = FileManager.default
         let prefix = URL(filePath: path).resolvingSymlinksInPath().path + "/"
@@ -43,7 +43,7 @@ extension TemporaryDirectory {
         )
     }
 
-    /// Runs it to its end.
+    /// Runs it to completion.
     package func doctor(
         _ arguments: [String],
         environment more: [String: String] = [:]

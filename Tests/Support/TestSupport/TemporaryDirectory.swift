@@ -1,10 +1,10 @@
 import Glibc
 
-/// A folder of its own below the system's temporary folder, deleted by `remove`.
+/// A directory of its own below the system's temporary directory, deleted by `remove`.
 package struct TemporaryDirectory: Sendable {
     package let path: String
 
-    /// Servers call fsync for each change of a slot, and answer nobody until a busy disk has done it.
+    /// Servers call fsync for each change of a slot, and block until a busy disk has done it.
     private static let canUseMemory: Bool = {
         var status = statvfs()
         return access("/dev/shm", W_OK) == 0 && statvfs("/dev/shm", &status) == 0
@@ -24,7 +24,7 @@ package struct TemporaryDirectory: Sendable {
 
     private init(path: String) { self.path = path }
 
-    /// A folder in it, which need not exist yet.
+    /// A directory in it, which need not exist yet.
     func subdirectory(_ name: String) -> TemporaryDirectory { TemporaryDirectory(path: file(name)) }
 
     /// The path of a file in it.
@@ -49,7 +49,7 @@ package struct TemporaryDirectory: Sendable {
         }
     }
 
-    /// Deletes the folder with all that is in it; symbolic links are not followed.
+    /// Deletes the directory with all that is in it; symbolic links are not followed.
     package func remove() { Self.remove(path) }
 
     private static func remove(_ path: String) {

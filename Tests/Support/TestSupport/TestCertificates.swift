@@ -7,7 +7,7 @@ package struct TestCertificates {
     package var certificate: String { directory.file("server.crt") }
     package var key: String { directory.file("server.key") }
 
-    /// Makes an authority, another one, and a certificate signed by the first.
+    /// Creates two CAs, and a certificate signed by the first.
     package init(hosts: String, days: Int) async throws {
         directory = try TemporaryDirectory("tls")
         let curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]

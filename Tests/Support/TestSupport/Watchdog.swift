@@ -1,13 +1,13 @@
 import Glibc
 
-/// A shell that outlives this process, even after a crash, and kills the programs that it has left running.
+/// A shell that outlives this process, even after a crash, and kills the processes that it has left running.
 ///
-/// They are recognized by a working folder or an output file in a ``TemporaryDirectory`` of this process.
+/// They are recognized by a working directory or an output file in a ``TemporaryDirectory`` of this process.
 enum Watchdog {
-    /// Folders of this purpose are also removed; others may hold mounts, or logs to keep.
+    /// Directories of this purpose are also removed; others may hold mounts, or logs to keep.
     static let serverDirectoryName = "servers"
 
-    /// How the names of this process's temporary folders begin; the first use starts the watchdog.
+    /// How the names of this process's temporary directories begin; the first use starts the watchdog.
     static let directoryPrefix = Result<String, any Error> {
         let prefix = "rcdoctor-" + String(Int.random(in: 1 << 25..<1 << 30), radix: 32)
         let script = """

@@ -22,9 +22,9 @@ struct ApplyRun {
     /// Plans a further round; nil if only the confirmed plan may run.
     var replan: (@Sendable (Examination) -> RepairPlan)?
     var options = RepairOptions()
-    /// The steps that were confirmed so far, and the copies that they have saved.
+    /// The steps that were confirmed so far, and the backups that they have saved.
     private var confirmed: [RepairStep] = []
-    private var saved: [SavedCopy] = []
+    private var saved: [SavedBackup] = []
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
         self.scanner = examining
@@ -82,7 +82,7 @@ struct ApplyRun {
         }
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
         learnPasswords(examination)
-        // Once the others forget an outsider's old id, no node may list it any more.
+        // After CLUSTER FORGET of a foreign node's old ID, that node may no longer be listed anywhere.
         let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
         var known = seeds.filter { scanner.lost?.contains($0.description) != true }
         if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
@@ -154,13 +154,13 @@ struct ApplyRun {
         scanner.access.fallbackPasswords = examination.vault.passwords(for: "requirepass")
     }
 
-    /// Runs the steps under the locks, and returns the copies that they have saved; throws unless all succeed.
+    /// Runs the steps under the locks, and returns the backups that they have saved; throws unless all succeed.
     private func execute(
         _ examination: Examination,
         seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
-    ) async throws -> [SavedCopy] {
+    ) async throws -> [SavedBackup] {
         let style = style
         let session = RepairSession(access: scanner.access)
         let journals = RepairResultBox()
@@ -205,9 +205,9 @@ struct ApplyRun {
         throw ExitCode(ExitStatus.fixFailed.rawValue)
     }
 
-    /// What a new scan recommends if the state has changed; repeating the repair helps only once its error is corrected.
+    /// The next step from a new scan, if the state has changed; a retry helps only once the error is corrected.
     private func stepAfterFailure(seeds: [Endpoint], resume: NextStep?) async -> NextStep? {
-        // The failure has been reported, and may be the reason why no node answers.
+        // The failure has been reported, and may be the reason why no node responds.
         guard let now = try? await scanner.examine(seeds), var step = RepairPlanner.plan(now).next else {
             return resume
         }
@@ -248,8 +248,8 @@ struct ApplyRun {
         Output.result(planText.advice)
     }
 
-    /// Describes the saved copies that have keys missing from all masters, or that cannot be compared from here.
-    private func reminder(of saved: [SavedCopy], in examination: Examination, target: [String]) async -> (
+    /// Describes the backups that have keys missing from all masters, or that cannot be compared from here.
+    private func reminder(of saved: [SavedBackup], in examination: Examination, target: [String]) async -> (
         text: String, restore: NextStep?
     ) {
         var (text, restore) = ("", NextStep?.none)

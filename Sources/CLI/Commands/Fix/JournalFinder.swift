@@ -53,11 +53,11 @@ enum JournalFinder {
         return repairs(of: state.targets).first { $0.state.isResumable }?.journal ?? newest
     }
 
-    /// The journal at the path, else the newest one in which anything was done.
+    /// The journal at the path, or else the newest journal in which a step was begun.
     static func journal(_ path: String?) throws -> Journal {
         if let path { return Journal(path: path) }
-        // A repair that was refused before its first step left a journal too, which must not hide one that did
-        // something.
+        // A repair that was refused before its first step also leaves a journal, which must not hide the journal of an
+        // earlier repair.
         guard let newest = newestFirst().first(where: \.hasSteps) ?? newestFirst().first else {
             throw CommandError(
                 .unreadableInput,
@@ -103,10 +103,10 @@ enum JournalFinder {
     }
 }
 
-/// Collects a running repair's journal, saved copies and failures for the closing message.
+/// Collects a running repair's journal, backups and failures for the closing message.
 final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
-    private let copies = Mutex<[SavedCopy]>([])
+    private let copies = Mutex<[SavedBackup]>([])
     private let failures = Mutex<Set<String>>([])
     private let option = Mutex<String?>(nil)
 
@@ -116,7 +116,7 @@ final class RepairResultBox: Sendable {
         set { option.withLock { $0 = newValue } }
     }
 
-    var saved: [SavedCopy] {
+    var saved: [SavedBackup] {
         get { copies.withLock { $0 } }
         set { copies.withLock { $0 = newValue } }
     }

@@ -11,10 +11,10 @@ import Reports
 import RuleFormat
 import Rules
 
-/// `fix --restore`: compares a saved copy with the cluster, asks, and writes back what is missing.
+/// `fix --restore`: compares a backup with the cluster, asks for confirmation, and restores the missing keys.
 struct RestoreRun {
     let path: String
-    let conflict: CopyRestore.Conflict
+    let conflict: BackupRestore.Conflict
     /// The server that loads saved data files.
     let executable: String
     let access: ClusterAccess
@@ -22,12 +22,12 @@ struct RestoreRun {
 
     private var language: Language { .current }
 
-    /// - Parameter named: the nodes given on the command line; if empty, the nodes that the copy came from.
+    /// - Parameter named: the nodes given on the command line; if empty, the nodes that the backup came from.
     func run(to named: [Endpoint]) async throws {
         do {
-            try await CopyFile.with(path: path, executable: executable) { file in
+            try await BackupFile.with(path: path, executable: executable) { file in
                 let examination = try await examine(named, for: file)
-                let restore = CopyRestore(file, conflict: conflict, access: access, examination: examination)
+                let restore = BackupRestore(file, conflict: conflict, access: access, examination: examination)
                 let result = await Task { [self] in try await run(restore, on: examination) }.result
                 await restore.close()
                 try result.get()
@@ -39,7 +39,7 @@ struct RestoreRun {
         }
     }
 
-    private func examine(_ named: [Endpoint], for file: CopyFile) async throws -> Examination {
+    private func examine(_ named: [Endpoint], for file: BackupFile) async throws -> Examination {
         if file.origin == nil {
             Output.error(
                 language.localized(
@@ -64,7 +64,7 @@ struct RestoreRun {
         )
     }
 
-    private func run(_ restore: CopyRestore, on examination: Examination) async throws {
+    private func run(_ restore: BackupRestore, on examination: Examination) async throws {
         let planned = try await restore.compare()
         let name = examination.targets.joined(separator: " ")
         let different = planned.different + planned.prefixed
@@ -145,7 +145,7 @@ struct RestoreRun {
     }
 
     /// Prints the ways to resolve conflicts and exits with 1 if keys with different values were not restored.
-    private func requireNoConflicts(_ tally: CopyRestore.Tally, in examination: Examination) throws {
+    private func requireNoConflicts(_ tally: BackupRestore.Tally, in examination: Examination) throws {
         guard tally.different > 0 else { return }
         let server = executable == "redis-server" ? [] : ["--server", ShellWord.quoted(executable)]
         let command = (["  rcdoctor fix"] + target(examination) + ["--restore", ShellWord.quoted(path)] + server)

@@ -2,7 +2,7 @@ import ClusterModel
 import RepairPlanning
 import RuleFormat
 
-/// Consecutive steps shown as one plan entry: the same command on several nodes, or the parts of one move.
+/// Consecutive steps shown as one plan entry: the same command on several nodes, or the parts of one migration.
 struct StepGroup {
     /// Number of the first step, from 1.
     let number: Int

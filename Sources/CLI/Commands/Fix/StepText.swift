@@ -34,7 +34,7 @@ enum StepText {
         return text + "\n"
     }
 
-    static func restoreCommand(for copy: SavedCopy, target: [String]) -> String {
+    static func restoreCommand(for copy: SavedBackup, target: [String]) -> String {
         let server = copy.executable.map { ["--server", ShellWord.quoted($0)] } ?? []
         return (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(separator: " ")
     }

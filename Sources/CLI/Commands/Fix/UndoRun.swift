@@ -39,7 +39,7 @@ struct UndoRun {
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
         let examining = ExaminationRun(access: access)
         var examination = try await examining.rescan(seeds)
-        // Standalone servers get a new id at each start, so naming them explicitly skips the identity check.
+        // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
         if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
             try undo.cluster.requireMatch(in: examination, for: journal.path)
         }

@@ -11,7 +11,7 @@ import Platform
 enum KeysRun {
     /// Reads the keys of the targets; if the task is cancelled, returns a partial report.
     ///
-    /// Throws a ``CommandError`` if no node answers or a file can't be opened.
+    /// Throws a ``CommandError`` if no node responds or a file can't be opened.
     ///
     /// - Parameter seeds: nodes of one cluster or group of servers; used unless the targets are files.
     static func report(_ targets: [String], seeds: [Endpoint], access: ClusterAccess, options: KeyOptions) async throws

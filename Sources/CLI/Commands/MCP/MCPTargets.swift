@@ -13,7 +13,7 @@ import Synchronization
 /// The targets that the MCP server was started with; its tools can reach nothing else.
 final class MCPTargets: Sendable {
     struct Target: Sendable {
-        /// What the assistant calls it; unlike a URI, it holds no password.
+        /// The name that the assistant uses; unlike a URI, it contains no password.
         let name: String
         /// As for `scan`; empty for the containers of a platform.
         let arguments: [String]

@@ -214,7 +214,7 @@ struct MCPTools: Sendable {
         ) { arguments in
             func time(_ name: String) throws -> Date? {
                 guard let text = arguments[name]?.string else { return nil }
-                guard let time = MomentInTime(argument: text) else {
+                guard let time = TimeArgument(argument: text) else {
                     throw CommandError(.usage, "\(name) must be a time such as 2h, 3d, 03:10 or 2026-12-17 03:10.")
                 }
                 return time.date

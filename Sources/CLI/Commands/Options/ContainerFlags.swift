@@ -100,7 +100,7 @@ struct ContainerFlags: ParsableArguments {
 
     /// Reports where the credentials come from, and which are missing.
     ///
-    /// - Throws: if no server lets us in, and the platform knows of no fault either.
+    /// - Throws: if authentication fails on every server, and the platform reports no fault.
     private static func reportLogins(of set: ContainerSet, arguments: ConnectionArguments) throws {
         let logins = set.members.compactMap { member in set.login(of: member).map { (container: member, login: $0) } }
         func origins(_ origin: (ContainerCredentials) -> String?) -> String? {
@@ -129,7 +129,7 @@ struct ContainerFlags: ParsableArguments {
                 "  " + command.joined(separator: " "),
             ]
         let message = lines.joined(separator: "\n          ")
-        if locked.count == logins.count, logins.allSatisfy(\.container.runsUndisturbed) {
+        if locked.count == logins.count, logins.allSatisfy(\.container.isRunningWithoutRestarts) {
             throw CommandError(first.login.isRefused ? .authentication : .unreachable, message)
         }
         Output.error("rcdoctor: " + message)

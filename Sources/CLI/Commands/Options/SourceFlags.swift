@@ -86,7 +86,7 @@ extension SourceFlags {
             throw Self.unrecognizedInputError(inputs)
         }
         guard !seeds.isEmpty else { return sources }
-        // Print these now: if no node answers, there will be no report to list them.
+        // Print these now: if no node responds, there will be no report to list them.
         for reason in Self.reasons(inputs) { Output.error("rcdoctor: \(reason)") }
         sources.seeds = seeds
         sources.access = access

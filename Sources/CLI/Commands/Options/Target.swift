@@ -3,14 +3,14 @@ import Foundation
 import HostAccess
 import Localization
 
-/// A server as people name it: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.
+/// A server argument: `localhost`, `db1:7000`, `db1:7000-7005`, `:7000`, `[::1]`, a URI, or the path of a socket.
 struct Target {
     static let defaultPort = 6379
     /// A longer range of ports is a port scan, not a cluster.
     private static let maxPorts = 1000
 
     let endpoint: Endpoint
-    /// Credentials and TLS, where it is a URI.
+    /// Credentials and TLS, if the target is a URI.
     let uri: ServerURI?
     /// Whether the port was omitted.
     private let isBareHost: Bool

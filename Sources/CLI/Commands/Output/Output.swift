@@ -19,7 +19,7 @@ enum Output {
     /// Whether part of the result was lost.
     static var hasLostResult: Bool { failure.load(ordering: .relaxed) != 0 }
 
-    /// From now on a closed pipe (`| head`) does not end the process: a repair runs to completion.
+    /// From now on a closed pipe (`| head`) does not kill the process: a repair runs to completion.
     static func ignoreBrokenPipe() {
         ignoresBrokenPipe.store(true, ordering: .relaxed)
         signal(SIGPIPE, SIG_IGN)

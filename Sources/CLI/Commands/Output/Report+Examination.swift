@@ -40,7 +40,7 @@ extension Report {
         repairTargets = examination.targets.map(Shell.path)
         repairOptions = examination.sample.commandLine.allOptions
         nextStep = snapshot == nil ? plan?.next : nil
-        isOfContainers = !examination.hosts.allContainers.isEmpty
-        hasHosts = !examination.hosts.isLocalOnly || isOfContainers
+        isFromContainers = !examination.hosts.allContainers.isEmpty
+        hasHosts = !examination.hosts.isLocalOnly || isFromContainers
     }
 }

@@ -13,7 +13,7 @@ struct SnapshotWriter {
     ///
     /// - Parameters:
     ///   - hidden: an anonymized copy, which is written to the path of `--save` instead of the original.
-    ///   - fixes: what can be done, by the id of the finding.
+    ///   - fixes: what can be done, by the ID of the finding.
     func write(
         _ examination: Examination,
         hidden: Examination? = nil,

@@ -56,7 +56,7 @@ struct RulesShow: ParsableCommand {
 }
 
 extension RuleBook {
-    /// The rule with this id; the name without its area is enough if it is unique.
+    /// The rule with this ID; the name without its area is enough if it is unique.
     func rule(_ id: String) throws -> Rule {
         let named = rules(named: id)
         if named.count == 1 { return named[0] }

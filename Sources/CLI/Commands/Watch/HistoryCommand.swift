@@ -28,13 +28,13 @@ struct HistoryCommand: ReportCommand {
     )
 
     @Option(help: ArgumentHelp("Only events after this time.", valueName: "time"))
-    var since: MomentInTime?
+    var since: TimeArgument?
 
     @Option(help: ArgumentHelp("Only events before this time.", valueName: "time"))
-    var until: MomentInTime?
+    var until: TimeArgument?
 
     @Option(help: ArgumentHelp("Show the report as of this time, in any --format.", valueName: "time"))
-    var at: MomentInTime?
+    var at: TimeArgument?
 
     @Option(help: ArgumentHelp("Compare the cluster at two times.", valueName: "time..time"))
     var diff: String?
@@ -112,7 +112,7 @@ struct HistoryCommand: ReportCommand {
     }
 
     private func compare(_ history: History, text: String) async throws {
-        let moments = text.components(separatedBy: "..").compactMap { MomentInTime(argument: $0) }
+        let moments = text.components(separatedBy: "..").compactMap { TimeArgument(argument: $0) }
         guard moments.count == 2 else {
             throw CommandError(.usage, "--diff '\(text)': expected two times, such as 03:00..03:20")
         }
@@ -167,6 +167,6 @@ extension HistoryCommand {
         }
     }
 
-    /// The node addresses recorded by watches, by node id; empty without histories.
+    /// The node addresses recorded by watches, by node ID; empty without histories.
     static func addresses() -> [String: String] { (try? directory())?.addresses() ?? [:] }
 }

@@ -70,7 +70,7 @@ struct WhyRun {
         if var sources {
             let rules = try RuleBook(ruleFlags, language: flags.languageFlags.language)
             sources.client = ClientProbe(complaint, seconds: seconds)
-            let examination = try await ExaminationRun.examine(sources, with: rules, acceptsSilence: true)
+            let examination = try await ExaminationRun.examine(sources, with: rules, allowsUnreachable: true)
             answer = try Self.answer(inquiry, from: examination)
             reports.customOutput = { try render(answer, report: $0) }
             try await reports.write(examination, with: rules, anonymize: source.privacy.anonymize)

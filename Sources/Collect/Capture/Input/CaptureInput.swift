@@ -10,7 +10,7 @@ struct CaptureInput: ~Copyable {
         CaptureRun.Progress(file: reader.name, frames: reader.frame, bytes: reader.source.total)
     }
 
-    /// Whether it can be read only once.
+    /// Whether the input can be read only once.
     static func isPipe(_ path: String) -> Bool {
         var status = stat()
         return path == "-" || stat(path, &status) == 0 && status.st_mode & S_IFMT != S_IFREG
@@ -93,13 +93,13 @@ package struct CaptureFile: Sendable {
     package let interfaces: Int
     /// The snap length from the file header, in bytes; 0 for pcapng.
     package let snapLength: Int
-    /// Packets that the capturing machine dropped; nil if it did not report a count.
+    /// Packets that the capturing host dropped; nil if it did not report a count.
     package let reportedDrops: Int?
     /// The number of malformed packet blocks that were skipped.
     package let unusable: Int
     /// Why the file could not be read completely or reliably; nil if it could.
     package internal(set) var failure: CaptureError?
-    /// Captures that were concatenated in it.
+    /// The number of captures that were concatenated in the file.
     var parts = 1
     /// Nanoseconds that were added to its times; the largest, if its tracks differ.
     var clockShift: Int64 = 0

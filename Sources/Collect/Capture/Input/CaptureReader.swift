@@ -23,7 +23,7 @@ struct CaptureReader: ~Copyable {
     // pcapng: one entry for each interface of the section.
     var interfaces: [CaptureInterface] = []
     var interfaceCount = 0
-    /// Packets that the capturing host says it lost (pcapng interface statistics).
+    /// Packets that the capturing host reported as dropped (pcapng interface statistics).
     var reportedDrops: Int?
     var unsupportedPackets = 0
 
@@ -185,9 +185,9 @@ private struct ClassicFormat {
 struct CaptureInterface {
     var link: UInt32
     var snapLength: Int
-    /// Units of the time stamp in a second.
+    /// Units of the timestamp in a second.
     var unitsPerSecond: UInt64 = 1_000_000
-    /// Seconds added to each time stamp.
+    /// Seconds added to each timestamp.
     var offset: Int64 = 0
 }
 
@@ -313,7 +313,7 @@ extension CaptureReader {
         var offset = start
         while offset + 4 <= end {
             let head = uint32(at: offset)
-            // Two 16-bit fields: read as one word, their order depends on ours.
+            // Two 16-bit fields: read as one word, their order depends on the host's byte order.
             let code = Int(head & 0xFFFF)
             let size = Int(head >> 16)
             let (first, second) = isByteSwapped ? (size, code) : (code, size)

@@ -6,13 +6,13 @@ struct Decompressor {
     let process: ChildProcess
     let executable: String
 
-    /// Which program unpacks a file that starts like this.
+    /// Returns the tool that decompresses a file with these first bytes.
     static func executable(for head: [UInt8]) -> String? {
         if head.starts(with: [0x1F, 0x8B]) { return "gzip" }
         return head.starts(with: [0x28, 0xB5, 0x2F, 0xFD]) ? "zstd" : nil
     }
 
-    /// Starts the program on an open file and returns the descriptor of its output.
+    /// Starts the tool on an open file and returns the descriptor of its output.
     ///
     /// Closes `file`, even on failure.
     static func start(
@@ -41,7 +41,7 @@ struct Decompressor {
         }
     }
 
-    /// Waits for it to exit; returns its error, if any.
+    /// Waits for the process to exit; returns its error, if any.
     func finish(_ name: String, readToEnd: Bool) -> CaptureError? {
         let status = process.wait()
         guard readToEnd, status != 0 else { return nil }

@@ -2,7 +2,7 @@
 ///
 /// Source: the LINKTYPE_ list of tcpdump.org.
 enum LinkLayer {
-    /// Offset of the IP header; -1 for a frame without one, -2 for a link type that is not known.
+    /// Offset of the IP header; -1 for a frame without IP, -2 for a link type that is not known.
     @inline(__always)
     static func ipOffset(_ link: UInt32, bytes: UnsafeRawPointer, count: Int) -> Int {
         if link == 1, count >= 14, bytes.big16(12) == 0x0800 { return 14 }

@@ -17,7 +17,7 @@ struct BusClusters {
         return root
     }
 
-    /// The same, with path compression.
+    /// Like `root(of:)`, with path compression.
     private mutating func compressPath(_ id: NodeID) -> NodeID {
         guard let parent = parents[id] else { return id }
         let root = root(of: parent)

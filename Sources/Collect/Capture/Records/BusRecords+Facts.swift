@@ -86,7 +86,7 @@ extension BusRecords {
         return members
     }
 
-    /// A member's address, self-reported or from gossip; otherwise its id prefix.
+    /// A member's address, self-reported or from gossip; otherwise its ID prefix.
     private func name(_ id: NodeID) -> String {
         guard let node = nodes[id], node.port != 0 else { return gossipedAddresses[id] ?? id.short }
         return address(of: node)
@@ -98,7 +98,7 @@ extension BusRecords {
             : Endpoint(host: node.announcedIP, port: Int(node.port)).description
     }
 
-    /// Clusters in the order of their lowest ids.
+    /// Clusters in the order of their lowest IDs.
     private var clusterNumbers: [NodeID: Int] {
         var numbers: [NodeID: Int] = [:]
         for id in nodes.keys.sorted(by: { $0.text < $1.text }) {
@@ -212,7 +212,7 @@ extension BusRecords {
         )
     }
 
-    /// Two servers with one id; nil for a node whose address has changed.
+    /// Two servers with one ID; nil for a node whose address has changed.
     private func twin(_ id: NodeID, twin: DuplicateBusNode, origin: CaptureOrigin) -> BusCollisionFact? {
         guard twin.changes >= 3 else { return nil }
         return BusCollisionFact(

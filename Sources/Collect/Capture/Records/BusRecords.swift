@@ -17,7 +17,7 @@ struct BusNode {
     var sendsExtensions = false
     var seen = Occurrences()
     var bytes = 0
-    /// Whole headers were seen, so flags, state and slots are known.
+    /// Complete headers were seen, so flags, state and slots are known.
     var hasHeader = false
     /// Currently marked as failed by the majority.
     var isFailed = false
@@ -25,15 +25,15 @@ struct BusNode {
     var shard: NodeID?
     /// When its current epoch was last seen to change, and its first message if it never did.
     var epochTime: UInt64 = 0
-    /// The same for its slots.
+    /// Like `epochTime`, for the node's slots.
     var mapTime: UInt64 = 0
     /// Where it last replied: the host that it listens on, and its stream position there.
     var listener: (host: IPAddress, end: UInt32)?
 }
 
-/// Another server that uses a node's id.
+/// Another server that uses a node's ID.
 struct DuplicateBusNode {
-    /// The client addresses of the two.
+    /// The client addresses of both servers.
     let addresses: [NodeKey]
     let since: Moment
     /// How often the sender switched between the two.
@@ -95,7 +95,7 @@ struct BusRecords {
     private(set) var eventsLeftOut = 0
     private var reported: Set<Reported> = []
     private(set) var lags: [NodeID: Lag] = [:]
-    /// Masters that others name and do not consider failed.
+    /// Masters that other nodes gossip about and do not consider failed.
     private(set) var namedMasters: Set<NodeID> = []
     /// Members reported as unhealthy, by bus address: they may send nothing themselves.
     private(set) var ports: [Endpoint: NodeID] = [:]

@@ -9,7 +9,7 @@ extension ClientRecords {
         summary.slots = slots
         summary.keys = keys?.facts ?? []
         summary.peers = (0..<Int32(conversations.count)).filter { !isScan($0) }.map { peer($0) }
-        // In a truncated capture, an unpaired request may have succeeded, and an unpaired error may answer a probe.
+        // In a truncated capture, an unpaired request may have succeeded, and an unpaired error may belong to a probe.
         let isTruncated = summary.truncatedKinds.contains(.resp)
         let probes = KnownCommands.probes.union(isTruncated ? [name(CommandTable.unknown)] : [])
         let work = summary.commands.filter {
@@ -164,7 +164,7 @@ extension ClientRecords {
         nodes[Int(conversations[Int(conversation)].pointee.node)].pointee.key.text
     }
 
-    /// A host that a server names is in the zone of that server.
+    /// An address in a server's reply belongs to that server's zone.
     private func zoned(_ host: String, in conversation: Int32) -> String {
         let zone = nodes[Int(conversations[Int(conversation)].pointee.node)].pointee.key.address.zone
         return zone == 0 || IPAddress(host) == nil ? host : "\(host)%\(zone)"

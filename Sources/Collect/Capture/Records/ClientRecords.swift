@@ -35,7 +35,7 @@ struct SlowRequest {
 
 /// What clients did, on all connections: commands, errors, redirections, plain-text passwords.
 ///
-/// Inner-loop counters use plain memory. Tables have limits and say when they are full.
+/// Inner-loop counters use plain memory. Tables have limits and report when they are full.
 struct ClientRecords: ~Copyable {
     private static let limit = 20_000
     private static let nodeLimit = 1024
@@ -76,8 +76,8 @@ struct ClientRecords: ~Copyable {
         let target: String
     }
 
-    /// Groups one host's connections to one server by login outcome.
-    struct LoginKey: Hashable {
+    /// Groups one host's connections to one server by authentication outcome.
+    struct AuthenticationKey: Hashable {
         let conversation: Int32
         /// Client port that the replica announced.
         let replicaPort: Int?
@@ -111,7 +111,7 @@ struct ClientRecords: ~Copyable {
     private(set) var errors: [ErrorKey: Occurrences] = [:]
     private(set) var redirects: [RedirectKey: Occurrences] = [:]
     private(set) var secrets: [CommandKey: Occurrences] = [:]
-    private(set) var logins: [LoginKey: Occurrences] = [:]
+    private(set) var logins: [AuthenticationKey: Occurrences] = [:]
     private(set) var accessPatterns: [AccessPatternKey: Occurrences] = [:]
     var slotMaps = SlotMapRecords()
     private var locations = KeyLocations()
@@ -541,7 +541,7 @@ struct ClientRecords: ~Copyable {
         if !endedOpen, isCounted, client.commands <= 2 { conversation.pointee.shortLived += 1 }
         guard let outcome = Self.outcome(client) else { return }
         let isReplica = client.marks.contains(.replica)
-        let key = LoginKey(
+        let key = AuthenticationKey(
             conversation: client.conversation,
             replicaPort: isReplica ? client.replica?.replicaPort : nil,
             isReplica: isReplica,
@@ -551,7 +551,7 @@ struct ClientRecords: ~Copyable {
         logins[key, default: Occurrences()].add(start)
     }
 
-    /// The outcome of a login; nil if it simply succeeded.
+    /// The outcome of authentication; nil if it simply succeeded.
     private static func outcome(_ client: ClientSession) -> LoginOutcome? {
         let marks = client.marks
         if marks.contains(.wrongPassword) { return .wrongPassword }

@@ -2,7 +2,7 @@
 ///
 /// Source: the time complexity in the documentation of each command.
 enum CommandCost {
-    /// Their work grows with data that shows in neither the request nor the reply, or they wait for a disk or a peer.
+    /// Commands whose cost does not show in the request or reply size, or that wait for a disk or a peer.
     private static let unbounded: Set<Substring> = Set(
         """
         BGREWRITEAOF BGSAVE BITCOUNT BITFIELD BITOP BITPOS CLUSTER-RESET CONFIG-REWRITE CONFIG-SET COPY DEBUG DEL DELEX

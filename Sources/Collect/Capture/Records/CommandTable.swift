@@ -14,7 +14,7 @@ package struct CommandTraits: Sendable {
     init(name: String) { self.name = name }
 }
 
-/// Looks up commands without allocating strings: a name of up to 24 letters fits in three machine words.
+/// Looks up commands without allocating strings: a name of up to 24 letters fits in three 64-bit words.
 struct CommandTable: ~Copyable {
     /// Anything that is not a known command or a likely module command; such a word may hold anything, even a password,
     /// so it is not kept.

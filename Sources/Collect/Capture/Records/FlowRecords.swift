@@ -21,7 +21,7 @@ struct FlowRecords {
         case tls
         /// An HTTP request.
         case http
-        /// Lines of text without an answer.
+        /// Lines of text without a reply.
         case text
         case other
     }
@@ -56,7 +56,7 @@ struct FlowRecords {
         flows.append((flow.fact(at: end, lastRefused: lastRefused), flow.pointee.file))
     }
 
-    /// An attempt to connect that was refused, or got no answer.
+    /// An attempt to connect that was refused, or got no reply.
     private mutating func noteFailure(_ flow: UnsafeMutablePointer<Flow>) {
         let handshake = flow.pointee.handshake
         guard flow.pointee.kind == .unknown, handshake == .refused || handshake == .requested else { return }

@@ -1,4 +1,4 @@
-/// Latencies in sixteen buckets per doubling, from 1 µs to 18 minutes: at most 6 % off, in 1.8 kB.
+/// Latencies in sixteen buckets per doubling, from 1 µs to 18 minutes: at most 6% off, in 1.8 kB.
 struct Histogram {
     private static let steps = 16
     private static let doublings = 27

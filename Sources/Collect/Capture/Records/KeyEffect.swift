@@ -1,6 +1,6 @@
 import RESP
 
-/// What a request tells ``KeyLocations`` about its key.
+/// The effect of a request on its key, as tracked by ``KeyLocations``.
 enum KeyEffect: UInt8 {
     case none
     /// Returns the whole value, so an empty reply means that the key is missing.
@@ -24,7 +24,7 @@ enum KeyEffect: UInt8 {
             }
     }
 
-    /// Applies the options of a request; the lifetime is in milliseconds, 0 without a TTL.
+    /// Applies the options of a request; the TTL is in milliseconds, 0 for none.
     func withOptions(
         _ reader: borrowing RESPStream,
         bytes: UnsafeRawPointer,

@@ -1,6 +1,6 @@
-/// Remembers on which node each key was last seen, to notice writes that a failover or a slot move lost.
+/// Remembers on which node each key was last seen, to notice writes that a failover or a slot migration lost.
 ///
-/// It keeps hashes of names, and no values. The longer the capture, the fewer slots it follows, which bounds time and
+/// It keeps hashes of names, and no values. The longer the capture, the fewer slots it tracks, which bounds time and
 /// memory.
 struct KeyLocations {
     private struct Location {
@@ -14,7 +14,7 @@ struct KeyLocations {
         var missedBy: Int32?
     }
 
-    /// Requests after which only one in eight of the remaining slots is followed.
+    /// Requests after which only one in eight of the remaining slots is tracked.
     private static let budget = 40_000
     /// Servers round to milliseconds, and start the TTL before they reply.
     private static let tolerance: UInt64 = 5_000_000

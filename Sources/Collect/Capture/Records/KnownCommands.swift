@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Commands of Redis and Valkey with what pairing and statistics need beyond ``ServerCommand``: special treatment, danger.
+/// Command traits beyond ``ServerCommand``: which commands need special handling, and which are dangerous.
 enum KnownCommands {
     /// Module command prefixes; any other word with a dot could be anything.
     static let modules: Set<String> = [

@@ -5,7 +5,7 @@ struct OutageRecords {
     /// What is known of one port.
     private struct Port {
         /// The latest burst of connections that it closed.
-        var lastHangUp: UInt64 = 0
+        var lastServerClose: UInt64 = 0
         var hangUps = 0
         var requests = 0
         /// When it last accepted a connection.
@@ -46,10 +46,10 @@ struct OutageRecords {
             outages[number].requests += requests
             return
         }
-        if time > port.lastHangUp + Self.burstWindow { (port.hangUps, port.requests) = (0, 0) }
+        if time > port.lastServerClose + Self.burstWindow { (port.hangUps, port.requests) = (0, 0) }
         port.hangUps += 1
         port.requests += requests
-        port.lastHangUp = max(time, port.lastHangUp)
+        port.lastServerClose = max(time, port.lastServerClose)
         ports[server] = port
     }
 
@@ -61,7 +61,7 @@ struct OutageRecords {
             outages[number].attempts += 1
             return
         }
-        let wasUp = port.hangUps > 0 && port.lastHangUp >= port.accepted
+        let wasUp = port.hangUps > 0 && port.lastServerClose >= port.accepted
         if let number = port.outage, !wasUp, time < outages[number].ended + Self.burstWindow {
             outages[number].isPartial = true
             outages[number].ended = 0
@@ -69,7 +69,7 @@ struct OutageRecords {
             return
         }
         guard outages.count < Self.limit else { return }
-        var outage = Outage(server: server, began: wasUp ? port.lastHangUp : time, wasUp: wasUp, first: attempt)
+        var outage = Outage(server: server, began: wasUp ? port.lastServerClose : time, wasUp: wasUp, first: attempt)
         outage.attempts = 1
         outage.connections = wasUp ? port.hangUps : 0
         outage.requests = wasUp ? port.requests : 0

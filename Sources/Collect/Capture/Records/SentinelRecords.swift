@@ -26,12 +26,12 @@ struct SentinelRecords {
     }
 
     private var announcements: [Key: Announcement] = [:]
-    /// The last source address of each id, per server; a Sentinel with two addresses uses one of them for each server.
+    /// The last source address of each ID, per server; a Sentinel with two addresses uses one of them for each server.
     private var lastAddresses: [HelloSource: String] = [:]
     /// How often Sentinels asked each other whether this master is down, and for their votes.
     private var queries: [String: (down: Int, votes: Int)] = [:]
 
-    /// `SENTINEL IS-MASTER-DOWN-BY-ADDR ip port epoch runid`: with a run id it asks for a vote.
+    /// `SENTINEL IS-MASTER-DOWN-BY-ADDR ip port epoch runid`: with a run ID it asks for a vote.
     mutating func noteQuery(_ host: String, port: Int, isVote: Bool) {
         let master = Endpoint(host: host, port: port).description
         guard queries.count < Self.limit || queries[master] != nil else { return }

@@ -5,7 +5,7 @@ import RESP
 ///
 /// Source: `clusterReplyMultiBulkSlots` and `clusterReplyShards` in `src/cluster.c`.
 struct SlotMapRecords {
-    /// A master as a map names it.
+    /// A master's address in a slot map.
     struct Target: Hashable {
         let host: String
         let port: Int

@@ -2,15 +2,15 @@
 enum AccessPattern: String {
     /// A request is sent while a blocking command has long been waiting on the same connection.
     case behindBlocking = "behind_blocking"
-    /// The client hangs up on a blocking command.
+    /// The client disconnects during a blocking command.
     case abandonsBlocking = "abandons_blocking"
-    /// It hangs up right after it has sent a batch.
+    /// The client disconnects right after sending a batch.
     case abandonsPipeline = "abandons_pipeline"
-    /// It reads a key after CLIENT REPLY OFF.
+    /// The client reads a key after CLIENT REPLY OFF.
     case readsWhileMuted = "reads_while_muted"
     /// A length in a request does not match its data.
     case malformedRequest = "malformed_request"
-    /// XREAD with `$` instead of an id.
+    /// XREAD with `$` instead of an ID.
     case readsFromNow = "reads_from_now"
     /// A third party sent the RST: its apparent sender kept using the connection.
     case forgedReset = "forged_reset"
@@ -24,7 +24,7 @@ enum AccessPattern: String {
     case namesUser = "names_user"
     /// A key that was seen on one node is missing on another.
     case missesElsewhere = "misses_elsewhere"
-    /// After such a miss it writes the key, as a cache does.
+    /// After such a miss the client writes the key, as a cache does.
     case refills
 
     /// Detects an expiry time that is in the past or in the wrong unit; nil if it is plausible.

@@ -9,7 +9,7 @@ final class BusSession {
         let end: NodeKey
         var address: IPAddress { end.address }
         var stream = BusStreamDecoder()
-        /// Who sent the last message that names its sender.
+        /// The sender of the last message that included a node ID.
         var sender: NodeID?
         /// The time of its pending ping; nil if none.
         var pingTime: UInt64?
@@ -52,13 +52,13 @@ final class BusSession {
     private func consume(_ message: BusMessageView, direction: Int, at moment: Moment, into records: inout BusRecords) {
         let (side, other) = (sides[direction], sides[direction ^ 1])
         messages += 1
-        // A light header has no sender id; use the connection's.
+        // A light header has no sender ID; use the connection's.
         records.count(message, by: message.sender?.id ?? side.sender, from: side.address, to: other.address, at: moment)
         guard let id = message.sender?.id, records.canTrack(id) else { return }
         if message.type == .meet { hasMet = true }
         side.sender = id
         if message.type == .ping {
-            // A second ping before the answer does not start the wait again.
+            // A second ping before the reply does not start the wait again.
             if side.pingTime == nil { side.pingTime = moment.time }
         } else if message.type == .pong {
             if let asked = other.pingTime, moment.time >= asked {

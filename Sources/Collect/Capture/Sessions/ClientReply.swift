@@ -21,7 +21,7 @@ enum ClientReply {
             || isKind(bytes, size: size, word: "smessage")
     }
 
-    /// The same for unparsed bytes.
+    /// Whether unparsed bytes start with a pub/sub message.
     static func isMessage(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         count > 4 && bytes.byte(0) == 0x2A && bytes.byte(2) == 0x0D
             && (isKind(bytes, size: count, word: "message") || isKind(bytes, size: count, word: "pmessage")

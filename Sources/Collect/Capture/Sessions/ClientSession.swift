@@ -45,7 +45,7 @@ struct ClientSession {
     private(set) var served = 0
     /// The last command that got an error, and the number of that reply.
     private var refusal: (command: UInt16, reply: Int) = (CommandTable.unknown, -1)
-    /// The authenticated ACL user, and the user of a pending login; nil if unknown.
+    /// The authenticated ACL user, and the user of a pending AUTH or HELLO; nil if unknown.
     private var user: String?
     private var nextUser: String?
     private(set) var unpaired = 0
@@ -53,7 +53,7 @@ struct ClientSession {
     private(set) var desyncs = 0
     private var subscriptions = Subscriptions()
 
-    /// A replica in handshake: its requests are paired with their answers like a client's, and also forwarded.
+    /// A replica in handshake: its requests are paired with their replies like a client's, and also forwarded.
     private(set) var replica: ReplicationSession?
 
     /// Pending requests, except those that may block.
@@ -74,7 +74,7 @@ struct ClientSession {
 
     // MARK: Begin and end
 
-    /// Nothing is in flight: the first reply answers the first request.
+    /// Nothing is in flight: the first reply belongs to the first request.
     mutating func markInSync() { sync.begin() }
 
     /// The TCP handshake was seen.
@@ -520,7 +520,7 @@ struct ClientSession {
                 return nil
             } else if start.byte(0) == 0x0A, let first = queue.first?.pointee.special, first == .psync || first == .sync
             {
-                // A master that is still saving says so with empty lines.
+                // A master sends empty lines as keepalives while it saves the RDB file.
                 position &+= 1
             } else {
                 if StreamStart.isTLS(start, count: rest) { marks.insert(.answeredTLS) }
@@ -567,7 +567,7 @@ struct ClientSession {
         return first
     }
 
-    /// One whole reply; `bytes` is nil if it was too long to keep.
+    /// One complete reply; `bytes` is nil if it was too long to keep.
     private mutating func consume(
         _ bytes: UnsafeRawPointer?,
         size: Int,
@@ -591,7 +591,7 @@ struct ClientSession {
         guard let waiting = queue.first else {
             return consumeUnsolicited(bytes, size: size, head: head, at: moment, into: &records.clients)
         }
-        // The server can't have answered what it had not received.
+        // The server can't have replied to what it had not received.
         guard Int32(bitPattern: moment.acknowledged &- waiting.pointee.end) >= 0 else {
             if ClientReply.isPushed(bytes, size: size, head: head) { unsolicited += 1 } else { markUncertain() }
             return

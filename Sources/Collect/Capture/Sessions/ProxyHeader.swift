@@ -1,4 +1,4 @@
-/// The header with which a load balancer names the client of a connection.
+/// The header with which a load balancer identifies the client of a connection.
 ///
 /// Source: "The PROXY protocol, versions 1 and 2", in the documentation of HAProxy. A sender writes it at once.
 struct ProxyHeader {
@@ -8,7 +8,7 @@ struct ProxyHeader {
     /// Nil for the balancer's own health checks.
     private(set) var client: NodeKey?
 
-    /// Nil if the bytes do not begin with a whole header.
+    /// Nil if the bytes do not begin with a complete header.
     init?(_ bytes: UnsafeRawPointer, count: Int) {
         if StreamStart.starts(bytes, count: count, text: "PROXY ") {
             let line = UnsafeRawBufferPointer(start: bytes, count: min(count, 107))
@@ -36,7 +36,7 @@ struct ProxyHeader {
         }
     }
 
-    /// Whether this is the error of a server that took a header of version 1 for a command.
+    /// Whether this is the error that a server returns when it parses a version 1 header as a command.
     static func isRefusal(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         StreamStart.starts(bytes, count: count, text: "-ERR unknown command 'PROXY'")
             || StreamStart.starts(bytes, count: count, text: "-ERR unknown command `PROXY`")

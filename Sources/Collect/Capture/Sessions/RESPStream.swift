@@ -86,7 +86,7 @@ struct RESPStream: ~Copyable {
         return isArgument(1, bytes: bytes, size: size, wanted: "GETACK") ? false : nil
     }
 
-    /// The user that AUTH or HELLO logs in as; nil if its name is unusual.
+    /// The user that AUTH or HELLO authenticates as; nil if its name is unusual.
     func user(_ bytes: UnsafeRawPointer, size: Int) -> String? {
         let index =
             isArgument(0, bytes: bytes, size: size, wanted: "AUTH")

@@ -7,9 +7,9 @@ struct ReplicationStart {
     enum Kind {
         /// The replica was tracked from the start of its handshake.
         case handshake
-        /// A master's answer whose request is not in the capture.
+        /// A master's reply whose request is not in the capture.
         case answered
-        /// CLUSTER SYNCSLOTS: slots move from here on.
+        /// CLUSTER SYNCSLOTS: the rest of the connection is a slot migration.
         case slots
         /// It was a replication stream all along: it starts with data that only a replica or only a master sends.
         case midStream(isReplica: Bool)
@@ -20,7 +20,7 @@ struct ReplicationStart {
     let count: Int
 }
 
-/// One connection between a replica and its master, or one over which slots move, decoded by the `Replication` module.
+/// A replication or slot migration connection, decoded by the `Replication` module.
 ///
 /// A class, so that its decoder can be fed while its events are recorded.
 final class ReplicationSession {
@@ -43,7 +43,7 @@ final class ReplicationSession {
     private var hasHole = false
     private var firstAcknowledged: UInt64?
     private var lastAcknowledged: UInt64?
-    /// For dual-channel replication in Redis: the id of this main connection, or of the one whose RDB this carries.
+    /// For dual-channel replication in Redis: the ID of this main connection, or of the one whose RDB this carries.
     private var channel: ReplicationChannel?
     private var mainChannelID: Int?
 
@@ -160,7 +160,7 @@ final class ReplicationSession {
     }
 
     private func note(
-        _ answer: ReplicationAnswer,
+        _ answer: ReplicationReply,
         to request: ReplicationRequest?,
         at moment: Moment,
         into records: inout ReplicationRecords
@@ -247,11 +247,11 @@ enum ReplicationAnswerKind: String {
     case full, partial, refused, sync, unknown
     /// The RDB file comes on another connection, the stream on this one.
     case secondChannel = "second_channel"
-    /// Slots move here, not a whole data set.
+    /// A slot migration rather than a sync of the entire dataset.
     case slots
 }
 
-/// A connection, by its id on the master.
+/// A connection, by its ID on the master.
 struct ReplicationChannel: Hashable {
     let master: NodeKey
     let client: Int

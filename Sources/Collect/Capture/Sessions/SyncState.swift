@@ -22,7 +22,7 @@ struct SyncState {
     private static let minPairs = 16
     private static let minAlternations = 3
 
-    /// The start of the connection was seen: the first reply answers the first request.
+    /// The start of the connection was seen: the first reply belongs to the first request.
     mutating func begin() { isInSync = true }
 
     @inline(__always)

@@ -4,7 +4,7 @@
 struct AddressZones {
     private static let limit = 65_536
 
-    /// The VNI with which each address was seen first, and whether it has sent with that.
+    /// The first VNI seen for each address, and whether the address has sent packets with that VNI.
     private var owners: [IPAddress: (network: UInt32, hasSent: Bool)] = [:]
     private var networks: Set<UInt32> = []
     /// False once a connection has used two VNIs.

@@ -4,7 +4,7 @@
 /// own vantage point had already seen the stream reach that position, and its TCP timestamp and IP identification show
 /// a separate transmission. This needs neither synchronized clocks nor a packet history.
 struct DuplicateFilter {
-    /// What tells one transmission from another.
+    /// The fields that distinguish transmissions.
     private struct Transmission {
         var time: UInt64 = 0
         var capturePoint: UInt32 = 0
@@ -25,7 +25,7 @@ struct DuplicateFilter {
             length = UInt32(truncatingIfNeeded: segment.length)
         }
 
-        /// Whether it was sent after the other one; false for a copy of that or of an earlier one.
+        /// Whether this transmission is later than `other`; false for a duplicate of `other` or of an earlier one.
         func isAfter(_ other: Transmission) -> Bool {
             let isNumbered = identification != 0 && other.identification != 0
             if timestamp != 0, other.timestamp != 0 {
@@ -97,7 +97,7 @@ struct DuplicateFilter {
     @inline(never)
     private mutating func passesSlowPath(_ segment: inout Segment, at time: UInt64) -> Bool {
         let packet = Transmission(segment, time: time)
-        // The numbers of a reset say nothing about the stream, and may be forged.
+        // The sequence numbers of an RST are unrelated to the stream, and may be forged.
         if segment.flags & Segment.rst != 0 {
             if let reset, reset.sequence == segment.sequence, !packet.isAfter(reset.packet) { return false }
             reset = (segment.sequence, packet)

@@ -261,7 +261,7 @@ extension UnsafeMutablePointer<Flow> {
         // For a connection older than the capture, go by the ports.
         let client = pointee.clientDirection < 2 ? pointee.clientDirection : isHigherPort(0) ? 0 : 1
         let server = pointee.address(Int(client ^ 1))
-        // The kernel goes on sending what a dead process left in a full buffer.
+        // The kernel keeps sending buffered data after the process has exited.
         if pointee.client.replies > 0, directions[Int(client)].zeroWindows == 0 {
             outages.noteWorkingConnection(server, from: pointee.firstTime, to: directions[Int(client ^ 1)].lastTime)
         }
@@ -336,7 +336,7 @@ extension UnsafeMutablePointer<Flow> {
                 becomeClient(direction, clients: &records.clients)
                 return receive(direction, bytes: bytes, count: count, at: moment, into: &records)
             }
-            // It is accepted only once the server answers in RESP.
+            // It is accepted only once the server responds in RESP.
             guard count <= PartialValue.maxBufferedBytes, StreamStart.isText(bytes, count: count) else {
                 return become(.other)
             }
@@ -426,7 +426,7 @@ extension UnsafeMutablePointer<Flow> {
             || ClientReply.isMessage(bytes, count: count)
     }
 
-    /// Handles the server's first bytes on an unidentified connection; they may answer an inline command.
+    /// Handles the server's first bytes on an unidentified connection; they may reply to an inline command.
     private func recognizeServerBytes(
         _ direction: Int,
         bytes: UnsafeRawPointer,
@@ -434,7 +434,7 @@ extension UnsafeMutablePointer<Flow> {
         at moment: Moment,
         records: inout TrafficRecords
     ) {
-        // A master that is saving answers SYNC with empty lines first.
+        // A master that is saving replies to SYNC with empty lines first.
         var blank = 0
         while blank < count, bytes.byte(blank) == 0x0A { blank += 1 }
         guard blank < count else { return }
@@ -483,7 +483,7 @@ extension UnsafeMutablePointer<Flow> {
         setClient(direction, clients: &clients)
     }
 
-    /// Settles who is the client, and so which server this is.
+    /// Records which endpoint is the client, and therefore which is the server.
     private func setClient(_ direction: Int, clients: inout ClientRecords) {
         pointee.clientDirection = UInt8(direction)
         pointee.client.begin(pointee.address(direction).address, server: pointee.address(direction ^ 1), into: &clients)

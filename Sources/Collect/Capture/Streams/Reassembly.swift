@@ -12,7 +12,7 @@ struct Reassembly {
     private static let allBytes = 8 << 20
     /// Packets of the connection after which bytes that were received, but not captured, count as lost.
     private static let holdLimit = 16
-    /// The same in nanoseconds.
+    /// The equivalent of `holdLimit` as a time, in nanoseconds.
     private static let holdTimeout: UInt64 = 1_000_000_000
     /// A sequence number jump too large for a real stream.
     private static let maxSequenceJump = 1 << 28

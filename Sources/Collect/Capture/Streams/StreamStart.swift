@@ -51,7 +51,7 @@ enum StreamStart {
             || ProxyHeader.isRefusal(bytes, count: count)
     }
 
-    /// `+FULLRESYNC`, an id and an offset: sent only by masters.
+    /// `+FULLRESYNC`, an ID and an offset: sent only by masters.
     static func isResync(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
         guard count > 54, starts(bytes, count: count, text: "+FULLRESYNC "), bytes.byte(52) == 0x20 else {
             return false

@@ -4,9 +4,9 @@ import Foundation
 /// What a file is, by its first bytes.
 enum InputFormat: Equatable {
     case snapshot, capture, tar, zip
-    /// With the program that unpacks it.
+    /// The value is the tool that decompresses the file.
     case compressed(String)
-    /// What servers are started with, or write: read by ``FileCollector``. With the name that such a file usually has.
+    /// A server's input or output file, read by ``FileCollector``; the value is its conventional name.
     case serverFile(String)
     case text, binary
 

@@ -5,14 +5,14 @@ package import Nodes
 import PastedText
 import Platform
 
-/// The user's inputs: files, folders, archives and standard input, each recognized by its content.
+/// The user's inputs: files, directories, archives and standard input, each recognized by its content.
 ///
 /// Nothing throws: an input that can't be read or understood is listed in `unknown`. Nothing in an input is run, and
 /// no address in one is contacted. Of a long text only the last 4 MiB are kept.
 package struct Inputs: Sendable {
     package private(set) var snapshots: [String] = []
     package private(set) var captures: [String] = []
-    /// Config files and the like, and folders to search for them; absolute paths.
+    /// Config files and the like, and directories to search for them; absolute paths.
     package private(set) var files: [String] = []
     package private(set) var directories: [String] = []
     /// The inputs as they are shown: absolute paths, or `-`.
@@ -72,8 +72,8 @@ package struct Inputs: Sendable {
     /// Records why `files` and `directories` gave no server.
     ///
     /// - Parameters:
-    ///   - found: what was made of the files that looked relevant.
-    ///   - reason: for all of them together, if nothing else was understood either.
+    ///   - found: the classification of the files that looked relevant.
+    ///   - reason: the overall reason, used if no other input was recognized either.
     package mutating func refuse(_ found: [InputFact], otherwise reason: String) {
         let named = { [copies] (text: String) in copies.reduce(text) { $0.replacing($1.key, with: $1.value) } }
         let refused = found.filter { $0.kind == "unknown" }
@@ -86,12 +86,12 @@ package struct Inputs: Sendable {
 
     private mutating func refuse(_ name: String, reason: String) { note(name, kind: "unknown", detail: reason) }
 
-    /// Looks at the logs, texts and captures that lie in the folders.
+    /// Searches the directories for logs, text files and captures.
     ///
     /// Next to a deployment they are often old, or examples; there they are read only if they came in an archive.
     package mutating func searchDirectories(hasServers: Bool) {
         for directory in directories where !hasServers || copies[directory] != nil {
-            // Documentation and programs quote examples.
+            // Documentation and source code quote examples.
             let skipped = [".md", ".rst", ".html", ".java", ".go", ".py", ".js", ".ts", ".c", ".rs", ".rb", ".tcl"]
             let found = ConfigFinder.paths(below: directory, maxDepth: 4, in: FileTree()).paths.filter(
                 FileTree().isFile
@@ -118,11 +118,11 @@ package struct Inputs: Sendable {
         }
     }
 
-    /// Adds what the inputs were taken for, and the facts of pasted text; temporary paths become the names of inputs.
+    /// Writes the type of each input and the facts from pasted text, replacing temporary paths with input names.
     ///
     /// - Parameters:
-    ///   - live: what running nodes said; empty if none was asked.
-    ///   - nodesWithLogs: those whose logs were read on their machines.
+    ///   - live: the replies of running nodes; empty if none was queried.
+    ///   - nodesWithLogs: those whose logs were read on their hosts.
     package func write(
         to store: FactStore,
         beside live: LiveSample,
@@ -159,7 +159,7 @@ package struct Inputs: Sendable {
             head += more
         }
         let format = InputFormat(head: head)
-        // A file that is too damaged to be recognized is still judged as what its name says.
+        // A file that is too damaged to be recognized is still classified by its name.
         let isNamed =
             path != nil && depth == 0
             && [".conf", ".rdb", ".aof", ".acl", ".yml", ".yaml", ".sh"].contains(where: name.hasSuffix)
@@ -231,7 +231,7 @@ package struct Inputs: Sendable {
         let directory = blocks.isEmpty ? nil : try self.directory(inMemory: true)
         for (place, block) in blocks.enumerated() {
             guard let directory else { break }
-            // Servers that have nothing else to tell them apart are named after their folders.
+            // Servers that have nothing else to tell them apart are named after their directories.
             mkdir("\(directory.path)/block-\(place + 1)", 0o700)
             let file = try directory.write(Array(block.text.utf8), as: "block-\(place + 1)/\(block.name)")
             addFile(file, name: blocks.count == 1 ? name : "\(name) (block \(place + 1))", isCopy: true)

@@ -2,10 +2,10 @@ import ClusterModel
 import Facts
 import PastedText
 
-/// The servers whose logs were given, each under the name by which the other inputs know it.
+/// The servers whose logs were supplied, named consistently with the other inputs.
 struct LoggedServers: Sendable {
     struct Log: Sendable {
-        /// The inputs that hold it, the one with its end last.
+        /// The inputs that contain the log, with the newest part last.
         let sources: [String]
         let label: String?
         let text: String
@@ -23,12 +23,12 @@ struct LoggedServers: Sendable {
             else { return false }
             if let port = summary.identity.port, port != earlier.summary.identity.port ?? port { return false }
             if let id = summary.identity.id, earlier.summary.identity.id == id { return true }
-            // In containers, all servers have the same few process ids.
+            // In containers, all servers have the same few process IDs.
             if let id = summary.processID, id > 100, id == earlier.summary.processID { return true }
             return stem != nil && stem == earlier.stem
         }
 
-        /// The path of a log file up to `.log`; within one, only the lines of a start script separate the parts.
+        /// The path up to `.log`; parts within one file are separated only by the output of a start script.
         private var stem: Substring? {
             guard let mark = source.ranges(of: ".log").last, !source[mark.upperBound...].contains("/") else {
                 return nil
@@ -54,7 +54,7 @@ struct LoggedServers: Sendable {
             addresses[line.id] = line.endpoint ?? addresses[line.id]
         }
         for place in logs.indices { name(place, as: address(of: logs[place], beside: servers)) }
-        // This compares each log with all others, and among hundreds a port tells nothing.
+        // The comparison is quadratic, and a port can't identify one server among hundreds.
         for place in logs.indices where logs[place].name == nil && logs.count < 200 {
             name(place, as: addressByPort(of: logs[place]))
         }
@@ -84,7 +84,7 @@ struct LoggedServers: Sendable {
         if !logs.contains(where: { $0.name == address }) { logs[place].name = address }
     }
 
-    /// Finds the address of a log's server by its ids or its container name.
+    /// Finds the address of a log's server by its IDs or its container name.
     private func address(of log: Log, beside servers: [PastedServer]) -> Endpoint? {
         let identity = log.summary.identity
         let others = Set(identity.ids.compactMap { addresses[$0] }).subtracting(identity.peers)
@@ -93,7 +93,7 @@ struct LoggedServers: Sendable {
             ?? Array(others).only
     }
 
-    /// The address with its port that other logs mention, if no other server can be meant.
+    /// The address in other logs that has this server's port, if the match is unambiguous.
     private func addressByPort(of log: Log) -> Endpoint? {
         let identity = log.summary.identity
         let mentioned = Set(logs.flatMap(\.summary.identity.peers)).subtracting(identity.peers)
@@ -111,7 +111,7 @@ struct LoggedServers: Sendable {
         return Endpoint(host: host, port: identity.port ?? 0)
     }
 
-    /// With its folder if another log has the same name.
+    /// The log's file name, with its directory if another log has the same name.
     private func fileName(of log: Log) -> String {
         let path = log.source.split(separator: "/")
         guard ![Inputs.standardInput, Inputs.message].contains(log.source), !log.source.hasPrefix("/dev/") else {
@@ -122,9 +122,9 @@ struct LoggedServers: Sendable {
         return Endpoint.plainHost(Endpoint.isPlaceholder(name) ? name : name + ".log") ?? PastedServer.unnamed
     }
 
-    /// The faults at the end of a log, with names in place of node ids.
+    /// The faults at the end of a log, with names in place of node IDs.
     ///
-    /// - Parameter viewed: the nodes of pasted views, which know more about them than a log.
+    /// - Parameter viewed: the nodes in pasted cluster views, which are more informative than a log.
     func faults(of log: Log, except viewed: Set<NodeID>) -> [ReportedFaultFact] {
         (log.summary.faults + cycle(of: log)).compactMap { fault in
             var fact = ReportedFaultFact(fault, of: log.node, source: log.source)
@@ -147,7 +147,7 @@ struct LoggedServers: Sendable {
         }
     }
 
-    /// Two servers that follow each other sync without an error, so only both logs together show it.
+    /// Detects two servers that replicate from each other, which takes both logs because neither shows an error.
     private func cycle(of log: Log) -> [StatedFault] {
         guard let master = log.summary.master, master != log.name, let other = logs.first(where: { $0.name == master }),
             other.summary.master == log.name, let end = log.summary.end, let otherEnd = other.summary.end,
@@ -156,7 +156,7 @@ struct LoggedServers: Sendable {
         return [StatedFault(.followsReplica, peer: master.description, text: line.text)]
     }
 
-    /// The entry with the name of the node that it gives only by its id.
+    /// Returns the entry with its node ID resolved to a node name.
     func named(_ entry: LogEntryFact) -> LogEntryFact {
         guard entry.role != "sentinel", let id = entry.peer.flatMap({ NodeID($0) }) else { return entry }
         var entry = entry

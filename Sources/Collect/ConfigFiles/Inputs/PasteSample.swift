@@ -5,10 +5,10 @@ import Nodes
 import PastedText
 import Platform
 
-/// What pasted replies and logs say, before it becomes facts.
+/// The parsed contents of pasted replies and logs, before conversion to facts.
 ///
 /// Replies become node samples, as in a live scan. Live data takes precedence: pasted text is used only for servers
-/// that did not answer.
+/// that did not respond.
 struct PasteSample: Sendable {
     private var servers: [PastedServer] = []
     private var logs: [LogSample] = []
@@ -25,7 +25,7 @@ struct PasteSample: Sendable {
 
     /// - Parameters:
     ///   - pastes: each with the name of its input.
-    ///   - live: what running nodes said; empty if none was asked.
+    ///   - live: the replies of running nodes; empty if none was queried.
     init(_ pastes: [(name: String, paste: Paste)], beside live: LiveSample, nodesWithLogs: Set<String>) {
         self.nodesWithLogs = nodesWithLogs
         self.live = live
@@ -71,7 +71,7 @@ struct PasteSample: Sendable {
             inputs.append(input(name, paste: paste, logs: names))
         }
         let answered = Set(live.nodes.filter { $0.state == .answered }.map(\.name))
-        // Faults of the cluster as a whole would be judged better by its running nodes.
+        // Running nodes are a better source for cluster-wide faults.
         let speakers = answered.isEmpty ? [] : servers.map(\.name.description)
         faults.removeAll { answered.contains($0.node) || speakers.contains($0.node) }
     }
@@ -92,7 +92,7 @@ struct PasteSample: Sendable {
                 servers.append(new)
             }
         }
-        // It has no epochs, so it can't be compared with another view.
+        // The check output has no epochs, so it can't be compared with another view.
         guard paste.check.isComplete, servers.allSatisfy({ $0.view == nil }) else { return }
         var nodes = paste.check.nodes
         nodes[0].flags.insert(.myself)
@@ -116,7 +116,7 @@ struct PasteSample: Sendable {
                 ?? (node.name == log.node || log.label.map(node.ownHosts.contains) == true)
         }
         if let node = running.first, running.count == 1, node.state == .answered {
-            // It may have been read in place already.
+            // The log may already have been read on its host.
             if !nodesWithLogs.contains(node.name), !logs.contains(where: { $0.node == node.name }) {
                 logs.append(sample(of: node.name, clock: .current))
             }
@@ -172,7 +172,7 @@ struct PasteSample: Sendable {
         {
             commands.append(client(Endpoint(host: host, port: port).description, command: "info replication"))
         } else if isCluster {
-            // The other side of an open slot, or of a failure, knows most.
+            // The peer involved in an open slot or a failure is the most useful node to query.
             let heard = Set(servers.map(\.name.description))
             let unheard = lines.filter { !heard.contains($0.name) && $0.endpoint != nil }
             let open = faults.first { $0.kind == StatedFault.Kind.slotsOpen.rawValue }?.peer

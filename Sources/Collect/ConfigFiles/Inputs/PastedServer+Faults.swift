@@ -31,7 +31,7 @@ extension PastedServer {
             if node.flags.contains(.noaddr), !node.flags.contains(.fail), !node.slots.isEmpty {
                 return StatedFault(.ownerWithoutAddress, peer: "node \(node.id.short)", slots: node.slots, text: text)
             }
-            // In a whole view, ids without an address have rules of their own.
+            // In a complete view, separate rules cover nodes without an address.
             let isRemoved = list.isComplete && !node.flags.isDisjoint(with: [.noaddr, .handshake])
             guard isSuspected(node), !isRemoved, !heard.contains(node.name) else { return nil }
             let kind: StatedFault.Kind =
@@ -54,7 +54,7 @@ extension PastedServer {
         }
     }
 
-    /// Without a whole view, the counts of CLUSTER INFO or the gaps of a slot map are all there is.
+    /// Slot faults from CLUSTER INFO counts or slot map gaps, the only evidence without a complete view.
     private var slotFaults: [(String, StatedFault)] {
         var faults: [(String, StatedFault)] = []
         if let assigned = clusterInfo.integer("cluster_slots_assigned"), (0..<HashSlot.count).contains(assigned),
@@ -93,7 +93,7 @@ extension PastedServer {
         return [("ROLE", StatedFault(.loneMaster, peer: masters[0].name.description, text: "master, without replicas"))]
     }
 
-    /// With the address of the master, INFO replication says this by itself.
+    /// Reports a broken link if the master's address is missing; otherwise the INFO replication facts cover it.
     private var linkFaults: [(String, StatedFault)] {
         guard info["master_link_status"] == "down", ReplicationInfo(info)?.masterPort == nil else { return [] }
         return [

@@ -37,14 +37,14 @@ struct PastedServer: Sendable {
 
     static let check = "--cluster check"
 
-    /// Whether the reply is certainly its own, by an id or by an address.
+    /// Whether an ID or an address proves that the reply came from this server.
     func isSource(of reply: PastedServer) -> Bool {
         if let ownEntry, let other = reply.ownEntry { return ownEntry.id == other.id }
         if let id = info["run_id"], let other = reply.info["run_id"] { return id == other && NodeID(id) != nil }
         return reply.speaker.endpoint != nil && reply.speaker.endpoint == speaker.endpoint ?? ownEntry?.endpoint
     }
 
-    /// Whether the other is this server at an earlier time, when it had another node id.
+    /// Whether the other is this server at an earlier time, when it had another node ID.
     func replaces(_ other: PastedServer) -> Bool {
         guard let ownEntry, let former = other.ownEntry, ownEntry.id != former.id, ownEntry.port == former.port,
             speaker == other.speaker,
@@ -59,7 +59,7 @@ struct PastedServer: Sendable {
         return isOneServer && (now.nodes.count == 1 || now.time > then.time)
     }
 
-    /// Whether the reply may be its next one: `127.0.0.1:6379>` is the prompt of every server.
+    /// Whether the reply may come from this server too; any server can have the prompt `127.0.0.1:6379>`.
     func mayContinue(with reply: PastedServer) -> Bool {
         let isRepeated =
             reply.lists.keys.contains { lists[$0] != nil } || reply.info.entries.contains { info[$0.field] != nil }
@@ -102,13 +102,13 @@ struct PastedServer: Sendable {
         sentinel = sentinel.filter { !later.hasRecord($0) } + later.sentinel
     }
 
-    /// When it gave its view, Unix time in milliseconds; nil unless it hears from all other nodes.
+    /// The time of the view, as Unix time in milliseconds; nil unless all other nodes respond to this node.
     var viewTime: Int64? {
         guard let nodes = lists["CLUSTER NODES"]?.nodes, nodes.allSatisfy(\.isResponsive) else { return nil }
         return nodes.map(\.pongReceived).max().flatMap { $0 > 0 ? $0 : nil }
     }
 
-    /// Takes the best name that the text gives: its own, that in the view of another node, or that of its prompt.
+    /// Names the server from its own replies, or else from another node's view, or else from its prompt.
     ///
     /// - Parameter lines: those of all views in the text.
     mutating func chooseName(_ lines: [ClusterNode], taken: Set<Endpoint>) {
@@ -121,11 +121,11 @@ struct PastedServer: Sendable {
                 }
         }
         let port = speaker.port ?? own.flatMap { $0.port > 0 ? $0.port : nil } ?? info.integer("tcp_port") ?? 0
-        // Where all nodes run on one machine, the port tells which of them spoke.
+        // If all nodes run on one host, the port identifies the node that replied.
         let hosts = Set(lines.compactMap(\.endpoint?.host))
         let isLocal = speaker.port != nil && hosts.allSatisfy { Endpoint(host: $0, port: 0).isOnlyLocal }
         let byPort = hosts.count == 1 && own == nil ? lines.first { $0.port == port }?.endpoint : nil
-        // Loopback addresses that it reports would otherwise seem to be those of another machine.
+        // Loopback addresses that it reports would otherwise seem to be those of another host.
         let reported = watched.compactMap(\.endpoint?.host) + [info["master_host"]].compactMap(\.self)
         let isAlone = !reported.isEmpty && reported.allSatisfy { Endpoint(host: $0, port: 0).isOnlyLocal }
         let local = port > 0 ? "127.0.0.1" : "localhost"
@@ -192,7 +192,7 @@ struct PastedServer: Sendable {
             .map { SentinelEntry($0) }
     }
 
-    /// The masters of which all replicas and Sentinels are listed; a part would show a Sentinel that knows too few.
+    /// The masters with complete replica and Sentinel lists; a partial list would look like missing members.
     var sentinelView: SentinelView {
         let lines = watched
         let masters = lines.filter { $0.hasFlag("master") }

@@ -1,17 +1,17 @@
 import Foundation
 import Platform
 
-/// Simulations of the programs that start scripts commonly use.
+/// Simulations of the tools that start scripts commonly use.
 extension ShellSimulation {
     static let shells: Set = ["sh", "bash", "ash", "dash", "zsh"]
     static let servers: Set = ["redis-server", "valkey-server", "redis-sentinel", "valkey-sentinel"]
 
-    /// Programs that run their arguments, with how many operands of their own they take first.
+    /// Tools that run their arguments, with how many operands of their own they take first.
     private static let wrappers = [
         "exec": 0, "nohup": 0, "sudo": 0, "env": 0, "setsid": 0, "nice": 0, "time": 0, "tini": 0, "dumb-init": 0,
         "setpriv": 0, "gosu": 1, "su-exec": 1, "timeout": 1,
     ]
-    /// Programs that change no config file and print nothing that matters.
+    /// Tools that change no config file and print nothing that matters.
     private static let harmless: Set = [
         "mkdir", "chmod", "chown", "sleep", "rm", "true", ":", "trap", "wait", "ulimit", "umask", "ls", "ln", "touch",
     ]
@@ -85,7 +85,7 @@ extension ShellSimulation {
         return status
     }
 
-    /// Starts the `command` of each program in the files of supervisord.
+    /// Starts the `command` of each `[program:x]` section in the files of supervisord.
     private mutating func supervise(_ arguments: [SourceText]) {
         guard project.spend(50) else { return }
         let named = arguments.drop { $0.text != "-c" }.dropFirst().prefix(1).map { path($0.text) }

@@ -2,9 +2,9 @@ import Platform
 
 /// Works out which servers a script would start, and with which files.
 ///
-/// Nothing is run or written. External values, such as program output and variables from the environment, are unknown.
-/// For an unknown condition both branches are simulated, and any state in which they differ becomes unknown.
-/// A file that the script changes or generates has unknown content; only an unchanged copy is followed.
+/// Nothing is run or written. External values, such as command output and variables from the environment, are unknown.
+/// For an unknown condition both branches are simulated, and any state in which they differ becomes unknown. A file
+/// that the script changes or generates has unknown content; only an unchanged copy is followed.
 struct ShellSimulation {
     /// The exit status of a command: true for success, nil if unknown.
     typealias Status = Bool?
@@ -131,7 +131,7 @@ struct ShellSimulation {
         var status = run(first)
         var isTest = Self.isTest(first)
         for (runsOn, command) in rest {
-            // Programs are taken to succeed; only a test can go either way.
+            // Commands are assumed to succeed; only a test can have either result.
             if status == nil, isTest {
                 _ = runAlternatives([command, .sequence([])])
             } else if status ?? true == runsOn {
@@ -388,7 +388,7 @@ struct ShellSimulation {
     private mutating func variable(_ name: String, operation: String, word: ScriptWord?, at place: SourcePlace)
         -> [String]
     {
-        // Nobody knows the arguments of a script that a person starts.
+        // The arguments of a manually started script are unknown.
         let areArgumentsOpen = state.arguments.count == 1 && container == nil
         if name == "@" || name == "*" { return Array(state.arguments.dropFirst()) }
         if name == "#" { return [areArgumentsOpen ? .unknown : String(state.arguments.count - 1)] }

@@ -2,7 +2,7 @@ package import ClusterModel
 package import Foundation
 package import ServerConnection
 
-/// What the operator has given to log in with; it takes precedence over what a container has.
+/// The credentials that the operator supplied, which take precedence over a container's.
 package struct GivenCredentials: Sendable {
     /// With a named user, no other password is tried.
     let hasUser: Bool
@@ -27,9 +27,9 @@ package struct StoredPassword: Sendable {
     package let place: Place
 }
 
-/// How to log in to the server of one container; held in memory only.
+/// The credentials for the server of one container, held in memory only.
 package struct ContainerCredentials: Sendable {
-    /// What a login needs and does not have.
+    /// A missing requirement for authentication.
     package struct Obstacle: Sendable, Hashable {
         /// Sentences that say what is missing and where it probably is.
         package let explanation: String
@@ -44,12 +44,12 @@ package struct ContainerCredentials: Sendable {
     package internal(set) var stored: StoredPassword?
     /// The TLS options for a redis-cli that runs in the container.
     package internal(set) var clientOptions: [String] = []
-    /// Nil if the operator has given it, or if it does not work.
+    /// The source of the password; nil if the operator supplied the password or the server rejects it.
     package internal(set) var passwordOrigin: String?
     package internal(set) var certificateOrigin: String?
     package internal(set) var obstacles: [Obstacle] = []
-    /// Whether the server has refused every password that was tried.
+    /// Whether the server has rejected every password that was tried.
     package internal(set) var isRefused = false
-    /// Whether it has refused any, so that rcdoctor is in its ACL LOG.
+    /// Whether the server rejected any password, which leaves an entry for rcdoctor in ACL LOG.
     package internal(set) var hasFailedAttempts = false
 }

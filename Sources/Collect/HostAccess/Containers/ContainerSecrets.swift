@@ -94,7 +94,7 @@ actor ContainerSecrets {
     }
 
     private func output(of command: [String], in container: ServerContainer, origin: String) async -> ContainerValue? {
-        // The image may lack the program, or exec may be forbidden; what is needed then shows up as a failed login.
+        // The image may lack the tool, or exec may be forbidden; this later shows up as an authentication failure.
         guard container.state == .running,
             let bytes = try? await ContainerTool.output(of: container.execCommand() + command), !bytes.isEmpty
         else { return nil }

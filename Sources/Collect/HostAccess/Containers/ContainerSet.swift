@@ -11,7 +11,7 @@ package final class ContainerSet: Sendable {
     /// How an address that nodes use is reached from here.
     enum Reachability: Sendable, Equatable {
         case direct
-        /// Through this address of our own machine.
+        /// Through this local address.
         case tunnel(Endpoint)
         /// Its container does not run, or nothing listens in it.
         case refused
@@ -42,24 +42,24 @@ package final class ContainerSet: Sendable {
         /// By `ServerContainer.key`.
         var tunnels: [String: Tunnel] = [:]
         var logins: [String: ContainerCredentials] = [:]
-        /// The logins that were checked since `loginTime`.
-        var checkedLogins: Set<String> = []
-        var loginTime = ContinuousClock.now
+        /// The containers whose credentials were checked since `credentialCheckTime`.
+        var checkedCredentials: Set<String> = []
+        var credentialCheckTime = ContinuousClock.now
     }
 
     /// How many lines are read from the end of a log.
     package static let logLines = 2000
 
-    /// After this time logins and members are checked again, since a Secret or a role may change without a restart.
-    private static let loginLifetime: Duration = .seconds(60)
+    /// How long credentials and members are cached, since a Secret or a role may change without a restart.
+    private static let credentialCacheDuration: Duration = .seconds(60)
 
     /// The error for a selection without a server.
     package let noServerError: ContainerError
-    /// Nodes that the operator has named; they choose the set.
+    /// The nodes that the operator specified, which determine the set.
     private let named: [Endpoint]
     private let source: Source
     private let given: GivenCredentials
-    /// Whether this process runs in the Kubernetes cluster that it asks.
+    /// Whether this process runs in the Kubernetes cluster that it queries.
     private let isInside: Bool
     private let state = Mutex(State())
 
@@ -118,7 +118,7 @@ package final class ContainerSet: Sendable {
 
     /// Lists the containers again, at most once a second; a failure keeps the old list and is reported in `gaps`.
     ///
-    /// - Returns: whether `setMembers` is due, because containers have changed or the logins are old.
+    /// - Returns: whether `setMembers` is due, because containers have changed or the credentials are stale.
     package func refresh() async -> Bool {
         guard state.withLock({ $0.listTime }) + .seconds(1) < .now else { return false }
         let list: ContainerList
@@ -130,8 +130,8 @@ package final class ContainerSet: Sendable {
         }
         let keys = Set(list.containers.map(\.key))
         let isDue = state.withLock { state in
-            let isDue = keys != Set(state.list.containers.map(\.key)) || state.loginTime + Self.loginLifetime < .now
-            if isDue { (state.checkedLogins, state.loginTime) = ([], .now) }
+            let isDue = keys != Set(state.list.containers.map(\.key)) || state.credentialCheckTime + Self.credentialCacheDuration < .now
+            if isDue { (state.checkedCredentials, state.credentialCheckTime) = ([], .now) }
             (state.list, state.listTime) = (list, .now)
             state.logins = state.logins.filter { keys.contains($0.key) }
             return isDue
@@ -140,7 +140,7 @@ package final class ContainerSet: Sendable {
         return isDue
     }
 
-    /// Makes the containers of some workloads the members, and drops the tunnels to all others, and their logins.
+    /// Makes the containers of these workloads the members, and drops all other tunnels and credentials.
     package func setMembers(workloads: Set<String>) async {
         state.withLock { ($0.workloads, $0.firstWorkloads) = (workloads, $0.firstWorkloads ?? workloads) }
         let members = members
@@ -153,9 +153,9 @@ package final class ContainerSet: Sendable {
         }
     }
 
-    /// Finds the logins of containers, unless that was done recently.
+    /// Finds the credentials of containers, unless that was done recently.
     package func authenticate(to containers: [ServerContainer]) async {
-        let new = state.withLock { state in containers.filter { state.checkedLogins.insert($0.key).inserted } }
+        let new = state.withLock { state in containers.filter { state.checkedCredentials.insert($0.key).inserted } }
         await openTunnels(to: new)
         let secrets =
             if case .kubernetes(let kubernetes) = source { ContainerSecrets(kubernetes) } else { ContainerSecrets(nil) }
@@ -206,7 +206,7 @@ package final class ContainerSet: Sendable {
         let (list, first) = state.withLock { ($0.list, $0.firstWorkloads) }
         let start = list.containers.filter { server in
             list.selected?.contains(server.name)
-                // A named address may pass to another pod later.
+                // The specified address may later be reassigned to another pod.
                 ?? (first == nil
                     && named.contains {
                         server.isReachable(at: $0) || $0.isOnlyLocal && $0.port == server.publishedPort
@@ -237,15 +237,15 @@ package final class ContainerSet: Sendable {
         return found.first ?? members.first { $0.publishedPort == address.port && $0.port != address.port }
     }
 
-    /// The names of all pods or containers by their addresses, to tell who a client is.
+    /// The names of all pods or containers by their addresses, to identify clients.
     package var hostNames: [String: String] { state.withLock { $0.list.hostNames } }
 
-    /// The login of a member.
+    /// The credentials of a member.
     package func login(of container: ServerContainer) -> ContainerCredentials? {
         state.withLock { $0.logins[container.key] }
     }
 
-    /// The login of the member that an address leads to.
+    /// The credentials of the member at an address.
     package func login(at address: Endpoint) -> ContainerCredentials? {
         // A match by published port alone may be another host, which must not get the password.
         guard let container = container(at: address),
@@ -266,14 +266,14 @@ package final class ContainerSet: Sendable {
         return services.first { $0.target(of: address) != nil } ?? services.first { $0.hasHost(of: address) }
     }
 
-    /// Whether an IP address lies among those of Services, and not among those of pods.
+    /// Whether an IP address is in the Service range and not in the pod range.
     package func isInServiceRange(_ host: String) -> Bool {
         let services = state.withLock { $0.list.services } ?? []
         return services.contains { Self.network(of: $0.clusterIP) == Self.network(of: host) }
             && !isInContainerRange(host)
     }
 
-    /// Whether an IP address lies among those of the containers.
+    /// Whether an IP address is in the containers' range.
     package func isInContainerRange(_ host: String) -> Bool {
         all.flatMap(\.addresses).contains { Self.network(of: $0) == Self.network(of: host) }
     }
@@ -286,7 +286,7 @@ package final class ContainerSet: Sendable {
         return isOutOfReach(address.host)
     }
 
-    /// Whether a host is in a container network that we have no route to; here it may be an unrelated machine.
+    /// Whether an address is in a container network that we have no route to; here it may be an unrelated host.
     private func isOutOfReach(_ host: String) -> Bool {
         let remote = isInside ? [] : members.filter { !$0.hasRoute }.flatMap(\.addresses)
         return remote.contains { Self.network(of: $0) == Self.network(of: host) }
@@ -317,7 +317,7 @@ package final class ContainerSet: Sendable {
     /// How to connect to an address; opens a tunnel to its container if necessary.
     private func reachability(of address: Endpoint) async -> Reachability {
         guard let container = container(at: address), container.isReachable(at: address) else {
-            // A loopback address that a node names is one of its own machine.
+            // A loopback address that a node reports refers to that node's host.
             let isElsewhere = address.isOnlyLocal && !named.contains(address) && !members.contains(where: \.hasRoute)
             return isElsewhere || isOutOfReach(address.host) ? .vanished : .direct
         }
@@ -336,7 +336,7 @@ package final class ContainerSet: Sendable {
         if named.contains(where: { seed in !seed.isOnlyLocal && members.contains { $0.isReachable(at: seed) } }) {
             return .direct
         }
-        return container.publishedHere.map(Reachability.tunnel)
+        return container.localPublishedEndpoint.map(Reachability.tunnel)
             ?? .failed("\(container.name): \(reason)")
     }
 
@@ -354,9 +354,9 @@ package final class ContainerSet: Sendable {
                 ContainerTool.failureMessage(of: command[0], errors: String(decoding: bytes, as: UTF8.self))
             )
         }
-        // For a container that waits, the current log is that of the run which has ended.
+        // For a waiting container, the current log belongs to the previous run.
         if container.platform == .kubernetes, container.state == .running, container.restarts > 0 {
-            // The machine may have removed it already.
+            // The Kubernetes node may already have removed the previous log.
             bytes = ((try? await ContainerTool.output(of: command + ["--previous"])) ?? []) + bytes
         }
         let lines = bytes.split(separator: UInt8(ascii: "\n"))
@@ -369,7 +369,7 @@ package final class ContainerSet: Sendable {
         )
     }
 
-    /// Seconds by which a server's local time is ahead of the platform's time stamp, which is in UTC.
+    /// Seconds by which a server's local time is ahead of the platform's timestamp, which is in UTC.
     static func zoneOffset(_ line: String) -> Int? {
         guard let match = line.prefixMatch(of: /\S+T(\d\d):(\d\d)\S+Z \d+:\w \d+ \w+ \d+ (\d\d):(\d\d)/) else {
             return nil
@@ -385,9 +385,9 @@ package final class ContainerSet: Sendable {
 
 extension ServerContainer {
     fileprivate func isPublished(at address: Endpoint) -> Bool {
-        ["127.0.0.1", "localhost"].contains(address.host) && address.port == publishedHere?.port
+        ["127.0.0.1", "localhost"].contains(address.host) && address.port == localPublishedEndpoint?.port
     }
 
-    /// Identifies one run of one container, or the wait for it.
+    /// Identifies one run of a container, or the waiting period before a run.
     fileprivate var key: String { "\(name) \(container) \(instance) \(state == .waiting)" }
 }

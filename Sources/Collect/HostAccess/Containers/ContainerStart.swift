@@ -24,7 +24,7 @@ package struct ContainerStart: Sendable, Equatable {
         package var source: Source?
         /// For a source: the key of each file that is not named after it; "" stands for a mount of one file.
         var keys: [String: String] = [:]
-        /// The file or folder of the Docker host.
+        /// The file or directory of the Docker host.
         package var hostPath: String?
         /// The name of the volume in its pod.
         var volume: String?
@@ -38,7 +38,7 @@ package struct ContainerStart: Sendable, Equatable {
         }
     }
 
-    /// The program and its arguments; without the entrypoint of the image if the platform does not show it.
+    /// The executable and its arguments; without the entrypoint of the image if the platform does not show it.
     var command: [Secret] = []
     /// The field of the pod's container spec to which arguments can be appended: `args` or `command`.
     package var argumentList: String?
@@ -76,7 +76,7 @@ package struct ContainerStart: Sendable, Equatable {
     var namesClient: Bool { tokens.contains { ["redis-cli", "valkey-cli"].contains(Self.name(ofFile: $0)) } }
     package var configFile: String? { tokens.first { $0.hasPrefix("/") && $0.hasSuffix(".conf") } }
 
-    /// - Parameter names: of the container and its image; they count only if the command does not tell.
+    /// - Parameter names: the container and image names, used only if the command is inconclusive.
     func isSentinel(names: [String]) -> Bool {
         tokens.contains { ["--sentinel", "redis-sentinel", "valkey-sentinel"].contains(Self.name(ofFile: $0)) }
             || !namesServer && names.contains { $0.contains("sentinel") }
@@ -98,7 +98,7 @@ package struct ContainerStart: Sendable, Equatable {
         return arguments == nil || variables[variable] != nil || !variableSources.isEmpty ? variable : nil
     }
 
-    /// The value of a setting, if the command spells it out.
+    /// The value of a setting, if the command contains it as a literal.
     func literal(of name: String) -> String? {
         guard let value = value(of: name), variable(of: name) == nil else { return nil }
         guard arguments == nil else { return value }
@@ -121,7 +121,7 @@ package struct ContainerStart: Sendable, Equatable {
     }
 
     /// Whether the command only keeps the container alive, as for a client that people exec into.
-    var onlyWaits: Bool {
+    var isKeepAliveCommand: Bool {
         let executables = tokens.map(Self.name(ofFile:)).drop { $0.hasSuffix("entrypoint.sh") }
         let script = executables.drop { ["sh", "bash", "-c", "-ec", "--", "exec"].contains($0) }
         // A script may wait for something, and then start a server.
@@ -133,7 +133,7 @@ package struct ContainerStart: Sendable, Equatable {
 
     /// The client port: from the command, a variable of Bitnami's images, or the ports that the container declares.
     func port(declared: [Int], isSentinel: Bool) -> Int {
-        // Nodes name each other by the TLS port if they use that one.
+        // Nodes list each other by TLS port if they connect to each other over TLS.
         let usesTLS = ["tls-replication", "tls-cluster"].contains { literal(of: $0) == "yes" }
         let given = (usesTLS ? ["tls-port", "port"] : ["port", "tls-port"]).map {
             literal(of: $0) ?? variable(of: $0).flatMap(text(of:))
@@ -147,7 +147,7 @@ package struct ContainerStart: Sendable, Equatable {
         return withBus ?? (declared.contains(usual) ? usual : others.min() ?? usual)
     }
 
-    /// The value of the first variable whose name matches, if the description spells it out.
+    /// The value of the first variable whose name matches, if it is defined as a literal.
     func text(matching pattern: some RegexComponent) -> String? {
         variables.keys.sorted().first { $0.contains(pattern) }.flatMap(text(of:))
     }

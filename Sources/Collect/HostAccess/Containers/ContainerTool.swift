@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// Why Kubernetes or Docker could not be asked; a sentence that says what is needed.
+/// Why Kubernetes or Docker could not be queried; a sentence that says what is needed.
 package struct ContainerError: Error, CustomStringConvertible, Sendable {
     package let description: String
     /// Whether this is a usage error: the operator must choose among several sets of servers.
@@ -23,7 +23,7 @@ package struct ContainerError: Error, CustomStringConvertible, Sendable {
 
 /// Calls of kubectl and docker.
 enum ContainerTool {
-    /// Throws only if the program can't be started.
+    /// Throws only if the tool can't be started.
     static func run(_ command: [String], joinsErrors: Bool = false) async throws(ContainerError)
         -> ExternalProgram.Result
     {
@@ -52,7 +52,7 @@ enum ContainerTool {
         return ContainerError(failureMessage(of: executable, errors: result.errors))
     }
 
-    /// Turns the last line of a program's error output into a message with advice.
+    /// Turns the last line of a tool's error output into a message with advice.
     static func failureMessage(of executable: String, errors: String) -> String {
         let line =
             errors.split(whereSeparator: \.isNewline).last { !$0.hasPrefix("command terminated") }
@@ -99,7 +99,7 @@ struct ContainerList: Sendable {
     var containers: [ServerContainer] = []
     /// The names of those that the operator has selected; nil without a selection.
     var selected: Set<String>?
-    /// Nil in Docker, and if they may not be listed.
+    /// Nil in Docker, and if listing Services is forbidden.
     var services: [KubernetesService]?
     /// Pod or container names by IP address, including those of clients.
     var hostNames: [String: String] = [:]

@@ -3,14 +3,14 @@ import Foundation
 import RESP
 import ServerConnection
 
-/// Finds the login of one container: its description offers certificates and passwords, and its server decides.
+/// Finds a container's credentials by trying the certificates and passwords from its spec against its server.
 struct CredentialSearch {
     /// The variables of Bitnami's images and of most charts.
     private static let usualVariables = [
         "REDIS_PASSWORD", "VALKEY_PASSWORD", "REDISCLI_AUTH", "VALKEYCLI_AUTH", "AUTH",
     ]
     private static let sentinelVariables = ["REDIS_SENTINEL_PASSWORD", "VALKEY_SENTINEL_PASSWORD"]
-    /// Each refused password leaves an entry in the server's ACL LOG.
+    /// Each rejected password leaves an entry in the server's ACL LOG.
     private static let maxGuesses = 4
     private static let timeout: Duration = .seconds(2)
 
@@ -69,7 +69,7 @@ struct CredentialSearch {
         let known = [earlier?.isRefused == false ? earlier?.password : nil, given].compactMap(\.self)
         if await choose(from: known + found.map(\.text)) { return }
         if refusedPasswords.isEmpty, await accepts(nil) == true { return }
-        // A container keeps the variables of its start when their Secret changes.
+        // A running container keeps its original variables when their Secret changes.
         for name in passwordVariables where container.start.mayComeFromSource(name) {
             guard let value = await secrets.runningVariable(name, in: container) else { continue }
             found.append(value)
@@ -79,7 +79,7 @@ struct CredentialSearch {
         if await choose(from: found.map(\.text)) { return }
 
         let failure = readFailure ?? configFailure
-        // Without a certificate the server can't be asked, and an unreadable Secret is the only sign of a password.
+        // Without a certificate the server can't be queried, and an unreadable Secret is the only sign of a password.
         let isNeeded = refusedPasswords.isEmpty ? await accepts(nil).map(!) : true
         guard isNeeded ?? (!login.obstacles.isEmpty && readFailure != nil) else { return }
         (login.password, login.isRefused) = (given ?? found.first?.text, true)
@@ -109,7 +109,7 @@ struct CredentialSearch {
         return false
     }
 
-    /// Whether the default user gets in; nil if the server does not say.
+    /// Whether the default user can authenticate; nil if the result is inconclusive.
     private func accepts(_ password: Secret?) async -> Bool? {
         let command = password.map { RESPCommand("AUTH", .secret($0.reveal(), named: "password")) }
         guard login.obstacles.isEmpty, let reply = await reply(to: command ?? RESPCommand("PING"), tls: login.tls)
@@ -141,7 +141,7 @@ struct CredentialSearch {
         return found.compactMap(\.self).filter { !$0.text.isEmpty }
     }
 
-    /// What may be a password in the Secrets of the container and its init containers, the default user's first.
+    /// Candidate passwords from the Secrets of the container and its init containers, the default user's first.
     private mutating func guessedPasswords() async -> [ContainerValue] {
         var values: [(name: String, value: ContainerValue)] = []
         for start in [container.start] + container.initializers {
@@ -204,7 +204,7 @@ struct CredentialSearch {
         let options = given ?? TLSOptions()
         var files: [String: ContainerValue] = [:]
         for case (let option, let path?) in paths
-        where option == "--cacert" ? !options.namesAuthority : options.certificateFile == nil {
+        where option == "--cacert" ? !options.hasCustomCA : options.certificateFile == nil {
             files[option] = await file(path)
         }
         login.tls = earlier?.tls
@@ -301,7 +301,7 @@ struct CredentialSearch {
 }
 
 extension ContainerValue {
-    /// As a script reads a password file.
+    /// The value without newlines, as a script would read it from a password file.
     fileprivate var withoutNewlines: Self {
         var value = self
         value.text = Secret(text.reveal().trimmingCharacters(in: .newlines))

@@ -87,7 +87,7 @@ struct Docker: Sendable {
     func list() async throws(ContainerError) -> ContainerList {
         let ids = Self.lines(try await ContainerTool.output(of: tool + ["ps", "--all", "--quiet"]))
         guard !ids.isEmpty else { return ContainerList() }
-        // It fails for a container that was removed meanwhile, and prints the others.
+        // The command fails if a container was removed meanwhile, but still prints the others.
         let result = try await ContainerTool.run(tool + ["inspect", "--type", "container"] + ids)
         guard !result.output.isEmpty else { throw ContainerTool.error("docker", result: result) }
         let objects = try Self.inspections(result.output)
@@ -129,7 +129,7 @@ struct Docker: Sendable {
             let compose = { (key: String) in object.config.labels?["com.docker.compose." + key] }
             let start = Self.start(of: object)
             let image = object.config.image ?? ""
-            guard start.isServer(image: image, name: compose("service") ?? name), !start.onlyWaits,
+            guard start.isServer(image: image, name: compose("service") ?? name), !start.isKeepAliveCommand,
                 compose("oneoff") != "True"
             else {
                 return nil
@@ -209,9 +209,9 @@ struct Docker: Sendable {
     /// The reason that Kubernetes would report for this exit code.
     private static func reason(_ code: Int) -> String { code == 0 ? "Completed" : "Error" }
 
-    /// Whether its engine runs on this machine, and in our network namespace.
+    /// Whether its engine runs on this host, and in our network namespace.
     ///
-    /// The engine's address does not tell: a Unix socket may be forwarded, or lead to a virtual machine.
+    /// The engine's address is inconclusive: a Unix socket may be forwarded, or lead to a virtual machine.
     private static func isLocal(_ object: Inspection) -> Bool {
         let files = FileTree()
         /// The files below /proc/PID/net have one inode for each namespace, and unlike ns/net anybody may look at them.
@@ -245,13 +245,13 @@ struct Docker: Sendable {
         let binding = object.networkSettings?.ports?["\(container.port)/tcp"]??.first
         container.publishedPort = binding?.hostPort.flatMap { Int($0) }
         if isLocal, let port = container.publishedPort, ["0.0.0.0", "127.0.0.1"].contains(binding?.hostIp) {
-            container.publishedHere = Endpoint(host: "127.0.0.1", port: port)
+            container.localPublishedEndpoint = Endpoint(host: "127.0.0.1", port: port)
         }
     }
 
-    /// Why restarted containers ended; the engine keeps its last 256 events.
+    /// Why restarted containers exited; the engine keeps its last 256 events.
     ///
-    /// - Parameter lines: id, Unix time, action and exit code.
+    /// - Parameter lines: ID, Unix time, action and exit code.
     static func addEvents(_ lines: [String], to containers: inout [ServerContainer]) {
         let events = lines.map { $0.split(separator: " ") }.filter { $0.count > 2 }
         for index in containers.indices where containers[index].exit?.reason != "OOMKilled" {

@@ -6,15 +6,15 @@ package struct FileWriter: Sendable, Equatable {
     /// False if the script is not part of the container's command, has conditions, or only edits the file.
     package let isCertain: Bool
 
-    /// Programs that write the file in their last argument.
-    private static let copyingPrograms: Set<Substring> = ["cp", "mv", "install", "rsync", "tee"]
-    /// Programs that change no file's contents, unless their output is redirected.
-    private static let harmlessPrograms: Set<Substring> = [
+    /// Tools that write the file in their last argument.
+    private static let copyingTools: Set<Substring> = ["cp", "mv", "install", "rsync", "tee"]
+    /// Tools that change no file's contents, unless their output is redirected.
+    private static let harmlessTools: Set<Substring> = [
         "chown", "chgrp", "chmod", "mkdir", "touch", "find", "xargs", "id", "cut", "sysctl", "sleep", "set", "export",
         "cd", "echo", "printf", "cat", "grep", "test", "[", "[[", "true", "fi", "done", "nslookup", "getent", "nc",
         "redis-server", "valkey-server", "redis-sentinel", "valkey-sentinel", "redis-cli", "valkey-cli",
     ]
-    /// Words that precede the program of a command.
+    /// Words that precede the executable in a command.
     private static let prefixes: Set<Substring> = [
         "sh", "bash", "ash", "exec", "if", "then", "else", "while", "until", "do", "!", "docker-entrypoint.sh",
     ]
@@ -39,12 +39,12 @@ package struct FileWriter: Sendable, Equatable {
             }
             if ["test", "[", "[["].contains(executable), namesFile(after: "-f", "-e", "-s") { testsFile = true }
             if executable == "cp", words.contains("-n") { continue }
-            if namesFile(after: ">") || Self.copyingPrograms.contains(executable) && words.last == file {
+            if namesFile(after: ">") || Self.copyingTools.contains(executable) && words.last == file {
                 replaces = true
             }
             if namesFile(after: ">>") || ["sed", "rm"].contains(executable) && words.contains(file) { edits = true }
             let writesVariable = zip(words, words.dropFirst()).contains { $0.hasPrefix(">") && $1.contains("$") }
-            if writesVariable || !Self.harmlessPrograms.contains(executable) { mayWrite = true }
+            if writesVariable || !Self.harmlessTools.contains(executable) { mayWrite = true }
         }
         // A script that tests for the file creates it only once.
         guard edits || !testsFile && (replaces || mayWrite) else { return nil }

@@ -60,7 +60,7 @@ struct Kubernetes: Sendable {
         return pods.filter { $0.metadata.ownerReferences?.first?.kind != "Job" }.flatMap { pod in
             let servers = (pod.spec?.containers ?? []).enumerated().compactMap { position, spec -> ServerContainer? in
                 let start = Self.start(of: spec, volumes: pod.spec?.volumes ?? [])
-                guard start.isServer(image: spec.image ?? "", name: spec.name), !start.onlyWaits || spec.ports != nil
+                guard start.isServer(image: spec.image ?? "", name: spec.name), !start.isKeepAliveCommand || spec.ports != nil
                 else { return nil }
                 var container = ServerContainer(
                     platform: .kubernetes,
@@ -227,7 +227,7 @@ struct Kubernetes: Sendable {
     private static func addStatus(_ pod: KubernetesObject.Status?, to container: inout ServerContainer) {
         let status = pod?.containerStatuses?.first { $0.name == container.container }
         let isOver = ["Failed", "Succeeded"].contains(pod?.phase)
-        // The address of a pod that has ended is free for others.
+        // The address of a terminated pod may be reassigned.
         container.addresses = isOver ? [] : pod?.podIPs?.map(\.ip) ?? [pod?.podIP].compactMap(\.self)
         container.state = isOver ? .exited : status?.state?.running != nil ? .running : .waiting
         container.isReady = status?.ready

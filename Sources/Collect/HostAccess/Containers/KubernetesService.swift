@@ -10,7 +10,7 @@ package struct KubernetesService: Sendable, Equatable {
     /// The port of the pod for each address of the Service: cluster IP, DNS name, load balancer and node port.
     let targets: [Endpoint: Int]
     let clusterIP: String
-    /// The hosts that are its own, unlike the machines that have its node ports.
+    /// The Service's own addresses, excluding the hosts that expose its node ports.
     private let hosts: Set<String>
 
     /// Nil for a headless Service, and for one whose endpoints are managed by hand.
@@ -40,12 +40,12 @@ package struct KubernetesService: Sendable, Equatable {
     /// The port of the pod to which it forwards an address; nil if it has no such address.
     package func target(of address: Endpoint) -> Int? { targets[address.withoutClusterDomain] }
 
-    /// Whether an address has its host, whatever the port is.
+    /// Whether an address belongs to this Service, ignoring the port.
     func hasHost(of address: Endpoint) -> Bool { hosts.contains(address.withoutClusterDomain.host) }
 }
 
 extension KubernetesObject {
-    /// Whether this Service selects a pod that has not ended.
+    /// Whether this Service selects a pod that has not terminated.
     func selects(_ pod: KubernetesObject) -> Bool {
         guard let labels = spec?.selector?.labels, !labels.isEmpty else { return false }
         return labels.allSatisfy { pod.metadata.labels?[$0] == $1 }

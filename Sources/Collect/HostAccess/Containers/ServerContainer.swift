@@ -65,7 +65,7 @@ package struct ServerContainer: Sendable, Equatable {
     package var declaresServer = true
     /// When its pod started; the init containers have not run since.
     package var podStart: Date?
-    /// The TLS options for a redis-cli that runs in it; known after the login.
+    /// The TLS options for a redis-cli that runs in the container; known after authentication.
     package var clientOptions: [String] = []
 
     /// Identifies the current run; it changes with each start.
@@ -73,7 +73,7 @@ package struct ServerContainer: Sendable, Equatable {
     var labels: [String: String] = [:]
     /// The Kubernetes node that it runs on.
     package var host: String?
-    /// Its IP addresses; none before it has started, and in Docker none after it has ended.
+    /// Its IP addresses; none before it has started, and in Docker none after it has exited.
     var addresses: [String] = []
     /// The Services that select it alone.
     var services: [KubernetesService] = []
@@ -83,9 +83,9 @@ package struct ServerContainer: Sendable, Equatable {
     package var isSentinel = false
     /// The port of the Docker host that leads to `port`.
     var publishedPort: Int?
-    /// The same as a loopback address, if the Docker host is this machine.
-    var publishedHere: Endpoint?
-    /// Whether this machine is on its network.
+    /// The published port as a loopback address, if Docker runs on this host.
+    var localPublishedEndpoint: Endpoint?
+    /// Whether this host is on the container's network.
     var hasRoute = false
     package var isReady: Bool?
     /// Why it waits: a code of the platform, and its explanation.
@@ -103,9 +103,9 @@ package struct ServerContainer: Sendable, Equatable {
     package var endpoint: Endpoint { Endpoint(host: addresses.first ?? name, port: port) }
     package var hasAddress: Bool { !addresses.isEmpty }
     /// Whether it runs, is ready, and has never been restarted.
-    package var runsUndisturbed: Bool { state == .running && isReady != false && restarts == 0 }
-    /// Whether its workload has fewer ready pods than it wants, as far as that is known.
-    package var lacksSiblings: Bool { workload?.ready ?? 0 < workload?.wanted ?? 0 }
+    package var isRunningWithoutRestarts: Bool { state == .running && isReady != false && restarts == 0 }
+    /// Whether the workload is known to have fewer ready pods than desired.
+    package var hasUnreadyPods: Bool { workload?.ready ?? 0 < workload?.wanted ?? 0 }
     package var hasRun: Bool { state == .running || state == .paused || exit != nil }
 
     /// Whether other containers reach this one at the given address.
@@ -115,17 +115,17 @@ package struct ServerContainer: Sendable, Equatable {
         return address.port == port && (address.hostIsAddress ? addresses : [name] + names).contains(host)
     }
 
-    // MARK: - What it was deployed with
+    // MARK: - Deployment metadata
 
-    /// Labels that the parts of one installation share, the most telling first.
+    /// Labels that the parts of one installation share, the most specific first.
     private static let installationLabels =
         releaseLabels + ["app.kubernetes.io/name", "app", "app.kubernetes.io/part-of"]
     private static let releaseLabels = ["app.kubernetes.io/instance", "release"]
 
-    /// The same for the containers of one workload, or of one pod without a workload.
+    /// A key shared by the containers of one workload, or of one standalone pod.
     package var workloadKey: String { "\(namespace) \(workload?.kind ?? "") \(workload?.name ?? name)" }
 
-    /// Its labels as `KEY=VALUE`, the most telling first.
+    /// Its labels as `KEY=VALUE`, the most specific first.
     package var selectors: [String] {
         // A hash changes with each update.
         selectors(Self.installationLabels + labels.keys.filter { !$0.hasSuffix("-hash") }.sorted())
@@ -152,7 +152,7 @@ package struct ServerContainer: Sendable, Equatable {
 
     // MARK: - Commands
 
-    /// The command prefix that runs a program in the container.
+    /// The command prefix that runs a tool in the container.
     package func execCommand(withTerminal: Bool = false) -> [String] {
         tool + ["exec", withTerminal ? "-it" : "-i", name] + (platform == .docker ? [] : ["-c", container, "--"])
     }

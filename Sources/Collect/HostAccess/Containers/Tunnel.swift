@@ -124,7 +124,7 @@ actor Tunnel {
                 """
             )
         }
-        // The relay ends its reader with SIGTERM.
+        // The relay kills its reader with SIGTERM.
         guard trial.status == 0 || trial.status == 143 else {
             throw ContainerError(ContainerTool.failureMessage(of: command[0], errors: text))
         }

@@ -3,7 +3,7 @@ import Facts
 import Nodes
 import Platform
 
-/// Who is connected to a port of this machine, from `/proc/net/tcp` and `tcp6`.
+/// Who is connected to a port of this host, from `/proc/net/tcp` and `tcp6`.
 struct ConnectionReader {
     private struct Connection {
         let local: (host: String, port: Int)
@@ -35,7 +35,7 @@ struct ConnectionReader {
     let files: FileTree
 
     func holder(of node: NodeSample) -> ConnectionHolderFact? {
-        // A socket takes 150 bytes, also in TIME_WAIT; another machine has to send them within its timeout.
+        // A socket takes 150 bytes, also in TIME_WAIT; another host has to send them within its timeout.
         let part = FilePart.start(files.isRemote ? 4 << 20 : 64 << 20)
         let all = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap { path in
             String(decoding: (try? files.read(path, part: part)) ?? [], as: UTF8.self)

@@ -65,7 +65,7 @@ struct DiskReader {
         )
     }
 
-    /// Whether something is mounted there that is not a folder of the system's own disk.
+    /// Whether something is mounted there that is not a directory of the system's own disk.
     private func hasDisk(_ path: String) -> Bool {
         let root = mounts.last { $0.path == "/" }?.device
         return mounts.last { $0.path == path }.map { $0.device != root || !$0.device.hasPrefix("/dev/") } ?? false

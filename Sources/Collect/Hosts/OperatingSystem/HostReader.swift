@@ -2,7 +2,7 @@ import Facts
 import Foundation
 import Platform
 
-/// Settings and resources of the machine.
+/// Settings and resources of the host.
 struct HostReader {
     let files: FileTree
 
@@ -52,7 +52,7 @@ struct HostReader {
         return last - first + 1
     }
 
-    /// The number of online processors, from a list such as `0-3,5`.
+    /// The number of online CPUs, from a list such as `0-3,5`.
     private var cpus: Int? {
         files.line("/sys/devices/system/cpu/online")?.split(separator: ",").reduce(0) { sum, part in
             let ends = part.split(separator: "-").compactMap { Int($0) }

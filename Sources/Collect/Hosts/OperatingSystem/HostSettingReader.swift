@@ -2,10 +2,10 @@ import Facts
 import Nodes
 import Platform
 
-/// Lists the machine settings that can break a server and are normally the same on all machines.
+/// Lists the host settings that can break a server and are normally the same on all hosts.
 ///
-/// A rule compares the settings on a failing node's machine with those on the others. To cover another setting, add a
-/// line to `ShellQuery.hostSettingsScript`.
+/// A rule compares the settings on a failing node's host with those on the others. To cover another setting, add a line
+/// to `ShellQuery.hostSettingsScript`.
 struct HostSettingReader {
     let files: FileTree
 

@@ -3,7 +3,7 @@ import Facts
 import HostAccess
 import Platform
 
-/// Problems reported in a machine's kernel log.
+/// Problems reported in a host's kernel log.
 struct KernelLog {
     let files: FileTree
 
@@ -89,7 +89,7 @@ struct KernelLog {
         }
     }
 
-    /// `[12596.366083]`: seconds since the machine was booted.
+    /// `[12596.366083]`: seconds since the host was booted.
     private func age(_ line: Substring) -> Int? {
         guard line.first == "[",
             let uptime = files.line("/proc/uptime")?.split(separator: ".").first.flatMap({ Int($0) }),

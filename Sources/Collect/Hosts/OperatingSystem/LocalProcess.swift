@@ -2,12 +2,12 @@ import ClusterModel
 import Nodes
 import Platform
 
-/// A node's process on the examined machine.
+/// A node's process on the examined host.
 ///
-/// A node runs here if the process whose id it reports listens on the node's port.
+/// A node runs here if the process whose ID it reports listens on the node's port.
 ///
-/// A process id alone says nothing, since a container has its own pids, and neither does the program's name: Debian's
-/// redis-server is a link to redis-check-rdb.
+/// A process ID alone says nothing, since a container has its own pids, and neither does the executable's name:
+/// Debian's redis-server is a link to redis-check-rdb.
 struct LocalProcess: Sendable {
     let node: String
     let pid: Int
@@ -19,7 +19,7 @@ struct LocalProcess: Sendable {
     /// A server opens its listeners first, consecutively; after this many descriptors without one, the rest are clients
     /// and files.
     private static let maxListenerGap = 16
-    /// Try this many descriptors directly; if none is a listener, list the folder.
+    /// Try this many descriptors directly; if none is a listener, list the directory.
     private static let maxProbedDescriptors = 256
 
     /// Nil for a node that does not run here.
@@ -52,7 +52,7 @@ struct LocalProcess: Sendable {
         (files.text("/proc/\(pid)/cmdline") ?? "").split { $0 == " " || $0 == "\0" }.dropFirst().first
     }
 
-    /// The process whose title names this address of the machine, or the port on all addresses.
+    /// The process whose title names this address of the host, or the port on all addresses.
     static func findPID(byTitle endpoint: Endpoint, files: FileTree) -> Int? {
         let names = [endpoint.description, "*:\(endpoint.port)", "0.0.0.0:\(endpoint.port)"]
         let found = files.names(in: "/proc").compactMap { Int($0) }.compactMap { pid in

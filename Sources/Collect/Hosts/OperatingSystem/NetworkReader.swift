@@ -4,7 +4,7 @@ import HostAccess
 import Nodes
 import Platform
 
-/// The network paths from a machine to remote nodes: interfaces, routes, and TCP statistics.
+/// The network paths from a host to remote nodes: interfaces, routes, and TCP statistics.
 struct NetworkReader {
     let files: FileTree
 
@@ -112,7 +112,7 @@ struct NetworkReader {
         return numbers.count > 10 ? numbers[2].plus(numbers[10]) : nil
     }
 
-    /// Hardware addresses of other machines, by IP address: `10.0.0.4 dev eth0 lladdr 02:… REACHABLE`.
+    /// Hardware addresses of other hosts, by IP address: `10.0.0.4 dev eth0 lladdr 02:… REACHABLE`.
     private func neighbours() -> [String: String] {
         var cards: [String: String] = [:]
         for fields in lines("ip", "neigh") {

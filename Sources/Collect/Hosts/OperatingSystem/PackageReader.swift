@@ -14,7 +14,7 @@ struct PackageReader {
         }
     }
 
-    /// The package says nothing about a server in a container, or about one that was not restarted after an update.
+    /// The package does not apply to a server in a container, or to one that was not restarted after an update.
     private func runsInstalledExecutable(_ process: HostProcessFact) -> Bool {
         guard let executable = process.executable, executable.hasPrefix("/usr/bin/") else { return false }
         let (running, installed) = (try? files.status("/proc/\(process.pid)/exe"), try? files.status(executable))

@@ -4,7 +4,7 @@ import HostAccess
 import Nodes
 import Platform
 
-/// Tests from a node's machine whether it reaches the ports of the others, and whether large packets get there, too.
+/// Tests from a node's host whether it reaches the ports of the others, and whether large packets get there, too.
 struct PeerProbe {
     let files: FileTree
 
@@ -34,7 +34,7 @@ struct PeerProbe {
         }
     }
 
-    /// Returns the number of TCP segments that the machine retransmitted during the probes.
+    /// Returns the number of TCP segments that the host retransmitted during the probes.
     func retransmissions(_ view: PeerView) -> Int? {
         let counts = answers(targets(view)).filter { $0.hasPrefix("Tcp: ") }.compactMap { line -> Int? in
             let numbers = line.split(separator: " ")

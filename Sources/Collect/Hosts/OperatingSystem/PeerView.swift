@@ -3,18 +3,18 @@ import Facts
 import Nodes
 import Platform
 
-/// The other nodes, as seen from one machine.
+/// The other nodes, as seen from one host.
 struct PeerView {
-    /// Maximum nodes probed from one machine.
+    /// Maximum nodes probed from one host.
     private static let maxCount = 64
 
-    /// The nodes on that machine that share its network namespace.
+    /// The nodes on that host that share its network namespace.
     let origins: [(node: String, endpoint: Endpoint)]
     let peers: [NodeSample]
 
-    /// - Parameter processes: the server processes on that machine.
+    /// - Parameter processes: the server processes on that host.
     init(from processes: [HostProcessFact], in cluster: [NodeSample], files: FileTree) {
-        // A containerized server has its own network, so probes from the machine don't apply.
+        // A containerized server has its own network, so probes from the host don't apply.
         let network = files.link("/proc/self/ns/net")
         let own = Set(processes.filter { files.link("/proc/\($0.pid)/ns/net") == network }.map(\.node))
         origins = cluster.filter { own.contains($0.name) }.map { ($0.name, $0.endpoint) }

@@ -9,7 +9,7 @@ struct ProcessReader {
     private let users: UserTable
     /// Whether any process has transparent huge pages.
     private let hasHugePages: Bool
-    /// The machine's uptime, in seconds.
+    /// The host's uptime, in seconds.
     private let uptime: Double?
 
     init(files: FileTree) {
@@ -62,7 +62,7 @@ struct ProcessReader {
     /// The percentage of periods in which the group's long-running processes used up its CPU quota.
     ///
     /// Exec probes and the shells of this and earlier scans share the quota of a container. Their CPU time is the
-    /// group's, less that of the processes that stay; the periods that it can have filled are not counted.
+    /// group's, minus that of long-running processes; periods that it may have exhausted are not counted.
     private func throttledPercent(of group: ControlGroup, server: Int) -> Int? {
         guard let quota = group.quota, quota.periods > 0 else { return nil }
         var throttled = Double(quota.throttledPeriods)
@@ -73,14 +73,14 @@ struct ProcessReader {
             let others = pids.filter { $0 != server }.prefix(16).map { stat("/proc/\($0)") }
                 .filter { $0.started.flatMap(seconds) ?? 0 >= 60 }
             let lasting = others.compactMap(\.cpuSeconds).reduce(own, +)
-            // Under steady load they need to fill only the rest of a period, between bursts all of it: take the mean.
+            // Probes throttle a busy period by using its spare quota, an idle one by using all; take the mean.
             let spare = max(quota.seconds - lasting / Double(quota.periods) / 2, quota.seconds / 2)
             throttled -= max(0, total - lasting) / spare
         }
         return Int(min(100, max(0, throttled * 100 / Double(quota.periods))))
     }
 
-    /// Counts the processors in the affinity mask, such as `Cpus_allowed:\tff,ffffffff`.
+    /// Counts the CPUs in the affinity mask, such as `Cpus_allowed:\tff,ffffffff`.
     private func cpus(_ directory: String) -> Int? {
         let lines = files.text(directory + "/status")?.utf8.split(separator: UInt8(ascii: "\n"))
         guard let line = lines?.last(where: { $0.starts(with: "Cpus_allowed:".utf8) }) else { return nil }
@@ -99,9 +99,9 @@ struct ProcessReader {
         return values.count < 2 ? nil : (Int(Substring(values[0])), Int(Substring(values[1])))
     }
 
-    /// Fields of `stat`, counted after the program's name, which is in parentheses and may hold anything.
+    /// Fields of `stat`, counted after the executable's name, which is in parentheses and may hold anything.
     ///
-    /// - Returns: fields 3 and 22 of proc_pid_stat(5), and the CPU time with that of ended children (14 to 17).
+    /// - Returns: fields 3 and 22 of proc_pid_stat(5), and the CPU time with that of exited children (14 to 17).
     private func stat(_ directory: String) -> (state: String?, started: Double?, cpuSeconds: Double?) {
         guard let text = files.line(directory + "/stat"), let end = text.utf8.lastIndex(of: UInt8(ascii: ")")) else {
             return (nil, nil, nil)
@@ -120,7 +120,7 @@ struct ProcessReader {
 private struct ControlGroup {
     struct CPUQuota {
         let directory: String
-        /// Percent of one processor.
+        /// Percent of one CPU.
         let percent: Int
         /// CPU time in each period.
         let seconds: Double
@@ -188,7 +188,7 @@ private struct ControlGroup {
             tasks = files.integer(directory + "/pids.current")
             taskLimit = files.integer(directory + "/pids.max")
         case "cpu":
-            // On a remote machine, this fetches the counters in the same round as cpuacct.usage.
+            // On a remote host, this fetches the counters in the same round as cpuacct.usage.
             _ = files.text(directory + "/cpu.stat")
             let period = files.integer(directory + "/cpu.cfs_period_us")
             guard let quota = files.integer(directory + "/cpu.cfs_quota_us"), quota > 0, let period else { return }

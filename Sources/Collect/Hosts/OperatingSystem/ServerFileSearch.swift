@@ -37,13 +37,13 @@ struct ServerFileSearch {
     var entries: [ClusterNode] { peers.flatMap { $0.nodes?.nodes ?? [] }.filter { $0.endpoint == node.endpoint } }
 
     /// Whether the nodes.conf of a config file is missing, or belongs to another node; false outside a cluster.
-    func lacksIdentity(_ config: ConfigSample) -> Bool {
+    func lacksOwnNodesConf(_ config: ConfigSample) -> Bool {
         let ids = entries.map(\.id.text)
         guard !ids.isEmpty, let nodesConf = NodesConfSample(config) else { return false }
         return nodesConf.myID.map { !ids.contains($0) } ?? (nodesConf.fact.state == "missing")
     }
 
-    /// Looks for a config file with the server's port, and prefers one whose nodes.conf has its node id.
+    /// Looks for a config file with the server's port, and prefers one whose nodes.conf has its node ID.
     ///
     /// The files of systemd units come first, then the paths of the other nodes, then a bounded search.
     func match(units: [SupervisorFact]) -> Match? {
@@ -56,7 +56,7 @@ struct ServerFileSearch {
             var seen: Set<String> = []
             let configs = source().filter { seen.insert(files.identity($0)).inserted }
                 .map { ConfigSample($0, files: files) }.filter { $0.isReadable && $0.listens(on: node.endpoint.port) }
-            let fitting = configs.filter { !lacksIdentity($0) && (entries.isEmpty || $0.clusterEnabled == true) }
+            let fitting = configs.filter { !lacksOwnNodesConf($0) && (entries.isEmpty || $0.clusterEnabled == true) }
             if let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
             fallback = fallback ?? configs.first
         }
@@ -75,7 +75,7 @@ struct ServerFileSearch {
         }.first
     }
 
-    /// The binary that the other nodes run: its path if this host has it from root or this user, else its name.
+    /// The other nodes' binary: its path if it exists here and is owned by root or this user, otherwise its name.
     func binary(for user: Int?) -> String? {
         // For a binary that the shell found on its PATH, INFO has its name in the working directory.
         let paths = peers.compactMap { $0.info?["executable"] }.filter {
@@ -87,7 +87,7 @@ struct ServerFileSearch {
         return installed ?? paths.first.map(FilePath.name)
     }
 
-    /// The user id to run the server as: the owner of its config file or, if that is root, of its data.
+    /// The user ID to run the server as: the owner of its config file or, if that is root, of its data.
     ///
     /// Whoever can edit a config file controls the server, so another user's file is never started as root.
     func user(of config: ConfigSample) -> Int? {
@@ -97,7 +97,7 @@ struct ServerFileSearch {
         return owners.prefix(2).first { $0 != 0 } ?? owners.first
     }
 
-    /// A path of another node with this server's port in it, if that exists on this host.
+    /// Another node's path with this server's port substituted, if the result exists on this host.
     private func ownPath(like path: String?, of peer: NodeSample) -> String? {
         guard let path, path.hasPrefix("/") else { return nil }
         let port = "\(peer.endpoint.port)"

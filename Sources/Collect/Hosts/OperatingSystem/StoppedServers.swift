@@ -11,7 +11,7 @@ struct StoppedServers {
     let known: KnownServers
     /// All nodes of the cluster.
     var peers: [NodeSample] = []
-    /// Whether the machine has a single node.
+    /// Whether the host has a single node.
     var hasSingleNode = false
 
     func scan(for nodes: [NodeSample], on host: String) -> (system: SystemSample, files: FileSample) {
@@ -42,7 +42,7 @@ struct StoppedServers {
             let owner = config.flatMap(search.user)
             let user = unit.map { $0.user ?? "root" } ?? before?.user ?? owner.map { users.name(of: $0) ?? "\($0)" }
             let filesMissing =
-                config.map { isMissing($0.file) || hasAbsoluteDir && search.lacksIdentity($0) }
+                config.map { isMissing($0.file) || hasAbsoluteDir && search.lacksOwnNodesConf($0) }
                 ?? directory.map {
                     !search.entries.isEmpty && isMissing("\($0)/nodes.conf") && files.names(in: $0).isEmpty
                 }
@@ -127,7 +127,7 @@ struct StoppedServers {
         return units.first { $0.ownConfig == match.config.file }.map { file($0.config) } ?? match
     }
 
-    /// Whether the host says that there is no such file; false if that can't be checked.
+    /// Whether the file is known to be missing; false if that can't be checked.
     private func isMissing(_ path: String) -> Bool {
         do {
             _ = try files.status(path)
@@ -150,7 +150,7 @@ struct StoppedServers {
         return data.hasSuffix(path) ? String(data.dropLast(path.count)) : nil
     }
 
-    /// Whether it has an AOF: the setting alone restores nothing from an empty folder.
+    /// Whether it has an AOF: the setting alone restores nothing from an empty directory.
     private func hasAOF(_ config: ConfigSample, in directory: String?) -> Bool {
         guard config.text("appendonly")?.lowercased() == "yes", let directory else { return false }
         let names = [
@@ -181,7 +181,7 @@ struct StoppedServers {
     }
 }
 
-/// The users of a machine.
+/// The users of a host.
 struct UserTable {
     private var users: [(name: Substring, permissions: ProcessPermissions)] = []
 

@@ -36,8 +36,8 @@ struct SupervisorReader {
         }
     }
 
-    /// A machine has hundreds of units; only those that mention a server matter, and only they are fetched from a
-    /// remote machine.
+    /// A host has hundreds of units; only those that mention a server matter, and only they are fetched from a remote
+    /// host.
     private func names(in directory: String) -> [String] {
         guard files.isRemote else {
             return files.names(in: directory).sorted().flatMap { name in
@@ -52,7 +52,7 @@ struct SupervisorReader {
 
     /// Nil for a unit that starts no server.
     static func fact(_ host: String, source: String, text: String) -> SupervisorFact? {
-        // A machine has hundreds of units.
+        // A host has hundreds of units.
         guard text.withCString({ strstr($0, "-server") != nil }) else { return nil }
         var type: String?
         var user: String?

@@ -3,7 +3,7 @@ package import Facts
 package import Nodes
 package import Platform
 
-/// Examines a machine for the nodes that run, or should run, on it.
+/// Examines a host for the nodes that run, or should run, on it.
 package struct SystemCollector: Sendable {
     private let files: FileTree
     private let known: KnownServers
@@ -14,7 +14,7 @@ package struct SystemCollector: Sendable {
         self.known = known
     }
 
-    /// Reads the machine's settings, processes, disks and listeners; empty for a local machine that hosts no node.
+    /// Reads the host's settings, processes, disks and listeners; empty for a local host without nodes.
     package func collect(_ nodes: [NodeSample]) async -> SystemSample {
         let listeners = ListeningSocket.all(files)
         let byInode = Dictionary(listeners.map { ($0.inode, $0) }) { first, _ in first }
@@ -27,7 +27,7 @@ package struct SystemCollector: Sendable {
             )
         }.compactMap { $0 }
         let processes = ownProcesses(among: found)
-        // A remote machine is examined because it hosts nodes; the local one may be unrelated.
+        // A remote host is examined because nodes run on it; the local one may be unrelated.
         guard !processes.isEmpty || files.isRemote || isMissingHere(nodes) else { return SystemSample() }
         let host = files.line("/proc/sys/kernel/hostname") ?? "this host"
         let owners = Dictionary(
@@ -70,11 +70,11 @@ package struct SystemCollector: Sendable {
         )
     }
 
-    /// If several nodes match one process, keeps those with an address of this machine.
+    /// If several nodes match one process, keeps those with an address of this host.
     ///
-    /// Servers on identical machines share a port and often a pid; in containers they always do.
+    /// Servers on identical hosts share a port and often a pid; in containers they always do.
     private func ownProcesses(among found: [LocalProcess]) -> [LocalProcess] {
-        // Identify a process by its sockets, because each of its threads has a separate id in /proc.
+        // Identify a process by its sockets, because each of its threads has a separate ID in /proc.
         func identity(_ process: LocalProcess) -> Int { process.sockets.min() ?? -process.pid }
         let claims = Dictionary(grouping: found, by: identity)
         guard claims.contains(where: { $0.value.count > 1 }) else { return found }
@@ -85,7 +85,7 @@ package struct SystemCollector: Sendable {
         }
     }
 
-    /// Whether a server should run on this machine, and does not.
+    /// Whether a server should run on this host, and does not.
     private func isMissingHere(_ nodes: [NodeSample]) -> Bool {
         let missing = nodes.filter { $0.state == .refused }
         guard !missing.isEmpty else { return false }
@@ -108,7 +108,7 @@ package struct SystemCollector: Sendable {
     }
 }
 
-/// Data collected about machines and the nodes on them.
+/// Data collected about hosts and the nodes on them.
 package struct SystemSample: Sendable {
     var hosts: [HostFact] = []
     var processes: [HostProcessFact] = []
@@ -127,9 +127,9 @@ package struct SystemSample: Sendable {
     var pods: [PodFact] = []
     var podSecrets: [PodSecretFact] = []
     var podServices: [PodServiceFact] = []
-    /// Results of probes between machines.
+    /// Results of probes between hosts.
     var probes: [ProbeFact] = []
-    /// Machines that could not be examined, by the nodes on them.
+    /// Hosts that could not be examined, by the nodes on them.
     var refusals: [CollectionFact] = []
 
     mutating func add(_ other: SystemSample) {
@@ -152,7 +152,7 @@ package struct SystemSample: Sendable {
         refusals += other.refusals
     }
 
-    /// Renames a machine in all its facts.
+    /// Renames a host in all its facts.
     mutating func rename(_ host: String, to name: String) {
         for index in hosts.indices where hosts[index].host == host { hosts[index].host = name }
         for index in processes.indices where processes[index].host == host { processes[index].host = name }
@@ -189,7 +189,7 @@ package struct SystemSample: Sendable {
     }
 }
 
-/// Looks up a server's paths and pid in earlier scans; used only for nodes that do not answer.
+/// Looks up a server's paths and pid in earlier scans; used only for nodes that do not respond.
 package struct KnownServers: Sendable {
     private let find: @Sendable (String) -> NodeLocations?
 
@@ -197,7 +197,7 @@ package struct KnownServers: Sendable {
 
     subscript(node: String) -> NodeLocations? { find(node) }
 
-    /// The same, with the config files that the operator has given for some nodes.
+    /// Returns a copy with the config files that the operator has given for some nodes.
     package func overriding(configs: [String: String]) -> KnownServers {
         KnownServers { node in
             var locations = find(node)

@@ -3,17 +3,17 @@ package import Facts
 import Glibc
 package import Platform
 
-/// Looks for the programs that an operator of a cluster needs, and asks them for their versions.
+/// Finds the tools that a cluster operator needs, and reads their versions.
 ///
-/// Only programs on the search path are run; those in an examined folder are listed, never executed.
+/// Only executables on the search path are run; those in an examined directory are listed, never executed.
 package struct ToolCollector: Sendable {
     private let searchPath: [String]
     private let directories: [String]
     private let files: FileTree
 
     /// - Parameters:
-    ///   - searchPath: folders of programs; those with a relative path are left out.
-    ///   - directories: the examined folders, which may hold copies of the programs.
+    ///   - searchPath: directories of executables; those with a relative path are left out.
+    ///   - directories: the examined directories, which may hold copies of the tools.
     package init(
         searchPath: [String] = ToolCollector.defaultSearchPath,
         directories: [String] = [],
@@ -24,7 +24,7 @@ package struct ToolCollector: Sendable {
         self.files = files
     }
 
-    /// PATH, followed by the standard system folders that it lacks.
+    /// PATH, followed by the standard system directories that it lacks.
     package static var defaultSearchPath: [String] {
         let path = Environment.variables["PATH"] ?? ""
         let own = path.split(separator: ":").map(String.init)
@@ -135,7 +135,7 @@ package struct ToolCollector: Sendable {
     }
 }
 
-/// Programs and services of a machine.
+/// The tools and services of a host.
 package struct ToolSample: Sendable {
     let host: String
     let tools: [ToolFact]

@@ -11,7 +11,7 @@ struct ClusterMapReader {
     /// A valid reply has at most one entry per slot.
     private static let maxCount = 16_384
 
-    /// `[first, last, [host, port, id, metadata], …]…`; the id from 3.2 on, metadata from 7.0 on.
+    /// `[first, last, [host, port, id, metadata], …]…`; the ID from 3.2 on, metadata from 7.0 on.
     func slots(_ reply: RESPValue) -> [AdvertisedEndpointFact] {
         var seen: Set<String> = []
         return (reply.array ?? []).prefix(Self.maxCount).flatMap { entry in

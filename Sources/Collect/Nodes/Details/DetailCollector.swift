@@ -4,13 +4,13 @@ import HostAccess
 import RESP
 import ServerConnection
 
-/// Sends the second batch of queries to a node that has answered the first.
+/// Sends the second batch of queries to a node that has replied to the first.
 ///
 /// It never changes the node's state: an error is recorded, and a timeout skips the remaining queries.
 struct DetailCollector {
     let access: ClusterAccess
     /// Limits the queries whose replies grow with the cluster; nil to skip them.
-    let quotas: LargeAnswerQuotas?
+    let quotas: LargeReplyQuotas?
     var lines: SharedLines?
 
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
@@ -61,7 +61,7 @@ struct DetailCollector {
             details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
         }
         if access.containers?.login(at: sample.requestedEndpoint)?.hasFailedAttempts == true {
-            // The server adds a failed login to a recent entry of the same user, and lists the last client for all.
+            // The server merges an AUTH failure into the user's recent entry, and lists only the last client.
             let host = details.ownConnection?.client?.host
             details.aclLog.removeAll { $0.reason == "auth" && $0.user == "default" && $0.clientHost == host }
         }
@@ -74,7 +74,7 @@ struct DetailCollector {
 
     /// In a large cluster, each reply that lists all nodes takes megabytes, and is read before the next is asked for.
     private static func batches(of queries: [DetailQuery], clusterSize: Int) -> [[DetailQuery]] {
-        guard clusterSize > LargeAnswerQuotas.smallCluster else { return [queries] }
+        guard clusterSize > LargeReplyQuotas.smallCluster else { return [queries] }
         let large: [DetailQuery] = [.clusterSlots, .clusterShards, .busLinks]
         return [queries.filter { !large.contains($0) }] + queries.filter(large.contains).map { [$0] }
     }

@@ -33,9 +33,9 @@ package struct DetailFacts: Sendable {
     var commandCount: Int?
     var commandStats: [InfoText.Entry] = []
     var clients: [ClientFact] = []
-    /// Id prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an id.
+    /// ID prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an ID.
     var sentinels: [String: Int] = [:]
-    /// Commands that other servers of its version have and this one does not.
+    /// Commands that this server lacks although its version supports them.
     package var missingCommands: [MissingCommandFact] = []
     var slowEntries: [SlowEntryFact] = []
     var latencyEvents: [LatencyEventFact] = []

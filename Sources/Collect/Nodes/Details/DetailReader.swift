@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import RESP
 
-/// Turns the answers of the second batch into facts.
+/// Turns the replies of the second batch into facts.
 ///
 /// Fields that a version lacks stay NULL, and a malformed reply produces no row.
 struct DetailReader {
@@ -73,7 +73,7 @@ struct DetailReader {
         if !includesUserData, count > 0 { details.omittedCounts[what, default: 0] += count }
     }
 
-    /// Sentinels call their connections `sentinel-`, the first digits of their id, and `-cmd` or `-pubsub`.
+    /// Sentinels call their connections `sentinel-`, the first digits of their ID, and `-cmd` or `-pubsub`.
     private static func sentinel(_ line: ClientLine) -> String? {
         guard let name = line["name"], name.hasPrefix("sentinel-") else { return nil }
         return String(name.dropFirst(9).prefix(8))
@@ -103,7 +103,7 @@ struct DetailReader {
             library: library.isEmpty ? nil : library.joined(separator: " "),
             libraryNumber: line["lib-ver"].flatMap { ServerVersion(.redis, text: $0)?.number },
             protocolVersion: line.integer("resp"),
-            // Only one connection runs CLIENT LIST while the server answers it.
+            // Only one connection runs CLIENT LIST while the server replies to it.
             own: command == "client|list" || command == "client"
         )
     }

@@ -3,7 +3,7 @@ import RESP
 
 /// How much of its stream a consumer group has yet to read, and how much it has missed.
 ///
-/// The lag of XINFO GROUPS tells neither reliably, so the group's position is compared with the ends of the stream:
+/// The lag of XINFO GROUPS shows neither reliably, so the group's position is compared with the ends of the stream:
 ///
 /// * Redis 7.2.11 and 8.8.0 leave entries that were trimmed unread out of the lag. Redis 7.0.15 and Valkey 9.1.0 count them.
 /// * At the group's next read all but Redis 7.0.15 count these entries as read, and no trace of the loss is left.
@@ -59,7 +59,7 @@ struct GroupProgress {
         group["lag"]?.integer.map { Int($0) >= min(length, 1000) } ?? true
     }
 
-    /// Parses a stream id into milliseconds and sequence number.
+    /// Parses a stream ID into milliseconds and sequence number.
     private static func id(_ value: RESPValue?) -> (UInt64, UInt64)? {
         let parts = (value?.string ?? "").split(separator: "-", maxSplits: 1).compactMap { UInt64($0) }
         return parts.count == 2 ? (parts[0], parts[1]) : nil

@@ -3,8 +3,8 @@ package import RESP
 
 /// Detects hidden keys by comparing the sum of all slots' key counts with DBSIZE.
 ///
-/// Redis 8.6.2 and 8.8.0 answer COUNTKEYSINSLOT with 0, and leave keys out of SCAN, for a slot that they neither own nor
-/// import. So a count of 0 alone proves nothing.
+/// Redis 8.6.2 and 8.8.0 reply to COUNTKEYSINSLOT with 0, and leave keys out of SCAN, for a slot that they neither own
+/// nor import. So a count of 0 alone proves nothing.
 package enum HiddenKeys {
     /// One transaction for the selected database, so that clients can't change the counts in between.
     package static let commands =

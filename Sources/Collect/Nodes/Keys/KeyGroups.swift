@@ -1,7 +1,7 @@
 import Facts
 import Keyspace
 
-/// Groups sampled keys by name pattern, and recognizes the key names of well-known programs.
+/// Groups sampled keys by name pattern, and recognizes the key names of well-known tools.
 struct KeyGroups {
     private static let writers = [
         "memtier-": "memtier_benchmark", "bull:": "Bull", "{bull}": "Bull", "{bull:": "Bull",
@@ -24,7 +24,7 @@ struct KeyGroups {
 
     func largest(on node: String) -> KeyGroupFact? {
         var groups: [(writer: String?, totals: KeyTotals)] = known.map { ($0.key, $0.value) }
-        // Names that are nothing but ids are not one kind of key.
+        // Names that are nothing but IDs are not one kind of key.
         if let pattern = patterns.top(1).first, pattern.label.description.contains(where: \.isLetter) {
             groups.append((nil, pattern.totals))
         }

@@ -100,7 +100,7 @@ struct KeyQuery {
         return all
     }
 
-    /// Thousands of queries can be slow on a busy node; the deadline is extended while it keeps answering.
+    /// Thousands of queries can be slow on a busy node; the deadline is extended while it keeps responding.
     ///
     /// If the first commands are rejected, the rest are skipped: the server would count and log each rejection.
     private func send(_ commands: [RESPCommand]) async throws(ConnectionError) -> [RESPValue] {

@@ -1,9 +1,9 @@
 import ClusterModel
 import Keyspace
 
-/// A master and its replicas, limited to those that answered.
+/// A master and its replicas, limited to those that responded.
 struct KeyShard: Sendable {
-    /// The master; a replica if the master did not answer.
+    /// The master; a replica if the master did not respond.
     let node: NodeSample
     /// A replica that has the same data now.
     var replica: NodeSample?
@@ -30,7 +30,7 @@ struct KeyShard: Sendable {
             let inSync = own.filter { $0.isInSync(with: master) }
             shards[index].replica = inSync.first(where: \.isSeed) ?? inSync.first
         }
-        // A replica that has not synced yet has another replication id than its master.
+        // A replica that has not synced yet has another replication ID than its master.
         let read = Set(servers.flatMap(\.clientEndpoints))
         for group in replicasByShard.sorted(by: { $0.key < $1.key }).map(\.value) {
             let orphans = group.filter { $0.masterAddress.map(read.contains) != true }
@@ -65,7 +65,7 @@ struct KeyShard: Sendable {
 extension NodeSample {
     fileprivate var replication: ReplicationInfo? { info.flatMap { ReplicationInfo($0) } }
 
-    /// Identifies the shard: the master's node id, or outside a cluster the replication id.
+    /// Identifies the shard: the master's node ID, or outside a cluster the replication ID.
     fileprivate var shardKey: String {
         guard let myself = nodes?.myself else { return info?["master_replid"] ?? name }
         return "\(myself.masterID ?? myself.id)"
@@ -80,7 +80,7 @@ extension NodeSample {
         replication?.replicas.map { Endpoint(host: $0.ip, port: $0.port).advertised(by: endpoint) } ?? []
     }
 
-    /// The two were asked some milliseconds apart, so a second of writes and 1 % of the keys may differ.
+    /// Nodes are queried milliseconds apart, so a second of writes and 1% of the keys may differ.
     fileprivate func isInSync(with master: NodeSample) -> Bool {
         guard let info, let theirs = master.info, let link = replication, link.linkStatus == .up,
             !link.syncInProgress, info["master_replid"] == theirs["master_replid"],

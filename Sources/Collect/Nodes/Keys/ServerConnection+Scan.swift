@@ -2,7 +2,7 @@ import RESP
 import ServerConnection
 
 extension ServerConnection {
-    /// Reads one page of SCAN and advances the cursor; nil if the server refuses or does not answer.
+    /// Reads one page of SCAN and advances the cursor; nil if the server refuses or does not respond.
     func scan(_ cursor: inout String, type: String? = nil, until deadline: ContinuousClock.Instant) async -> [[UInt8]]?
     {
         let filter: [RESPCommand.Argument] = type.map { ["TYPE", .text($0)] } ?? []

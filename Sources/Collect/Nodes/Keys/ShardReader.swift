@@ -174,7 +174,7 @@ struct ShardReader: Sendable {
         slotLoad = SlotLoad(node: source.name, statistics: slots, info: InfoText(info.string ?? ""))
     }
 
-    /// Single keys are refused while their slot moves, or by an ACL pattern; other errors concern all keys.
+    /// Single keys are refused while their slot migrates, or by an ACL pattern; other errors concern all keys.
     private mutating func noteRefusedKeys(_ page: KeyPage) throws(ReadError) {
         for (code, count) in page.refusedKeys {
             guard code == "MOVED" || code == "NOPERM" && count < page.names.count else {

@@ -4,8 +4,8 @@ import RESP
 
 /// The slot statistics of one master, checked against the totals in its INFO.
 ///
-/// Redis 8.6.2, 8.8.0 and Valkey 9.1.0 count a script that may use several slots, such as any without `#!lua`, for
-/// no slot; nor the transaction that contains it. Within MULTI they count each reply again with every later command.
+/// Redis 8.6.2, 8.8.0 and Valkey 9.1.0 attribute no slot to a script that may use several slots (any without `#!lua`),
+/// or to its transaction. Within MULTI they count each reply again with every later command.
 struct SlotLoad: Sendable {
     /// One batch, so that both replies are of the same moment; the sums need all slots.
     static let commands = [
@@ -18,7 +18,7 @@ struct SlotLoad: Sendable {
     let slots: [KeyReport.BusySlot]
     /// An upper bound of the time of scripts that is missing from `slots`.
     let unattributedMicroseconds: Int
-    /// Says why the slots have no traffic figures, if those exceed what the node has sent.
+    /// Explains why the slots have no traffic figures, if those exceed what the node has sent.
     let trafficNote: KeyReport.Note?
 
     /// - Parameter statistics: `[[slot, {metric: number}]…]`.

@@ -62,7 +62,7 @@ struct StreamSearch {
             guard let name = group["name"]?.bytes, let consumers = group["consumers"]?.integer else { continue }
             let list = RESPCommand("XINFO", "CONSUMERS", .bytes(key), .bytes(name))
             let members = consumers > 1000 ? nil : await ask(list, connection: connection)?.array
-            // Each is an id, its consumer, the idle time and the number of deliveries.
+            // Each is an ID, its consumer, the idle time and the number of deliveries.
             let pending = await ask(
                 RESPCommand("XPENDING", .bytes(key), .bytes(name), "-", "+", "10"),
                 connection: connection

@@ -41,18 +41,18 @@ struct ClientTally: Sendable {
     private(set) var buffers = Amounts()
     /// New connections, by host only: their name, library and user may not be set yet.
     private(set) var opened = Amounts()
-    /// Those of them that were gone in the next reply.
+    /// The new connections that had closed by the next reply.
     private(set) var shortLived = Amounts()
     private(set) var byAddress: [String: Client] = [:]
     private var earlier: [Int: ClientLine] = [:]
     private var firstConnections: Amounts?
-    /// The hosts of the connections that were new in the latest reply, by id.
+    /// The hosts of the connections that were new in the latest reply, by ID.
     private var newest: [Int: Client] = [:]
     private var replies = 0
     /// For each client, the number of replies in which it was active.
     private var activity = Amounts()
 
-    /// - Parameter own: the ids of our own connections.
+    /// - Parameter own: the IDs of our own connections.
     mutating func add(_ lines: [ClientLine], own: Set<Int>) {
         var current: [Int: ClientLine] = [:]
         var (active, new): (Set<Client>, [Int: Client]) = ([], [:])

@@ -15,7 +15,7 @@ struct CommandLog: Sendable {
 
     /// The oldest first.
     var entries: [Entry] = []
-    /// How many entries each one stands for; above 1 if the log overflowed.
+    /// The number of actual entries that each sampled entry represents; above 1 if the log overflowed.
     var weight = 1.0
 
     /// A smaller sample may be a single burst of one client.
@@ -63,7 +63,7 @@ extension CommandLog {
         guard let earlier = earlier?.array else { return }
         let lastID = earlier.first?.array?.first?.integer
         entries = (reply?.array ?? []).reversed().compactMap { Entry($0.array ?? [], after: lastID) }
-        // Ids are consecutive, but survive a reset of the log.
+        // IDs are consecutive, but survive a reset of the log.
         guard let lastID, let newest = entries.last else { return }
         weight = min(Self.maxWeight, Double(newest.id.minus(Int(lastID))) / Double(entries.count))
     }

@@ -52,9 +52,9 @@ struct CommandTimes {
     struct Command {
         let name: String
         let calls: Int
-        /// As the server counts it.
+        /// The time as reported by the server.
         let milliseconds: Double
-        /// The part of that which was certainly not spent within another entry.
+        /// The part of `milliseconds` that was certainly not spent inside another command.
         fileprivate(set) var exclusiveMilliseconds = 0.0
 
         var isScript: Bool { CommandTimes.scripts.contains(name) }
@@ -128,7 +128,7 @@ struct CommandTimes {
         }
     }
 
-    /// Returns what CLIENT LIST shows for the sender of most of a command: that command or EXEC; nil if it could be either.
+    /// Returns what CLIENT LIST shows for a command's main sender: that command or EXEC; nil if ambiguous.
     func outerCommand(of command: Command) -> Command? {
         let (half, inTransactions) = (command.milliseconds / 2, exec?.milliseconds ?? 0)
         if command.exclusiveMilliseconds - inTransactions > half { return command }

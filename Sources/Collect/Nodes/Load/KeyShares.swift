@@ -11,7 +11,7 @@ struct KeyShares: Sendable {
 
     private static let maxKeys = 4000
 
-    /// The sample ends when the node refuses a command, or does not answer in time.
+    /// The sample ends when the node refuses a command, or does not respond in time.
     init(of node: NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant) async {
         var reader = KeyReader(connection, maxLoad: 20, deadline: deadline)
         var patterns = KeyPatterns()

@@ -1,6 +1,6 @@
 import RESP
 
-/// Follows a list over several samples, to see whether the entries of each are still there at the next.
+/// Tracks a list across samples to detect whether entries are being removed.
 struct ListProgress: Sendable {
     enum End: CaseIterable, Sendable {
         case head, tail
@@ -8,7 +8,7 @@ struct ListProgress: Sendable {
 
     private(set) var length = 0
     private(set) var hasShrunk = false
-    /// The ends from which no entry was seen to change its index.
+    /// The ends of the list relative to which no sampled entry has moved.
     ///
     /// In a list that nobody reads, this is the end opposite the producer's. It is both if the entries are equal, or
     /// can't be read.

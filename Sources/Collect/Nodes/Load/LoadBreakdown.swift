@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import Keyspace
 
-/// Breaks down a node's load, and names a client only for a share of which the evidence accounts for at least half.
+/// Breaks down a node's load, attributing a share to a client only if the evidence covers at least half of it.
 ///
 /// Totals come from INFO, and clients from logs and lists, which miss some of the load and count some twice.
 struct LoadBreakdown {
@@ -114,7 +114,7 @@ struct LoadBreakdown {
     }
 
     private func soleSender(of command: CommandTimes.Command) -> Client? {
-        // Clients that come and go are in no list.
+        // CLIENT LIST misses short-lived connections.
         guard opened < 10, let outer = times.outerCommand(of: command) else { return nil }
         // If only some of the calls cause the stalls, the client that was seen may have made the others.
         let causesStalls = (0.5...2).contains(Double(stalls.total) / max(1, command.milliseconds))
@@ -189,7 +189,7 @@ struct LoadBreakdown {
         }
         var fact = share("commands", part: "clients", amount: Double(command.calls), of: Double(commandCount))
         fact.command = command.title
-        // Whatever else the busiest client ran, the others made too few calls to account for half of these.
+        // The other clients made too few calls to account for half, so the busiest client made the rest.
         if let top = window.clients.commands?.topClient(minPercent: 50),
             commandCount.minus(top.amount) < command.calls / 2
         {

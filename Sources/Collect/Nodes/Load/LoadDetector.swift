@@ -56,7 +56,7 @@ package struct LoadDetector: Sendable {
 
     package init() {}
 
-    /// Whether a node has begun to work more, so that its command statistics are worth reading.
+    /// Whether a node's load has risen, so that its command statistics are worth reading.
     package var needsDetails: Bool { readings.values.contains(where: \.hasExtraWork) }
 
     /// Compares a sample with the earlier ones; a node is judged at most once in five seconds.
@@ -77,7 +77,7 @@ package struct LoadDetector: Sendable {
         guard let info = node.info, let time = node.answeredAt else { return [] }
         let earlier = readings[node.name]
         if let earlier, time - earlier.time < Self.minWindow {
-            // With short rounds, polls would otherwise end every window, and these bring no statistics.
+            // With short rounds, every window would otherwise end on a poll, which has no statistics.
             guard let read = statistics[node.name]?.time, time - read >= Self.minWindow else { return [] }
             var load = Trigger(node: node.name, subject: .load, busyShare: earlier.busyShare)
             (load.commands, load.hosts) = consumeStatistics(of: node, at: time)
@@ -110,7 +110,7 @@ package struct LoadDetector: Sendable {
         let housekeeping = forking + rise("expire_cycle_cpu_milliseconds") / 1000
         let stalls = !slow.commands.isEmpty || housekeeping >= seconds / 20 || rise("aof_delayed_fsync") > 0
         var triggers = stalls || load.isBusy ? [load] : []
-        // A twentieth of the memory in a minute; a replica only follows its master.
+        // The threshold is 5% of the memory per minute; a replica's growth only mirrors its master's.
         let fastGrowth = max(2e6, Double(info.integer("used_memory") ?? 0) / 20 * seconds / 60)
         if info["role"] == "master", rise("used_memory") >= fastGrowth || limits.contains("memory") {
             triggers.append(Trigger(node: node.name, subject: .memory, busyShare: busyShare))
@@ -152,12 +152,12 @@ package struct LoadDetector: Sendable {
 }
 
 extension GrowthFact {
-    /// Whether it is within the bounds of the rule that announces a limit.
+    /// Whether the growth is in the range that the rule about approaching limits reports.
     package var isNearLimit: Bool { seconds >= 60 && secondsLeft ?? .max < 1800 }
 }
 
 extension NodeSample {
-    /// Whether it failed to answer in time, or is too near to maxclients to spare connections for a measurement.
+    /// Whether the node timed out, or is too close to maxclients to spare connections for a measurement.
     package var isOverloaded: Bool {
         if [.timedOut, .unresponsive, .busy, .maxClients].contains(state) { return true }
         guard let info, let limit = info.integer("maxclients") ?? config?["maxclients"]?.text.flatMap({ Int($0) })

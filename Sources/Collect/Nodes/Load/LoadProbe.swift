@@ -107,7 +107,7 @@ package struct LoadProbe: Sendable {
         return sample
     }
 
-    /// Orders nodes by the CPU time that they have used since the scan; one that is too busy to answer comes first.
+    /// Orders nodes by the CPU time that they have used since the scan; one that is too busy to respond comes first.
     private static func busiestFirst(_ nodes: [NodeSample], access: ClusterAccess) async -> [NodeSample] {
         try? await Task.sleep(for: .seconds(1))
         let pool = ConnectionPool(access)

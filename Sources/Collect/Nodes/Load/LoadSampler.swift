@@ -8,7 +8,7 @@ import ServerConnection
 struct LoadSampler {
     /// The commands that the node refused, in capitals; each is sent only once.
     private(set) var refused: Set<String> = []
-    /// Why else the window is missing, short or without clients.
+    /// Any other reason why the window is missing, is short or has no client data.
     private(set) var gap: MeasurementGap?
     /// Whether the node reset its counters or closed the connection, so that another attempt may succeed.
     private(set) var wasInterrupted = false
@@ -30,9 +30,9 @@ struct LoadSampler {
 
     private var version: ServerVersion? { node.info.flatMap { ServerVersion(info: $0) } }
 
-    /// Returns nil if the node does not answer INFO twice, or if the measurement is interrupted.
+    /// Returns nil if the node does not reply to INFO twice, or if the measurement is interrupted.
     ///
-    /// - Parameter otherID: the client id of rcdoctor's other connection.
+    /// - Parameter otherID: the client ID of rcdoctor's other connection.
     mutating func measure(ignoring otherID: Int?) async -> LoadWindow? {
         let own = Set([await ask(RESPCommand("CLIENT", "ID"))?.integer.map { Int($0) }, otherID].compactMap(\.self))
         let earlier = await logs(count: 1)
@@ -48,12 +48,12 @@ struct LoadSampler {
             } else if let list = await ask(RESPCommand("CLIENT", "LIST"))?.string {
                 window.clients.add(ClientLine.parse(list, maxCount: Self.maxClients * 2), own: own)
             }
-            // A line takes the server 2 to 3 µs, so this keeps the lists below 1 % of its time.
+            // A line takes the server 2 to 3 µs, so this keeps the lists below 1% of its time.
             let pause: Duration = max(.milliseconds(50), .microseconds(400) * min(count, Self.maxClients))
             try? await Task.sleep(until: min(end, .now + pause))
             guard ContinuousClock.now >= min(nextInfo, end) || Task.isCancelled else { continue }
             guard let now = await info() else { break }
-            if window.countersFell(in: now) {
+            if window.countersDecreased(in: now) {
                 (gap, wasInterrupted) = (.reset, true)
                 break
             }

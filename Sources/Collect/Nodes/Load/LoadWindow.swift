@@ -21,7 +21,7 @@ struct LoadWindow: Sendable {
     var milliseconds: Int { max(1, Int((span.upperBound - span.lowerBound).milliseconds)) }
 
     /// Whether the node was restarted, or ran CONFIG RESETSTAT, between `last` and a later reply.
-    func countersFell(in info: InfoText) -> Bool {
+    func countersDecreased(in info: InfoText) -> Bool {
         info["run_id"] != last["run_id"] || CommandCounters(info).wasReset(since: CommandCounters(last))
             || ["total_connections_received", "total_commands_processed"].contains {
                 info.integer($0) ?? 0 < last.integer($0) ?? 0

@@ -6,7 +6,7 @@ import ClusterModel
 struct QueueActivity: Sendable {
     private let first: [String: Int]
     private var last: [String: Int] = [:]
-    /// The ids of the connections that were seen with each command, and of those that were seen blocked in it.
+    /// The IDs of the connections that were seen with each command, and of those that were seen blocked in it.
     private var senders: [String: Set<Int>] = [:]
     private var blocked: [String: Set<Int>] = [:]
     /// The age of the oldest client connection in seconds; nil without CLIENT LIST.
@@ -45,10 +45,10 @@ struct QueueActivity: Sendable {
         isCounted && (last["xgroup|create"] ?? last["xgroup"]) != nil && (last["xack"] ?? last["xackdel"]) == nil
     }
 
-    /// If so, both ends of a list may change without a consumer.
+    /// Whether clients push at both ends, so that both ends of a list may change without a consumer.
     var hasPushesAtBothEnds: Bool { calls(of: "lpush") > 0 && calls(of: "rpush") > 0 }
 
-    /// Returns the calls that may have taken entries from a list, by command; nil if the counters can't tell.
+    /// Returns the calls that may have taken entries from a list, by command; nil if the counters are inconclusive.
     func possibleRemovals(from list: ListProgress, growth: Int) -> [String: Int]? {
         guard isCounted else { return nil }
         let commands: [String]

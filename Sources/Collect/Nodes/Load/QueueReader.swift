@@ -13,7 +13,7 @@ struct QueueReader {
     /// Larger entries would load the server, and a reply beyond our limit ends the connection.
     private static let maxEntryBytes = 64 << 10
 
-    /// Returns one reply for each command; nil for an error, or if the node does not answer in time.
+    /// Returns one reply for each command; nil for an error, or if the node does not respond in time.
     mutating func ask(all commands: [RESPCommand]) async -> [RESPValue?] {
         guard !commands.isEmpty, let replies = try? await connection.send(commands, deadline: deadline) else {
             return commands.map { _ in nil }

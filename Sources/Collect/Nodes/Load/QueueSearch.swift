@@ -27,7 +27,7 @@ struct QueueSearch: Sendable {
     private let started: ContinuousClock.Instant
 
     private static let (maxPages, maxCandidates, maxQueues) = (50, 200, 10)
-    /// A growing list that is in doubt is sampled again, to see a worker take from it or wait for another list.
+    /// An ambiguous growing list is resampled, to catch a worker popping from it or blocking on another list.
     private static let (maxSamples, interval) = (10, Duration.milliseconds(70))
     /// The lines of CLIENT LIST in all samples together; more would stall the server.
     private static let maxClientLines = 10_000

@@ -12,7 +12,7 @@ struct StreamSample: Sendable {
         /// Since 7.0, and not after XDEL.
         let entriesRead: Int?
         let hasBacklog: Bool
-        /// The id and the idle seconds of the ten oldest pending entries.
+        /// The ID and the idle seconds of the ten oldest pending entries.
         var oldest: [(id: String?, seconds: Int)] = []
         /// The consumer that has the oldest pending entry.
         var holder: (pending: Int, idleSeconds: Int)?
@@ -47,7 +47,7 @@ struct StreamSample: Sendable {
                     RESPCommand("XPENDING", key, .bytes(group.name), "-", "+", "10"),
                     RESPCommand("XINFO", "CONSUMERS", key, .bytes(group.name)),
                 ])
-                // Each is an id, its consumer, the idle time and the number of deliveries.
+                // Each is an ID, its consumer, the idle time and the number of deliveries.
                 let entries = (replies[0]?.array ?? []).compactMap(\.array).filter { $0.count == 4 }
                 group.oldest = entries.map { ($0[0].string, (Self.number($0[2]) ?? 0) / 1000) }
                 if let holder = replies[1]?.array?.first(where: { $0["name"]?.bytes == entries.first?[1].bytes }) {

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// Asks the nodes of an examination whether anything has changed since, at a small part of its cost.
+/// Polls the nodes for changes since a full scan, at a fraction of the scan's cost.
 ///
 /// It discovers no nodes: a new one shows in the replies of the others.
 package struct ClusterPoller: Sendable {
@@ -12,7 +12,7 @@ package struct ClusterPoller: Sendable {
         case minor
         /// A rate, an amount or a reply time has jumped, or a replica or a peer is late.
         case load
-        /// A node answers differently or not at all, or was reconfigured.
+        /// A node responds differently or not at all, or was reconfigured.
         case state
     }
 
@@ -43,7 +43,7 @@ package struct ClusterPoller: Sendable {
         baselines = sample.nodes.map { NodeBaseline($0, rates: rates[$0.name] ?? []) }
     }
 
-    /// Asks the nodes concurrently, and stops at the first change of state.
+    /// Queries the nodes concurrently, and stops at the first change of state.
     package mutating func poll() async -> Poll {
         await withTaskGroup(of: (index: Int, reply: NodePoll).self) { group in
             var poll = Poll()

@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// What an examination saw of one node, prepared for the comparison with many polls.
+/// A node's state at the last full scan, prepared for comparison with many polls.
 struct NodeBaseline: Sendable {
     /// The numeric INFO fields that stay constant on a healthy node.
     private static let constantFields: Set = [
@@ -20,7 +20,7 @@ struct NodeBaseline: Sendable {
     let sample: NodeSample
     /// Nil if the node has none, or refuses to show them.
     let commandStats: InfoText?
-    /// The id of the newest entry of the slow log, or -1; nil if the log can't be read.
+    /// The ID of the newest entry of the slow log, or -1; nil if the log can't be read.
     let lastSlowEntry: Int?
     private let states: [InfoText.Entry]
     private let replicas: [AttachedReplica]
@@ -65,7 +65,7 @@ struct NodeBaseline: Sendable {
         guard let before = sample.info else { return .unchanged }
         guard node.state == .answered, let info = node.info, hasSameState(as: poll, info: info) else { return .state }
         if info.count != fieldCount || info["total_error_replies"] != before["total_error_replies"] {
-            // One field may have gone while another came, so the number alone does not rule out a new kind of error.
+            // One field may have replaced another, so an unchanged count does not rule out a new kind of error.
             if info.entries(in: "errorstats").contains(where: { before[$0.field] == nil }) { return .load }
             if info.count != fieldCount, Self.states(in: info) != states { return .state }
             fieldCount = info.count
@@ -88,12 +88,12 @@ struct NodeBaseline: Sendable {
         )
     }
 
-    /// The fields of INFO that name a state, such as the role, the run id or the status of the last save.
+    /// The fields of INFO that name a state, such as the role, the run ID or the status of the last save.
     private static func states(in info: InfoText) -> [InfoText.Entry] {
         info.entries.filter { entry in
             if constantFields.contains(entry.field) { return true }
             guard entry.value.first?.isLetter == true else { return false }
-            // Other lists of pairs than these hold counters.
+            // All other key=value lists hold counters.
             return !entry.value.utf8.contains(UInt8(ascii: "=")) || ["Sentinel", "Modules"].contains(entry.section)
         }
     }
@@ -117,7 +117,7 @@ struct NodeBaseline: Sendable {
 
     /// Whether a ping to a peer that still counts as healthy has been unanswered for a second.
     ///
-    /// If a bus port drops packets, nothing else changes: the peer's own pings keep it from being suspected.
+    /// If a bus port drops packets, nothing else changes: the peer's own pings keep it from being marked PFAIL.
     private func hasSilentPeer(_ node: NodeSample) -> Bool {
         guard let clock = sample.clockMilliseconds ?? sample.localMilliseconds, let then = sample.answeredAt,
             let time = node.answeredAt
@@ -126,20 +126,20 @@ struct NodeBaseline: Sendable {
         return (node.nodes?.awaitingPong ?? []).contains { $0.isResponsive && now.minus($0.pingSent) >= 1000 }
     }
 
-    /// Whether memory has changed by a quarter, or by 2 % near maxmemory, or has passed a level that rules report.
+    /// Whether memory has changed by a quarter, or by 2% near maxmemory, or has passed a level that rules report.
     private static func hasMemoryJumped(from before: InfoText, to info: InfoText) -> Bool {
         func used(_ info: InfoText) -> Int {
             (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         }
         let (old, new, limit) = (used(before), used(info), info.integer("maxmemory") ?? 0)
         guard limit > 0, max(old, new) > limit / 10 * 9 else { return differ(old, new, percent: 25, amount: 8 << 20) }
-        // A cache stays at its limit, now above and now below.
+        // A cache's memory usage fluctuates around its limit.
         let evicts = info["maxmemory_policy"] != "noeviction" && info["evicted_keys"] != "0"
         return !evicts && (min(old, new) <= limit / 10 * 9 || (old < limit) != (new < limit))
             || differ(old, new, percent: 2, amount: 1 << 20)
     }
 
-    /// Whether connections have changed by a quarter, or by 2 % near maxclients, or their largest buffer has changed.
+    /// Whether connections have changed by a quarter, or by 2% near maxclients, or their largest buffer has changed.
     private func haveClientsJumped(from before: InfoText, to info: InfoText) -> Bool {
         func differs(_ field: String, percent: Int, amount: Int) -> Bool {
             Self.differ(before.integer(field) ?? 0, info.integer(field) ?? 0, percent: percent, amount: amount)
@@ -196,7 +196,7 @@ extension ReplicationInfo {
 }
 
 extension SentinelView {
-    /// What it reports of each server, without the times and offsets that change by themselves.
+    /// The Sentinel's state for each server, without constantly changing times and offsets.
     fileprivate var states: Set<[String?]> {
         let fields = [
             "name", "ip", "port", "flags", "role-reported", "config-epoch", "quorum", "down-after-milliseconds",

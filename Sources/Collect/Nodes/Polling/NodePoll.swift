@@ -20,7 +20,7 @@ struct NodePoll: Sendable {
 }
 
 extension NodePoll {
-    /// Asks a node on a new connection, since an old one outlives a changed password or a closed port.
+    /// Queries a node on a new connection, since an old one outlives a changed password or a closed port.
     init(after baseline: NodeBaseline, access: ClusterAccess, sharing lines: SharedLines) async {
         let earlier = baseline.sample
         let deadline = LiveCollector(access: access).deadline(from: .now)

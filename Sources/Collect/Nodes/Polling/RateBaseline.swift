@@ -1,7 +1,7 @@
 import ClusterModel
 import Facts
 
-/// The rates that an examination has judged: a counter that keeps rising at the same rate is not a change.
+/// The rates at the last full scan: a counter that keeps rising at the same rate is not a change.
 struct RateBaseline: Sendable {
     private struct Counter {
         let field: String
@@ -13,7 +13,7 @@ struct RateBaseline: Sendable {
         var recent: Double
     }
 
-    /// By how much a rise may exceed twice the expected one, or the other way round.
+    /// The margin allowed beyond a factor of two between the actual and the expected increase.
     private struct Tolerance {
         var count = 4.0
         var perSecond = 0.0

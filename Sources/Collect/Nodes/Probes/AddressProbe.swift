@@ -6,13 +6,13 @@ import ServerConnection
 
 /// Tries an address that is announced for a node but is not the one at which it was reached.
 ///
-/// Checks that something answers there, and that it is the expected node.
+/// Checks that something responds there, and that it is the expected node.
 struct AddressProbe: Hashable {
     let id: NodeID
     /// The node's name in all tables.
     let node: String
     let target: Endpoint
-    /// Its run id: a clone has the same node id but a different run id.
+    /// Its run ID: a clone has the same node ID but a different run ID.
     let run: String?
     /// Whether the target is a host name that the node itself does not announce; such names are not resolved.
     var isContradicted = false

@@ -4,7 +4,7 @@ import Platform
 import RESP
 import ServerConnection
 
-/// Reproduces the login of a replica with a broken link to its master, using the replica's password.
+/// Reproduces how a replica with a broken link authenticates to its master, using the replica's password.
 ///
 /// The attempt runs over a separate connection and sends AUTH and PING, nothing else.
 struct AuthenticationProbe {

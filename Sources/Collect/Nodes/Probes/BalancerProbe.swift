@@ -20,7 +20,7 @@ struct BalancerProbe {
         var other: InfoText?
         for _ in 0..<Self.attempts where other == nil {
             guard let info = await info(access, until: deadline), let run = info["run_id"] else { break }
-            // A server that was restarted meanwhile has a new run id, too.
+            // A server that was restarted meanwhile has a new run ID, too.
             if run != node.info?["run_id"], Self.uptime(info) >= min(Self.uptime(node.info), 3) { other = info }
         }
         return ProbeFact(

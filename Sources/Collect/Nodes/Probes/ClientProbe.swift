@@ -6,7 +6,7 @@ import ServerConnection
 
 /// Checks the nodes on behalf of one application: the permissions of its ACL user, and stalls and load.
 package struct ClientProbe: Sendable {
-    /// What the nodes answered.
+    /// The nodes' replies.
     package struct Sample: Sendable {
         var permissions: [UserPermissionFact] = []
         var load = LoadProbe.Sample()
@@ -27,7 +27,7 @@ package struct ClientProbe: Sendable {
 
     package init() {}
 
-    /// Checks permissions with ACL DRYRUN (7.0+), then measures the load; nodes that do not answer yield no rows.
+    /// Checks permissions with ACL DRYRUN (7.0+), then measures the load; nodes that do not respond yield no rows.
     ///
     /// - Parameter note: called with a progress message before the measurement starts.
     package func run(_ nodes: [NodeSample], access: ClusterAccess, note: (String) -> Void) async -> Sample {

@@ -65,10 +65,10 @@ package struct Counters: Sendable {
     /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
     func rates(since earlier: Counters, node: String) -> [RateFact] {
         let window = time - earlier.time
-        // This may be an extract of INFO without the run id.
+        // This may be an extract of INFO without the run ID.
         guard runID == nil || runID == earlier.runID, window >= Self.minWindow else { return [] }
-        // After CONFIG RESETSTAT a small counter may have passed its earlier value again, so one that fell ends the
-        // window for all that the command resets.
+        // After CONFIG RESETSTAT a small counter may already exceed its earlier value, so if any counter decreased, the
+        // window is invalid for all resettable counters.
         func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
         let isReset = values.contains { name, now in isResettable(name) && now < earlier.values[name] ?? 0 }
         return values.sorted { $0.key < $1.key }.compactMap { name, now in

@@ -59,7 +59,7 @@ struct FollowUpCollector {
         return fact
     }
 
-    /// Probes the bus ports of nodes whose client port is inaccessible, which tells whether the machine answers at all.
+    /// Probes the bus ports of nodes whose client port is inaccessible, which shows whether the host responds at all.
     private func busPorts(_ sample: LiveSample) async -> [ProbeFact] {
         let lost = sample.nodes.filter {
             [.refused, .timedOut, .unreachable].contains($0.state) && !access.isTunnelled($0.endpoint)
@@ -74,7 +74,7 @@ struct FollowUpCollector {
         return facts.compactMap(\.self).sorted { $0.node < $1.node }
     }
 
-    /// What each replica without a link is waiting for: INFO says only that the link is down.
+    /// What each replica without a link is waiting for: INFO reports only that the link is down.
     private func linkStates(_ sample: LiveSample) async -> [ProbeFact] {
         let facts = await sample.nodes.concurrentMap { node -> ProbeFact? in
             guard let info = node.info, let link = ReplicationInfo(info), link.linkStatus == .down,

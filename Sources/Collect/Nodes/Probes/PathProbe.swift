@@ -4,9 +4,9 @@ import Platform
 import RESP
 import ServerConnection
 
-/// Whether packets are lost on the path to a node that was slow to answer, or did not answer at all.
+/// Whether packets are lost on the path to a node that was slow to respond, or did not respond at all.
 ///
-/// The kernel accepts a connection at once, whatever its server is doing. If some of several attempts get no answer and
+/// The kernel accepts a connection at once, even if the server is busy. If some of several attempts get no reply and
 /// others do, the network is at fault, not the server.
 struct PathProbe {
     private static let attempts = 12
@@ -30,7 +30,7 @@ struct PathProbe {
         }
     }
 
-    /// Nodes that accept connections, and yet do not answer this scan, other nodes, or their master.
+    /// Nodes that accept connections, and yet do not reply to this scan, other nodes, or their master.
     private static func isolatedNodes(in nodes: [NodeSample]) -> [NodeSample] {
         let views = nodes.lazy.compactMap(\.nodes).prefix(3)
         let suspected = Set(views.flatMap(\.nodes).filter { !$0.flags.isDisjoint(with: [.fail, .pfail]) }.map(\.id))
@@ -73,8 +73,8 @@ struct PathProbe {
     }
 
     private func isAttemptLost(to node: NodeSample) async -> Bool {
-        // On a busy machine all nodes look slow, and the attempts would exceed the limit on open files. Those to a
-        // silent node would hold their permits until the timeout.
+        // On a busy host all nodes look slow, and the attempts would exceed the limit on open files. Those to a silent
+        // node would hold their permits until the timeout.
         let takesPermit = node.state == .answered
         if takesPermit { await pool.acquirePermit() }
         let probe = await access.probe(node.endpoint, deadline: .now + Self.timeout)

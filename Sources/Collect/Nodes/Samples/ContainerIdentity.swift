@@ -2,9 +2,9 @@ import ClusterModel
 import Foundation
 import HostAccess
 
-/// Makes the server of each container one node, under whatever address, name or Service it is known.
+/// Merges all addresses, names and Services of a container's server into one node.
 ///
-/// Servers that answer are told apart by their ids; this is for addresses that don't answer or refuse the login.
+/// Servers that respond are told apart by their IDs; this is for addresses that don't respond or reject AUTH.
 struct ContainerIdentity {
     let containers: ContainerSet
 
@@ -16,7 +16,7 @@ struct ContainerIdentity {
         }
         for case (_?, let all) in groups where all.count > 1 {
             let current = all.filter { container(at: $0.endpoint) != nil }
-            // Without an id, a member is recognized only by the address that the others have for it.
+            // Without an ID, a member is recognized only by the address that the others have for it.
             let kept = all.first { $0.id != nil } ?? current.first { !$0.isSeed } ?? current.first ?? all[0]
             let others = all.filter { $0.id == nil && $0.endpoint != kept.endpoint }.map(\.endpoint)
             sample.nodes.removeAll { others.contains($0.endpoint) }
@@ -36,20 +36,20 @@ struct ContainerIdentity {
             .compactMap(container).first { !$0.hasAddress }
     }
 
-    /// Sentinels never forget a replica, so each pod that was replaced stays in their lists with its old address.
+    /// Sentinels never remove a replica, so each pod that was replaced stays in their lists with its old address.
     ///
-    /// Such an entry is left out if all wanted pods answer, and one has started since that address last did.
+    /// Such an entry is omitted if all desired pods respond, and one started after the old address last responded.
     private func withoutReplacedReplicas(_ sample: LiveSample) -> LiveSample {
         let servers = containers.members.filter { !$0.isSentinel }
         let answering = sample.nodes.filter { $0.state == .answered }
         guard let lastStart = servers.compactMap(\.podStart).max(),
             servers.allSatisfy({ server in
-                !server.lacksSiblings && answering.contains { server.isReachable(at: $0.endpoint) }
+                !server.hasUnreadyPods && answering.contains { server.isReachable(at: $0.endpoint) }
             })
         else { return sample }
         let silent = sample.nodes.filter { [.refused, .timedOut, .unreachable].contains($0.state) }.map(\.endpoint)
         let vacant = silent.filter { container(at: $0) == nil && containers.isInContainerRange($0.host) }
-        // Its successor may start while it shuts down, and the entry of a master begins only with the failover.
+        // A new pod may start while the old one shuts down, and a master's entry dates only from the failover.
         let margin = 120.0
         let entries = answering.flatMap { $0.sentinel?.masters ?? [] }.flatMap(\.replicas).filter { entry in
             let silence = Double(entry.integer("last-ok-ping-reply") ?? 0) / 1000
@@ -64,7 +64,7 @@ struct ContainerIdentity {
                 }
             }
         }
-        // A server that still follows the old address has a fault.
+        // A server that still replicates from the old address has a fault.
         let unused = replaced.subtracting(sample.nodes.flatMap(\.neighbours))
         sample.nodes.removeAll { unused.contains($0.endpoint) }
         return sample

@@ -4,8 +4,8 @@ import GRDB
 
 /// Merges scans of one cluster taken from different locations.
 ///
-/// Each node comes from a scan in which it answered, preferably one run on its machine. Password numbers are per scan:
-/// a password that two scans saw on the same node links them; whether others are equal is unknown.
+/// Each node comes from a scan in which it responded, preferably one run on its host. Password numbers are per scan: a
+/// password that two scans saw on the same node links them; whether others are equal is unknown.
 package enum JoinedScans {
     /// Returns a new store with the merged facts; its `run` row comes from the first store.
     package static func join(_ stores: [FactStore]) throws -> FactStore {

@@ -7,9 +7,9 @@ package struct LiveSample: Sendable {
     package var probes: [ProbeFact]
     /// The number of nodes discovered but not queried, because there were too many or time ran out.
     package var skippedCount = 0
-    /// Nodes whose time to answer ran out while rcdoctor itself was paused.
+    /// Nodes whose time to respond ran out while rcdoctor itself was paused.
     package internal(set) var unexamined: [CollectionFact] = []
-    /// Other addresses at which nodes answered.
+    /// Other addresses at which nodes responded.
     package var aliases: [Alias] = []
     /// Whether the follow-up queries were interrupted.
     package var wasInterrupted = false
@@ -31,7 +31,7 @@ package struct LiveSample: Sendable {
     package var replicationPasswords: [String: Secret] = [:]
     /// Servers on the cluster's hosts that may be a member without its nodes.conf, although nothing proves that.
     package var possibleSuccessors: [Endpoint] = []
-    /// Further servers that have the node id of one in `nodes`.
+    /// Further servers that have the node ID of one in `nodes`.
     package var clones: [NodeSample] = []
     package var commandLine = ConnectionArguments()
 
@@ -54,12 +54,12 @@ package struct LiveSample: Sendable {
         return vault
     }
 
-    /// Returns the address of the node that reported this id as its own, if any.
+    /// Returns the address of the node that reported this ID as its own, if any.
     package func name(of id: NodeID) -> String? {
         nodes.first { $0.id == id }?.name
     }
 
-    /// The sample of a node that gave no id itself, by the address that another node has for that id.
+    /// The sample of a node that reported no ID, found by the address that another node lists for the ID.
     func node(seenAs id: NodeID, by observer: NodeSample) -> NodeSample? {
         guard let endpoint = observer.nodes?[id]?.endpoint else { return nil }
         return nodes.first { $0.endpoint == endpoint }

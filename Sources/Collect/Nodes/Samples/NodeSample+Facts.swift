@@ -127,7 +127,7 @@ extension NodeSample {
 
     /// Pings of this node that have been pending for a second or longer.
     ///
-    /// - Parameter names: addresses of the nodes that answered.
+    /// - Parameter names: addresses of the nodes that responded.
     func silences(_ names: [NodeID: String]) -> [BusSilenceFact] {
         guard let clock = clockMilliseconds else { return [] }
         let name = name
@@ -355,7 +355,7 @@ extension NodeSample {
             case .clientList where info?.integer("connected_clients") ?? 0 > DetailQuery.clientLimit:
                 return (.notAsked, "the node has more than \(DetailQuery.clientLimit) clients")
             case .clusterSlots, .clusterShards: return (.notAsked, nil)
-            case .busLinks where nodes?.nodes.count ?? 0 > LargeAnswerQuotas.smallCluster: return (.notAsked, nil)
+            case .busLinks where nodes?.nodes.count ?? 0 > LargeReplyQuotas.smallCluster: return (.notAsked, nil)
             default: return (.unsupported, "this server version does not support the command")
             }
         }

@@ -33,7 +33,7 @@ package struct NodeSample: Sendable {
     package var config: ConfigReply?
     /// The node's clock, Unix time in milliseconds.
     package var clockMilliseconds: Int64?
-    /// This machine's clock half-way between request and reply, Unix time in milliseconds.
+    /// This host's clock half-way between request and reply, Unix time in milliseconds.
     var localMilliseconds: Int64?
     /// When the replies to the first batch arrived.
     package var answeredAt: ContinuousClock.Instant?
@@ -45,7 +45,7 @@ package struct NodeSample: Sendable {
     package var sentinel: SentinelView?
     /// Its replies to the second batch; nil if not sent.
     package var details: DetailFacts?
-    /// Whether it refused the first password of this scan, which adds an entry to its ACL LOG.
+    /// Whether it rejected the first password of this scan, which adds an entry to its ACL LOG.
     var hasRefusedPassword = false
     /// Rejected queries, with the server's error.
     var refusals: [CollectorName: String] = [:]
@@ -58,7 +58,7 @@ package struct NodeSample: Sendable {
         self.detail = detail
     }
 
-    /// The cluster node id, or the run id outside a cluster.
+    /// The cluster node ID, or the run ID outside a cluster.
     package var id: NodeID? {
         if let nodes { return nodes.myself?.id }
         return state == .answered ? info?["run_id"].flatMap { NodeID($0) } : nil
@@ -67,7 +67,7 @@ package struct NodeSample: Sendable {
     /// The node's name in facts and reports, which is its endpoint as text.
     package var name: String { endpoint.description }
 
-    /// Whether it answered, or showed why it can't serve.
+    /// Whether the node responded, or failed in a way that shows why it can't serve clients.
     package var isExamined: Bool { [.answered, .unresponsive, .busy, .loading, .maxClients].contains(state) }
 
     /// Why it could not be examined, with its address.
@@ -155,7 +155,7 @@ extension NodeSample {
             }
             advertised += replication.replicas.map { Endpoint(host: $0.ip, port: $0.port) }
         }
-        // Programs that only read the stream announce no port.
+        // Tools that only read the replication stream announce no port.
         return advertised.filter { !$0.host.isEmpty && (1...65535).contains($0.port) }.map {
             $0.advertised(by: endpoint)
         }
@@ -202,7 +202,7 @@ extension NodeSample {
         )
     }
 
-    /// The host that it announces: reaching a node at another address doesn't put it on another machine.
+    /// The host that it announces: reaching a node at another address doesn't put it on another host.
     package var host: String {
         guard let host = nodes?.myself?.host, !host.isEmpty else { return endpoint.host }
         return host
@@ -259,7 +259,7 @@ extension NodeSample {
     package var busEndpoint: Endpoint? {
         guard let own = nodes?.myself else { return nil }
         let ports = ports
-        let announced = ports.hasBoth && config != nil ? ports.announcedBus : own.busPort
+        let announced = ports.hasPlainAndTLS && config != nil ? ports.announcedBus : own.busPort
         return Endpoint(host: host, port: announced ?? own.port + NodePorts.busOffset)
     }
 
@@ -287,7 +287,7 @@ extension NodeSample {
         address(internalEndpoints.first ?? endpoint, for: .replication, from: sender)
     }
 
-    /// The distance from the kind of port by which it lists other servers to the kind that this scan uses.
+    /// The offset from the port type (TLS or plain) that the node lists for peers to the type that this scan uses.
     ///
     /// Nil if the two are the same kind.
     var listedPortOffset: Int? {
@@ -299,7 +299,7 @@ extension NodeSample {
     }
 }
 
-// MARK: - Replication history
+// MARK: - Replication IDs
 
 extension NodeSample {
     /// Whether either node was a replica of the other before its promotion, according to `master_replid2`.
@@ -314,7 +314,7 @@ extension NodeSample {
 }
 
 extension NodeSample {
-    /// Whether a Sentinel is logged in as another user than the default one.
+    /// Whether a Sentinel is authenticated as a non-default user.
     package var hasSentinelUser: Bool {
         details?.clients.contains { $0.sentinel != nil && $0.user ?? "default" != "default" } == true
     }

@@ -1,7 +1,7 @@
 import RESP
 import ServerConnection
 
-/// Whether a node answered, and if not, why: each reason is a separate finding.
+/// Whether a node responded, and if not, why: each reason is a separate finding.
 package enum NodeState: String, Sendable {
     case answered
     /// The connection was refused.

@@ -4,8 +4,8 @@ import Facts
 extension NodeViewTable {
     /// Which nodes are missing from which views.
     ///
-    /// A lone node knows nobody, which its known-node count already shows; an id that everybody has only in handshake
-    /// is random and temporary. So a healthy cluster of any size has no rows.
+    /// A lone node lists no peers, which its known-node count already shows; an ID seen only in handshake is random and
+    /// temporary. So a healthy cluster of any size has no rows.
     var unaware: [UnawareFact] {
         let everybody = viewSizes.filter { $0.value > 1 }.keys.sorted()
         var holders: [NodeID: Set<String>] = [:]

@@ -1,8 +1,7 @@
 import ClusterModel
 import Facts
 
-/// Interns what nodes believe about each other: each distinct node view is kept once, and only disagreements are
-/// listed.
+/// Interns the nodes' views of each other: each distinct node view is kept once, and only disagreements are listed.
 ///
 /// A thousand nodes that agree about a thousand others make a thousand rows, not a million.
 struct NodeViewTable {

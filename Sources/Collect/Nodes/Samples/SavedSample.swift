@@ -132,7 +132,7 @@ package struct SavedSample {
         }
     }
 
-    /// Values by observer and by the id that they are about.
+    /// Values by observer and by the ID that they are about.
     private func view<Value>(_ sql: String, value: (Row) -> Value?) throws -> [String: [NodeID: Value]] {
         var view: [String: [NodeID: Value]] = [:]
         for row in try Row.fetchAll(db, sql: sql) {

@@ -1,7 +1,7 @@
 #ifndef RCDOCTOR_CBUILD_H
 #define RCDOCTOR_CBUILD_H
 
-/// The commit that this program was built from; empty where nobody told: RCDOCTOR_COMMIT in the environment of the build.
+/// The commit that this binary was built from; empty unless RCDOCTOR_COMMIT was set during the build.
 const char *rcdoctor_commit(void);
 
 #endif

@@ -3,7 +3,7 @@
 // 9.1.0, Valkey 9.1.2.
 
 extension ServerCommand {
-    /// Arity, access, first key, the version that brought it, and the name.
+    /// Arity, access, first key, the version that introduced the command, and the name.
     static let table = """
         -2 - - 6.0 ACL; -2 - - 6.0 ACL CAT; -3 - - 6.0 ACL DELUSER; -4 - - 7.0 ACL DRYRUN; -2 - - 6.0 ACL GENPASS
         3 - - 6.0 ACL GETUSER; 2 - - 6.0 ACL HELP; 2 - - 6.0 ACL LIST; 2 - - 6.0 ACL LOAD; -2 - - 6.0 ACL LOG

@@ -1,4 +1,4 @@
-/// A command of Redis or Valkey as servers describe it, all versions taken together.
+/// A command of Redis or Valkey as `COMMAND` describes it, merged across all versions.
 ///
 /// Modules' commands are not among them.
 package struct ServerCommand: Sendable, Hashable {

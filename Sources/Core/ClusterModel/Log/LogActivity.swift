@@ -4,7 +4,7 @@ struct LogActivity: Sendable {
     var begunBy: LogEventKind?
     /// The failure events; the first is the fallback for unrecognized messages.
     let failures: [LogEventKind]
-    /// What shows that it has succeeded, or is no longer needed.
+    /// The events that show that the operation has succeeded or is no longer needed.
     let endedBy: Set<LogEventKind>
 
     /// Fatal startup errors, the most specific first.

@@ -7,9 +7,9 @@ package struct LogEvent: Sendable {
     package private(set) var level: LogLine.Level?
     /// Number of the last line.
     package private(set) var line = 0
-    /// The last one's message, truncated and sanitized, see `LogText`.
+    /// The message of the last line, truncated and sanitized, see `LogText`.
     package private(set) var text = ""
-    /// A node ID that the last one mentions.
+    /// A node ID that the last line mentions.
     package private(set) var subject: NodeID?
     /// Occurrences in the log's last ten minutes; for failed and moved nodes, only those about `subject`.
     package private(set) var recent = 0

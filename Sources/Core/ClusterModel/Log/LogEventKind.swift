@@ -2,7 +2,7 @@
 ///
 /// One list for all versions: Redis 3.0 to 8.8 and Valkey 7.2 to 9.1 word the same thing in different ways.
 package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
-    // Start and end.
+    // Startup and shutdown.
     case started, ready
     case shutdownRequested = "shutdown-requested"
     case stopped, crash, assertion, signal
@@ -31,7 +31,7 @@ package enum LogEventKind: String, Sendable, Hashable, CaseIterable {
     case clocksourceWarning = "clocksource-warning"
     case kernelBugWarning = "kernel-bug-warning"
     case noPasswordWarning = "no-password-warning"
-    // nodes.conf and identity.
+    // nodes.conf and the node ID.
     case nodesConfCorrupt = "nodes-conf-corrupt"
     case nodesConfInUse = "nodes-conf-in-use"
     case nodesConfUnwritable = "nodes-conf-unwritable"
@@ -313,7 +313,7 @@ extension LogEventKind {
 
     enum Nature {
         case harmless
-        /// A fault that any restart or failover brings about for a short time.
+        /// A fault that any restart or failover causes for a short time.
         case transient
         case fault
     }

@@ -1,26 +1,26 @@
 /// The identity of the server that wrote a log, and the peer addresses that the log mentions.
 package struct LogIdentity: Sendable {
-    /// Its node ID at the end.
+    /// The server's node ID at the end of the log.
     package private(set) var id: NodeID?
-    /// All its node ids, its id as a Sentinel, and the replication ids that it made as a master.
+    /// All node IDs of the server, its Sentinel ID, and the replication IDs that it generated as a master.
     package private(set) var ids: Set<NodeID> = []
-    /// The address at which other nodes have reached it.
+    /// The address at which other nodes have reached the server.
     package private(set) var host: String?
-    /// The port that it announced at its start.
+    /// The port that the server logged at startup.
     package private(set) var port: Int?
     package private(set) var isReplica = false
-    /// Servers that it followed or watched, or that followed it.
+    /// The server's masters and replicas, and the servers that it monitored.
     package private(set) var peers: Set<Endpoint> = []
-    /// Of these, its masters and replicas.
+    /// The subset of `peers` that are masters or replicas of the server.
     package private(set) var replicationPeers: Set<Endpoint> = []
-    /// The last address that it gives for each id.
+    /// The last logged address for each ID.
     package private(set) var addresses: [NodeID: Endpoint] = [:]
     /// The line at which the node lost its cluster membership; nil if it has joined a cluster since.
     private(set) var membershipLoss: LogRecord?
     private var formerID: NodeID?
     private var newIdentity: LogRecord?
     private var isMember = false
-    /// With slots of its own, a node that is alone may call its cluster ok.
+    /// A lone node that owns slots may report the cluster state as ok without having joined a cluster.
     private var hasTakenSlots = false
 
     mutating func add(_ record: LogRecord, master: Endpoint?) {

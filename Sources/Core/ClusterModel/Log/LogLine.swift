@@ -20,7 +20,7 @@ package struct LogLine: Sendable, Hashable {
         /// Redis 3.0 to 4.0.
         case plainWithoutYear = "plain-without-year"
         case logfmt
-        /// One word as the time: ISO 8601 or milliseconds.
+        /// The timestamp is a single token: ISO 8601 or milliseconds.
         case iso
     }
 
@@ -117,7 +117,7 @@ package struct LogLine: Sendable, Hashable {
 }
 
 extension LogLine.Role {
-    /// As logfmt names them.
+    /// Parses the name that logfmt uses.
     fileprivate init?(word: String) {
         switch word {
         case "primary", "master": self = .master
@@ -140,7 +140,7 @@ extension LogLine.Level {
         }
     }
 
-    /// logfmt calls `verbose` `info`.
+    /// In logfmt, the level `verbose` is named `info`.
     fileprivate init?(word: String) {
         if word == "info" { self = .verbose } else { self.init(rawValue: word) }
     }

@@ -6,9 +6,9 @@ struct LogMessage: Sendable {
     let kind: LogEventKind
     /// The other server, by its address.
     private(set) var peer: Endpoint?
-    /// Node ids, replication ids and ids of Sentinels, in their order.
+    /// Node IDs, replication IDs and IDs of Sentinels, in their order.
     private(set) var ids: [NodeID] = []
-    /// The addresses that the message associates with ids.
+    /// The addresses that the message associates with IDs.
     private(set) var addresses: [NodeID: Endpoint] = [:]
 
     init(_ text: String, kind: LogEventKind? = nil) {
@@ -39,17 +39,17 @@ struct LogMessage: Sendable {
     /// Truncated, without secrets and key names.
     var sanitized: String { LogText.sanitized(text, kind: kind) }
 
-    /// The node that it is about; in `FAIL message received from ID about ID` the second.
+    /// The node that the message is about; in `FAIL message received from ID about ID`, the second ID.
     var subject: NodeID? { kind == .nodeFailing ? ids.last : ids.first }
 
-    /// The other server by its address, or else by its id.
+    /// The other server by its address, or else by its ID.
     var peerName: String? { peer?.description ?? subject?.text }
 
-    /// Whether it only says that a job failed, after a line with the reason.
+    /// Whether the message only reports that a job failed, after a line with the reason.
     var isSummary: Bool { LogPatterns.isSummary(text) }
 
-    /// Whether the reason is in the line before it.
-    var refersBack: Bool {
+    /// Whether the reason is in the previous line.
+    var hasReasonInPreviousLine: Bool {
         ["heck logs", "heck server logs", "heck the server logs", "loading ACLs"].contains(where: text.containsBytes)
     }
 
@@ -62,13 +62,13 @@ struct LogMessage: Sendable {
     /// From `Redis version=8.2.3, bits=64, …, just started`.
     var version: String { String(text.drop { $0 != "=" }.dropFirst().prefix { $0.isNumber || $0 == "." }) }
 
-    /// The host at its end: the node's own, or one that does not resolve.
+    /// The host at the end of the message: the node's own host, or a name that does not resolve.
     var host: String? { tokens.last.flatMap { Endpoint.unmaskedHost($0.filter { $0 != "'" }) } }
 
     /// For an event of Sentinel: `master`, `slave` or `sentinel`.
     var instanceType: Substring? { tokens.dropFirst().first }
 
-    /// For an event of Sentinel, the name of the master that it belongs to.
+    /// For a Sentinel event, the name of the monitored master.
     var masterName: Substring? {
         let tokens = tokens
         return tokens.dropFirst(tokens.firstIndex(of: "@").map { $0 + 1 } ?? (kind == .sentinelFailover ? 1 : 2)).first
@@ -79,8 +79,8 @@ struct LogMessage: Sendable {
 
     /// Whether a connection failed before a packet was sent, and not for lack of a route or of descriptors.
     ///
-    /// A replica does not log that a name failed to resolve. It prints whatever `errno` the resolver has left: Redis 6.2.6
-    /// to 8.8.0 and Valkey 9.1.0 say `Resource temporarily unavailable` if no name server answers.
+    /// A replica does not log that a name failed to resolve. It prints whatever `errno` the resolver has left: Redis
+    /// 6.2.6 to 8.8.0 and Valkey 9.1.0 report `Resource temporarily unavailable` if no name server responds.
     var mayBeFailedLookup: Bool {
         text.hasPrefix("Unable to connect to")
             && !["unreachable", "No route", "open files", "assign", "refused", "permitted", "denied", "timed out"]
@@ -93,7 +93,7 @@ struct LogMessage: Sendable {
             && ["reset by peer", "unexpected eof", ": Success", "(null)"].contains(where: text.containsBytes)
     }
 
-    /// Whether it names a file that cron or sshd would read.
+    /// Whether the message names a file that cron or sshd would read.
     var namesSystemFile: Bool {
         [" crontab (", " authorized_keys (", "dir /var/spool/cron", "dir /etc/cron", "/.ssh)"]
             .contains(where: text.containsBytes)

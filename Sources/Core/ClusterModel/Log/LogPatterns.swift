@@ -19,7 +19,7 @@ enum LogPatterns {
         for (beginning, rest, kind) in beginnings[start.utf8.first ?? 0] ?? [] where start.hasPrefix(beginning) {
             if start.containsBytes(of: rest) { return kind }
         }
-        // A server that exits by itself says so, and there are many reasons.
+        // A server logs that it is exiting, but the wording varies with the reason.
         let isFatal =
             start.hasPrefix("fatal") || ["aborting.", "exiting.", "exiting..."].contains(where: start.hasSuffix)
         return isFatal ? .fatalError : start.isEmpty ? .routine : nil
@@ -37,7 +37,7 @@ enum LogPatterns {
         return isMessage ? kind(of: message).flatMap { likeProse.contains($0) ? nil : $0 } : nil
     }
 
-    /// Whether a message only says that a job failed, after a line with the reason.
+    /// Whether a message only reports that a job failed, after a line with the reason.
     static func isSummary(_ message: String) -> Bool {
         message.hasPrefix("Background ") && message.hasSuffix(" error")
             || summaries.contains(where: message.containsBytes)
@@ -327,7 +327,7 @@ enum LogPatterns {
     private static let routine = [
         "configuration loaded", "saving the …before exiting.", "full resync requested by …(rdb-channel)",
         "server initialized", "changing databases number", "32 bit instance detected",
-        // The next line says that the rewrite failed, and why.
+        // The next line reports that the rewrite failed, and why.
         "could not create tmp config file",
         "missing implement of connection type", "redis does not require authentication…any local client",
         "warning supervised by systemd", "supervised by ", "systemd supervision ", "not listening to ipv6",

@@ -4,7 +4,7 @@ struct LogState: Sendable {
     static let maxAttempts = 3
     /// Seconds after which a fault is stale, if the server would have logged it again.
     private static let maxSilence = 3600
-    /// The same for a crash, and for a member that has failed or was replaced: CLUSTER FORGET is not logged.
+    /// Like `maxSilence`, for crashes and for failed or replaced members, since CLUSTER FORGET is not logged.
     private static let maxAge = 7 * 86_400
 
     private struct Occurrence {
@@ -20,16 +20,16 @@ struct LogState: Sendable {
     }
 
     private(set) var identity = LogIdentity()
-    /// The master that it last connected to.
+    /// The master that the server last connected to.
     private(set) var master: Endpoint?
     private var sentinel = SentinelLogState()
     private var open: [LogEventKind: Occurrence] = [:]
-    /// The line after which each kind of fault was last over.
+    /// The line at which each kind of fault was last resolved.
     private var ended: [LogEventKind: Int] = [:]
     private var attempts: [LogEventKind: Attempts] = [:]
     private var previous: LogRecord?
     private var unknownError: LogRecord?
-    /// Members that have failed, or at whose address another node answers.
+    /// Members that have failed, or at whose address another node responds.
     private var members: [NodeID: LogRecord] = [:]
     /// Signs of an intrusion; they are never cleared.
     private var intrusions: [StatedFault.Kind: StatedFault] = [:]
@@ -63,19 +63,19 @@ struct LogState: Sendable {
         switch kind {
         case .started:
             (isRunning, master) = (false, nil)
-            // Since Redis 7.0 some are logged just before the start.
+            // Since Redis 7.0 some warnings are logged just before the start.
             for warning in LogActivity.startWarnings where open[warning]?.last.line ?? 0 < record.line - 4 {
                 (open[warning], ended[warning]) = (nil, record.line)
             }
         // An unknown warning before this line did not keep the server from starting.
         case .ready: (isRunning, ended[.other]) = (true, record.line)
-        // A new AOF hides the RDB, which matters only if that had keys.
+        // A new AOF takes precedence over the RDB file, which matters only if the RDB file had keys.
         case .aofCreated where open[.keysLoaded]?.message.number ?? 0 == 0 && open[.saveStarted] == nil: return
         case .keysLoaded where message.number != 0: open[.aofCreated] = nil
         case .connecting:
             if master != nil, message.peer != master { end(.sync, at: record.line) }
             (master, isRunning) = (message.peer, true)
-        // It has got through to its master. After a full sync that failed, the next one proves nothing yet.
+        // The replica has reached its master. A retry after a failed full sync does not prove recovery yet.
         case .fullSync where open[.fullSync] == nil: end(.sync, at: record.line)
         // While servers are stopped one after the other, each replica loses its master.
         case .stopped where open[.masterLinkLost]?.last.age(at: record.time) ?? .max < 60: end(.sync, at: record.line)
@@ -122,7 +122,7 @@ struct LogState: Sendable {
         }
     }
 
-    /// Whether a later line shows that this fault is over.
+    /// Whether a later line shows that this fault is resolved.
     func hasEnded(_ record: LogRecord) -> Bool {
         switch record.kind {
         case .nodeFailing, .nodeReplaced: record.message.subject.flatMap { members[$0] } == nil
@@ -170,7 +170,7 @@ struct LogState: Sendable {
         if !isRunning, open[.rdbVersionTooNew] == nil, open[.syncFailed] == nil, exit == nil {
             kinds += LogActivity.loadErrors
         }
-        // These follow from a cause, if that is known.
+        // These failures are only consequences if their cause is known.
         if open[.diskFull] == nil { kinds += [.saveFailed, .aofWriteFailed, .aofRewriteFailed] }
         let clusterDown = identity.membershipLoss == nil ? fault(.clusterFail, peer: members.keys.min()?.text) : nil
         let others = members.sorted { $0.key < $1.key }.map { id, record in
@@ -236,7 +236,7 @@ struct LogState: Sendable {
         return kinds.lazy.compactMap { open[$0] }.first.map { StatedFault(.exits, text: $0.message.sanitized) }
     }
 
-    /// A crash is worth knowing even if the server is back.
+    /// A crash is reported even if the server has restarted.
     private var crash: StatedFault? {
         // Valkey 9.1 refuses a damaged nodes.conf with a crash report.
         guard isOpen([.crash, .signal]), open[.nodesConfCorrupt] == nil,

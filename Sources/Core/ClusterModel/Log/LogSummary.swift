@@ -12,7 +12,7 @@ package struct LogSummary: Sendable {
     package private(set) var end: LogTime?
     /// The pid of the server that wrote last, not of its children.
     package private(set) var processID: Int?
-    /// The version that the last start announced.
+    /// The version that was logged at the last startup.
     package private(set) var version: String?
     private var kinds: [LogEventKind: LogEvent] = [:]
     /// A cache of parsed messages, since a server in a retry loop repeats the same few.
@@ -53,7 +53,7 @@ package struct LogSummary: Sendable {
 
     package var identity: LogIdentity { state.identity }
 
-    /// The master that it follows when the log ends.
+    /// The master that the server replicates from at the end of the log.
     package var master: Endpoint? { identity.isReplica ? state.master : nil }
 
     /// The faults that are unresolved at the end of the log, for use when the server cannot be queried.
@@ -73,7 +73,7 @@ package struct LogSummary: Sendable {
         (format, start, end) = (line.format, start ?? line.time, line.time)
         var message = messageCache[line.message] ?? LogMessage(line.message)
         if messageCache.count < 4096 { messageCache[line.message] = message }
-        if message.kind == .fatalError, message.refersBack, let lastWarning, lastWarning.line == number - 1 {
+        if message.kind == .fatalError, message.hasReasonInPreviousLine, let lastWarning, lastWarning.line == number - 1 {
             message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .fatalError)
         }
         // Valkey 9.1.0 logs the same line for each slot of an atomic migration, whose keys are safe on the target.

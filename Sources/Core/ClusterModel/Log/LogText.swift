@@ -73,7 +73,7 @@ enum LogText {
         guard text.utf8.contains(where: "'\"`".utf8.contains) else { return String(text) }
         var (shown, rest) = ("", text)
         while shown.utf8.count < 4 * limit, let sign = rest.popFirst() {
-            // The one in "can't" opens nothing.
+            // The apostrophe in "can't" does not open a quotation.
             let opens = "\"`".contains(sign) || sign == "'" && shown.last?.isLetter != true
             let isName = opens && ["file ", "hostname ", "chdir to "].contains(where: shown.hasSuffix)
             let isReply = opens && ["error to its master: ", "error to its primary: "].contains(where: shown.hasSuffix)
@@ -89,7 +89,7 @@ enum LogText {
                 shown += rest.prefix(inner.count + 1)
                 rest = rest.dropFirst(inner.count + 1)
             } else {
-                // Servers escape nothing, so only the last quotation mark is certain to be outside.
+                // Servers do not escape quotes, so only the last quotation mark is certain to end the quoted text.
                 shown += "…\(sign)"
                 rest = rest.lastIndex(of: sign).map { rest[$0...].dropFirst() } ?? ""
             }

@@ -13,7 +13,7 @@ package struct LogTime: Sendable, Hashable {
     /// UTC offset as written, `+01:00` or `Z`; nil where the log gives the server's local time.
     package var zone: String?
 
-    /// Seconds on the log's own clock: two of them can be subtracted, whatever the zone.
+    /// Seconds on the log's own clock: differences are valid in any time zone.
     ///
     /// Without a year they count within one leap year, so that 29 February is valid.
     package var clock: Int {

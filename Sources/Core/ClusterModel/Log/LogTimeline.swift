@@ -1,4 +1,4 @@
-/// The events of a authenticate order, each with the server's role and the peer involved.
+/// The events of a log in chronological order, each with the server's role and the peer involved.
 ///
 /// Only the latest entries of each kind are kept, since a retry loop logs without limit.
 package struct LogTimeline: Sendable {
@@ -10,7 +10,7 @@ package struct LogTimeline: Sendable {
         package let peer: String?
         /// Why a link was lost: `timeout` or `buffer`; for `failed`, the kind of the line.
         package let reason: String?
-        /// For a full sync from another replication ID, the offset that the replica had; for its end, the keys loaded.
+        /// The replica's old offset for a full sync from another replication ID; the keys loaded for a finished sync.
         package let amount: Int?
         fileprivate let line: Int
         fileprivate let message: LogMessage
@@ -34,7 +34,7 @@ package struct LogTimeline: Sendable {
         byKind.values.flatMap { $0.suffix(Self.maxEntriesPerKind) }.sorted { $0.line < $1.line }
     }
 
-    /// - Parameter master: the one that the server last connected to.
+    /// - Parameter master: the master that the server last connected to.
     mutating func add(_ record: LogRecord, master: Endpoint?) {
         guard let role = record.role, role != .child, let time = record.time else { return }
         let message = record.message
@@ -50,8 +50,8 @@ package struct LogTimeline: Sendable {
         case .fullSync:
             (kind, peer) = (.fullSync, master?.description)
             // Without the master's replication ID, only an outage since the last sync suggests another replication ID.
-            let wasAway = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
-            let hasOtherReplicationID = message.subject.map { $0 != partialSync?.subject } ?? wasAway
+            let hadOutage = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
+            let hasOtherReplicationID = message.subject.map { $0 != partialSync?.subject } ?? hadOutage
             amount = hasOtherReplicationID ? partialSync?.number : nil
             (partialSync, keysLoaded) = (nil, nil)
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:

@@ -1,4 +1,4 @@
-/// The warnings of a log that differ only in numbers, ids and quoted text.
+/// The warnings of a log that differ only in numbers, IDs and quoted text.
 package struct LogWarning: Sendable {
     package let kind: LogEventKind
     /// The message with its variable parts masked; it identifies the group across logs.
@@ -6,12 +6,12 @@ package struct LogWarning: Sendable {
     package let count: Int
     package let first: LogTime?
     package let last: LogTime?
-    /// Whether a later line shows that it is resolved, or it is stale.
+    /// Whether a later line shows that the warning is resolved, or the warning is stale.
     package let isOver: Bool
-    /// The last one, without secrets.
+    /// The last message, without secrets.
     package let text: String
 
-    /// What the server failed at, such as `sync`; nil if the wording is not known.
+    /// The operation that failed, such as `sync`; nil if the wording is not known.
     package var topic: String? {
         kind == .other ? nil : LogActivity.all.first { $0.failures.contains(kind) }?.name ?? kind.rawValue
     }
@@ -21,7 +21,7 @@ package struct LogWarning: Sendable {
 ///
 /// A known message counts by its kind, since levels vary by version; an unknown one if it is a warning.
 struct LogWarnings: Sendable {
-    /// Beyond this many forms, the rest is counted as one for each kind.
+    /// Beyond this many forms, further warnings are grouped by kind only.
     private static let maxForms = 200
     /// A fault that lasts this many seconds or recurs this often is not explained by a restart or failover.
     private static let (maxSeconds, maxEpisodes) = (300, 5)
@@ -39,7 +39,7 @@ struct LogWarnings: Sendable {
     /// A cache of forms, keyed by message text.
     private var forms: [String: String] = [:]
 
-    /// - Parameter state: as it was before this line.
+    /// - Parameter state: the state before this line.
     mutating func add(_ record: LogRecord, after state: LogState) {
         guard record.kind == .other ? record.level == .warning : record.kind.nature != .harmless else { return }
         guard !record.message.isHealthCheck else { return }
@@ -69,7 +69,7 @@ struct LogWarnings: Sendable {
         return form
     }
 
-    /// The latest first, without the short outages that `state` has either seen end or lists as faults.
+    /// Returns the warnings, latest first, without short outages that have ended or that `state` lists as faults.
     func list(state: LogState, end: LogTime?) -> [LogWarning] {
         groups.sorted { $0.value.last.line > $1.value.last.line }.compactMap { form, group in
             let last = group.last

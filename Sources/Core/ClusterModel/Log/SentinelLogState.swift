@@ -4,19 +4,19 @@
 struct SentinelLogState: Sendable {
     private struct Master {
         var down: [Endpoint: LogRecord] = [:]
-        /// The replicas that it has told to follow this master, each with how often in a row.
+        /// The replicas that the Sentinel pointed at this master, each with the number of consecutive attempts.
         var reconfigured: [Endpoint: (last: LogRecord, count: Int)] = [:]
         var quorum: Int?
         var attempts = 0
         var lastAttempt: LogRecord?
         var abort: LogRecord?
-        /// The votes that it had in an election that it lost, although nobody voted against it.
+        /// The votes that the Sentinel received in an election that it lost without opposing votes.
         var unopposedVotes: Int?
     }
 
     /// Limits the memory that a log can consume.
     private static let maxCount = 1000
-    /// A Sentinel tells a replica again after failover-timeout, 180 s by default, and looks up a name every second.
+    /// A Sentinel reconfigures a replica again after failover-timeout (default 180 s), and resolves names every second.
     private static let maxPause = 600
 
     private var masters: [Substring: Master] = [:]
@@ -53,7 +53,7 @@ struct SentinelLogState: Sendable {
             let isUnopposed = record.message.text.containsBytes(of: "not-elected") && Set(votes.values).count == 1
             master.unopposedVotes = isUnopposed && votes.count >= master.quorum ?? .max ? votes.count : nil
             master.abort = record
-        // It makes its list of replicas again, but keeps the other Sentinels.
+        // The Sentinel rebuilds its list of replicas, but keeps the other Sentinels.
         case .sentinelFailover:
             master = Master(down: master.down.filter { $0.value.message.instanceType == "sentinel" })
         case .sentinelReset: master = Master()
@@ -64,7 +64,7 @@ struct SentinelLogState: Sendable {
         }
     }
 
-    /// Whether the server that it marks is still down, or the failover that it aborts still due.
+    /// Whether the server that the record marks down is still down, or the aborted failover is still needed.
     func isOpen(_ record: LogRecord) -> Bool {
         guard let master = record.message.masterName.flatMap({ masters[$0] }) else { return false }
         return (record.kind == .markedDown ? record.message.peer.flatMap { master.down[$0] } : master.abort) != nil

@@ -1,4 +1,4 @@
-/// A fault that a log or a tool states outright.
+/// A fault that a log or a tool reports explicitly.
 package struct StatedFault: Sendable, Hashable {
     /// A `LogEventKind`, or one of `StatedFault.Kind`, by its raw value.
     package let kind: String

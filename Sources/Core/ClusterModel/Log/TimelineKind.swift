@@ -1,7 +1,7 @@
 /// What can happen to a server, whether a log or a capture shows it.
 package enum TimelineKind: String, Sendable, CaseIterable {
     case started, stopped, crashed
-    /// It was told to follow a master, or decided to.
+    /// The server became a replica, on command or automatically.
     case demoted
     case promoted
     /// A full sync began.
@@ -13,15 +13,15 @@ package enum TimelineKind: String, Sendable, CaseIterable {
     case saveFailed = "save-failed"
     /// The first save that worked after one had failed.
     case saved
-    /// A cluster node or a Sentinel gave up on the peer.
+    /// A cluster node or a Sentinel marked the peer as down.
     case markedDown = "marked-down"
     case markedUp = "marked-up"
     case clusterDown = "cluster-down"
     case clusterUp = "cluster-up"
     case masterSwitched = "master-switched"
-    /// A Sentinel logged its own id.
+    /// A Sentinel logged its own ID.
     case sentinelID = "sentinel-id"
-    /// A Sentinel heard of another one.
+    /// A Sentinel discovered another Sentinel.
     case sentinelFound = "sentinel-found"
     case tilt
     /// A cluster node generated a new node ID.

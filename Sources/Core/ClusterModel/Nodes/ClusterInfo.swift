@@ -1,4 +1,4 @@
-/// One node's own view of the cluster: the answer to `CLUSTER INFO`; nil means that it did not say.
+/// One node's own view of the cluster: the reply to `CLUSTER INFO`; nil means that a field is missing.
 package struct ClusterInfo: Sendable, Hashable {
     /// `ok` or `fail`.
     package var state: String?
@@ -7,14 +7,14 @@ package struct ClusterInfo: Sendable, Hashable {
     package var slotsPfail: Int?
     package var slotsFail: Int?
     package var knownNodes: Int?
-    /// How many masters hold slots.
+    /// The number of masters that own slots.
     package var size: Int?
     package var currentEpoch: Int64?
     package var myEpoch: Int64?
     /// All other fields, such as `cluster_stats_messages_ping_sent`, where absent means 0.
     package var others: [String: String] = [:]
 
-    /// Messages that arrived on the bus since the start or `CONFIG RESETSTAT`, also from nodes that it doesn't know.
+    /// Bus messages received since startup or `CONFIG RESETSTAT`, including those from unknown nodes.
     package var messagesReceived: Int { others["cluster_stats_messages_received"].flatMap { Int($0) } ?? 0 }
 
     /// Reads the text of any version; what can't be read stays nil.

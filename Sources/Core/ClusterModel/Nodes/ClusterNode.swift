@@ -17,7 +17,7 @@ package struct ClusterNode: Sendable, Hashable {
             ? .withoutTimes(advertised) : .withTimes(advertised, pingSent: pingSent, pongReceived: pongReceived)
     }
 
-    /// All that the line says apart from times; observers that say the same share it.
+    /// All fields of the line except the times; observers that agree share one instance.
     package var advertised: NodeDescription {
         switch storage {
         case .withoutTimes(let advertised), .withTimes(let advertised, _, _): advertised
@@ -29,7 +29,7 @@ package struct ClusterNode: Sendable, Hashable {
 
     /// When the last pong came, Unix time in milliseconds; 0 if none came, or ``SharedLines`` did not keep it.
     ///
-    /// Meaningless on the `myself` line, where some versions put the time of the answer.
+    /// Meaningless on the `myself` line, where some versions put the time of the reply.
     package var pongReceived: Int64 { if case .withTimes(_, _, let time) = storage { time } else { 0 } }
 
     /// A field of the description: `node.slots`, `node.flags`.
@@ -67,7 +67,7 @@ package struct ClusterNode: Sendable, Hashable {
     package var isMaster: Bool { advertised.attributes.flags.contains(.master) }
     package var isReplica: Bool { advertised.attributes.flags.contains(.replica) }
 
-    /// Where clients reach it, nil while host or port is unknown.
+    /// The node's client address; nil if the host or port is unknown.
     package var endpoint: Endpoint? { advertised.attributes.endpoint }
 
     package var shardID: String? { advertised.attributes.extras["shard-id"] }

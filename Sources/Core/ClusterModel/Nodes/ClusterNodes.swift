@@ -1,9 +1,9 @@
-/// One observer's view of the whole cluster: the answer to `CLUSTER NODES`.
+/// One observer's view of the whole cluster: the reply to `CLUSTER NODES`.
 ///
 /// Source: `clusterGenNodeDescription` in `cluster.c`. Ping and pong times are Unix time in milliseconds. Parsing never
 /// throws: what it can't read is listed in `problems`.
 package struct ClusterNodes: Sendable, Hashable {
-    /// In the order of the text, which is random and differs between observers: compare by id.
+    /// In the order of the text, which is random and differs between observers: compare by ID.
     package var nodes: [ClusterNode]
     package var problems: [ParseProblem]
     /// The cached index of `myself`: searching for it at every step would take quadratic time.
@@ -30,7 +30,7 @@ package struct ClusterNodes: Sendable, Hashable {
         return view
     }
 
-    /// The node that was asked.
+    /// The node that was queried.
     package var myself: ClusterNode? {
         if let myselfIndex, myselfIndex < nodes.count, nodes[myselfIndex].isMyself { return nodes[myselfIndex] }
         return nodes.first(where: \.isMyself)
@@ -38,7 +38,7 @@ package struct ClusterNodes: Sendable, Hashable {
 
     package subscript(_ id: NodeID) -> ClusterNode? { nodes.first { $0.id == id } }
 
-    /// The lines of other nodes that have yet to answer a ping.
+    /// The lines of other nodes with a pending ping.
     package var awaitingPong: [ClusterNode] { nodes.filter { $0.pingSent > 0 && !$0.isMyself } }
 
     /// The lines that name this node as their master.

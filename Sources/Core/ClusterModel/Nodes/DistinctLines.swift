@@ -1,6 +1,6 @@
 /// The lines of many views, in which each line that views share (see ``SharedLines``) occurs once.
 package struct DistinctLines: Sendable {
-    /// In the order of their first occurrence, and with its times.
+    /// The lines in order of first occurrence, with the ping and pong times of that occurrence.
     package private(set) var lines: [ClusterNode] = []
     private var indices: [ObjectIdentifier: Int] = [:]
 

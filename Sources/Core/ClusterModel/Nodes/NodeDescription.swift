@@ -4,7 +4,7 @@
 package final class NodeDescription: Sendable {
     package struct Attributes: Sendable, Hashable {
         package var id: NodeID
-        /// IP address without brackets, `""` where the observer knows none (a `myself` that has met nobody, `noaddr`).
+        /// IP address without brackets; `""` if unknown (`noaddr`, or a `myself` that has not met another node).
         package var host = ""
         /// Client port, 0 if unknown; with TLS the plain or the TLS port, depending on version and connection.
         package var port = 0
@@ -15,9 +15,9 @@ package final class NodeDescription: Sendable {
         /// The `key=value` fields of `nodes.conf` (Redis 7.2 and Valkey on): `tls-port`, `shard-id`, `nodename`, ….
         package var extras: [String: String] = [:]
         package var flags: NodeFlags = []
-        /// The master that it replicates, nil for masters.
+        /// The master that the node replicates from; nil for masters.
         package var masterID: NodeID?
-        /// A replica shows its own up to 5.0, its master's from 6.0 on.
+        /// A replica reports its own config epoch up to 5.0, and its master's since 6.0.
         package var configEpoch: Int64 = 0
         /// Whether the bus connection is up; a frozen process still shows as connected.
         package var linkConnected = true
@@ -54,7 +54,7 @@ package final class NodeDescription: Sendable {
 }
 
 extension NodeDescription.Attributes {
-    /// Where clients reach it, nil while host or port is unknown.
+    /// The node's client address; nil if the host or port is unknown.
     var endpoint: Endpoint? { host.isEmpty || port == 0 ? nil : Endpoint(host: host, port: port) }
 }
 

@@ -6,16 +6,16 @@ package struct NodeFlags: OptionSet, Sendable, Hashable {
 
     package init(rawValue: UInt16) { self.rawValue = rawValue }
 
-    /// The node that was asked.
+    /// The node that was queried.
     package static let myself = NodeFlags(rawValue: 1)
     package static let master = NodeFlags(rawValue: 2)
     /// Written `slave` by every version up to Valkey 9.1.
     package static let replica = NodeFlags(rawValue: 4)
-    /// Written `fail?`: this observer alone has had no answer for the node timeout.
+    /// PFAIL, written `fail?`: this observer has received no reply within the node timeout.
     package static let pfail = NodeFlags(rawValue: 8)
-    /// The majority of masters agreed that it does not respond.
+    /// FAIL: a majority of masters agreed that the node does not respond.
     package static let fail = NodeFlags(rawValue: 16)
-    /// Met but not yet known: its id is random and will change.
+    /// The handshake is in progress, so the node ID is random and temporary.
     package static let handshake = NodeFlags(rawValue: 32)
     /// Its address is not known.
     package static let noaddr = NodeFlags(rawValue: 64)

@@ -3,12 +3,12 @@ package struct NodeID: Sendable, Hashable {
     /// The last 24 digits of an ID that pasted text gives only in part; reports show an ellipsis instead.
     package static let unknownDigits = "fefefefefefefefefefe0000"
 
-    // 160 bits, packed: views of many nodes hold the same ids over and over.
+    // 160 bits, packed: views of many nodes hold the same IDs over and over.
     private let high: UInt64
     private let middle: UInt64
     private let low: UInt32
 
-    /// Reads an id; nil unless it is exactly 40 lower-case hex digits.
+    /// Reads an ID; nil unless it is exactly 40 lower-case hex digits.
     package init?(_ text: String) {
         var text = text
         guard let id = text.withUTF8({ Self(bytes: UnsafeRawBufferPointer($0)) }) else { return nil }
@@ -22,7 +22,7 @@ package struct NodeID: Sendable, Hashable {
         self.init(Substring(bytes))
     }
 
-    /// Reads an id from memory, such as a packet; nil unless it is exactly 40 lower-case hex digits.
+    /// Reads an ID from memory, such as a packet; nil unless it is exactly 40 lower-case hex digits.
     package init?(bytes: UnsafeRawBufferPointer) {
         guard bytes.count == 40 else { return nil }
         var words: (UInt64, UInt64, UInt64) = (0, 0, 0)
@@ -47,7 +47,7 @@ package struct NodeID: Sendable, Hashable {
         }
     }
 
-    /// The first 8 digits, enough for people.
+    /// The first 8 digits, for display.
     package var short: String { String(text.prefix(8)) }
 
     private static func digit(_ byte: UInt8) -> UInt64? {

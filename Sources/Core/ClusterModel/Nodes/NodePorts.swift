@@ -55,7 +55,7 @@ package struct NodePorts: Sendable {
     }
 
     /// Whether the server has both a plain-text port and a TLS port.
-    package var hasBoth: Bool { !pairs.isEmpty }
+    package var hasPlainAndTLS: Bool { !pairs.isEmpty }
 
     /// Converts an address of this server to its TLS or plain-text equivalent.
     ///
@@ -68,5 +68,5 @@ package struct NodePorts: Sendable {
     }
 
     /// Whether this is one of the two client ports, real or announced, of a server that has both.
-    package func isOneOfBoth(_ port: Int) -> Bool { pairs.contains { [$0.plain, $0.tls].contains(port) } }
+    package func isPlainOrTLSPort(_ port: Int) -> Bool { pairs.contains { [$0.plain, $0.tls].contains(port) } }
 }

@@ -3,9 +3,9 @@
 /// The lines of `CLUSTER NODES`, then `vars currentEpoch N lastVoteEpoch N` (`clusterSaveConfig` in `cluster.c`).
 package struct NodesConf: Sendable, Hashable {
     package var nodes: [ClusterNode]
-    /// The highest epoch that the node knew, nil if the file does not say.
+    /// The highest epoch that the node knew, nil if the file lacks it.
     package var currentEpoch: Int64?
-    /// The epoch of its last vote in a failover election, nil if the file does not say.
+    /// The epoch of its last vote in a failover election, nil if the file lacks it.
     package var lastVoteEpoch: Int64?
     /// Empty for an intact file.
     package var problems: [ParseProblem]

@@ -1,9 +1,9 @@
-/// A slot that is being moved; only the `myself` line of a view shows it.
+/// A slot that is being migrated; only the `myself` line of a view shows it.
 package struct OpenSlot: Sendable, Hashable {
     package enum Direction: String, Sendable, Hashable {
-        /// This node gives the slot to its peer: `[10->-peer]`.
+        /// This node is migrating the slot to its peer: `[10->-peer]`.
         case migrating
-        /// This node takes the slot from its peer: `[10-<-peer]`.
+        /// This node is importing the slot from its peer: `[10-<-peer]`.
         case importing
     }
 

@@ -17,7 +17,7 @@ package final class SharedLines: Sendable {
 
     private struct Lines {
         var all: [Text: NodeDescription] = [:]
-        /// The last line about each node, by the first bytes of its id; the next observer nearly always repeats it.
+        /// The last line about each node, by the first bytes of its ID; the next observer nearly always repeats it.
         var latest: [UInt64: (text: Text, advertised: NodeDescription)] = [:]
     }
 
@@ -26,8 +26,8 @@ package final class SharedLines: Sendable {
     private let infos = Mutex<[String: (layout: InfoText.Layout, values: [String])]>([:])
     private let settings = Mutex<[String: ConfigReply.Setting]>([:])
 
-    /// - Parameter keepsAllPongTimes: if false, the line of a responsive node with an address and no pending ping has no
-    ///   pong time, which is all that tells most observers' lines apart.
+    /// - Parameter keepsAllPongTimes: if false, the pong time is dropped for responsive nodes with an address and no
+    ///   pending ping. Most observers' lines differ only in that time.
     package init(keepsAllPongTimes: Bool = true) { self.keepsAllPongTimes = keepsAllPongTimes }
 
     /// How many distinct lines there were.

@@ -9,7 +9,7 @@ package enum AOFTail: Sendable, Hashable {
     case truncated
     /// It contains invalid data; a server refuses to start with it.
     case junk
-    /// No command begins within the bytes, so nothing can be said.
+    /// No command begins within the bytes, so they can't be classified.
     case unknown
 
     /// Classifies the last bytes of an AOF.
@@ -20,7 +20,7 @@ package enum AOFTail: Sendable, Hashable {
             self = bytes.isEmpty ? .whole : Self.evaluate(bytes, from: 0)
             return
         }
-        // A value may hold what looks like a command, so one beginning that leads to a clean end is enough.
+        // A value may look like a command, so it is enough if one start position parses cleanly to the end.
         var worst: AOFTail = .unknown
         var tried = 0
         var position = 0
@@ -90,7 +90,7 @@ package enum AOFTail: Sendable, Hashable {
         return .whole
     }
 
-    /// A decimal number that ends with CR LF, and where the next thing begins.
+    /// A decimal number that ends with CR LF, and the offset after it.
     private static func number(_ bytes: [UInt8], start: Int) -> (value: Int, end: Int)? {
         var index = start
         var value = 0

@@ -3,7 +3,7 @@
 /// From `src/rdb.h` of Redis 3.0 to 7.4 and Valkey 7.2 to 9.2, from files that Redis 6.2 to 8.8 and Valkey 8.1 to 9.1
 /// wrote; December 2026. Redis 8.10 was not seen.
 extension ServerVersion {
-    /// The version that it writes, which is the newest that it reads; nil for a development build.
+    /// The RDB version that the server writes, which is also the newest it can read; nil for a development build.
     package var rdbVersion: Int? {
         guard !isDevelopment else { return nil }
         let versions = flavour == .valkey ? Self.valkeyVersions : Self.redisVersions
@@ -13,10 +13,10 @@ extension ServerVersion {
     /// Whether its release line is in these tables; a newer one is only assumed to behave like the newest.
     package var isKnown: Bool { number < (flavour == .valkey ? 90_300 : 80_900) }
 
-    /// Whether it loads such a file; nil if that is not known.
+    /// Whether the server can load this RDB version; nil if unknown.
     package func reads(rdb: Int) -> Bool? {
         guard let rdbVersion else { return nil }
-        // Versions 12 to 79 are those of Redis alone.
+        // Versions 12 to 79 are reserved for Redis.
         return rdb <= rdbVersion && !(flavour == .valkey && (12...79).contains(rdb))
     }
 

@@ -7,7 +7,7 @@ extension ACLRules {
     /// Whether its command rules allow the ``replicationCommands``.
     package var canReplicate: Bool { Self.replicationCommands.allSatisfy(allows) }
 
-    /// What Sentinels send to a server: without any of these they consider it down, or can't promote it.
+    /// The commands that Sentinels need; if one is denied, they mark the server down or can't promote it.
     private static let neededBySentinels = [
         "ping", "info", "publish", "subscribe", "multi", "exec", "slaveof", "config|rewrite", "client|kill",
     ]
@@ -17,7 +17,7 @@ extension ACLRules {
         Self.neededBySentinels.filter { !allows($0) }.map { "+\($0)" }
     }
 
-    /// Whether it may use the channel on which Sentinels find each other (6.2 on).
+    /// Whether the user may use the channel on which Sentinels find each other (6.2 on).
     package var allowsSentinelChannel: Bool {
         channels.contains { fnmatch(String($0.dropFirst()), "__sentinel__:hello", 0) == 0 }
     }
@@ -40,8 +40,8 @@ extension ACLRules {
 
     /// Whether two lists of command rules, separated by spaces, allow the same commands.
     ///
-    /// It compares the commands that either list names, and those with keys that every server with ACLs has. The
-    /// categories of the others vary between versions.
+    /// Only the commands that either list names and the key commands common to all servers with ACLs are compared. The
+    /// categories of other commands vary between versions.
     package static func commandRules(_ one: String, areEquivalentTo other: String) -> Bool {
         let lists = [one, other].map { $0.split(separator: " ").map(String.init) }
         let named = lists.joined().map { String($0.dropFirst()) }.filter { !$0.hasPrefix("@") }

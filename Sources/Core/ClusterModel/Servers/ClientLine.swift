@@ -28,7 +28,7 @@ package struct ClientLine: Sendable, Hashable {
     package subscript(_ name: String) -> String? { fields[name] }
     package func integer(_ name: String) -> Int? { fields[name].flatMap { Int($0) } }
 
-    /// Host and port that it comes from; nil for a Unix socket.
+    /// Host and port of the client; nil for a Unix socket.
     package var endpoint: Endpoint? { fields["addr"].flatMap { Endpoint($0) } }
 
     package var flags: String { fields["flags"] ?? "" }

@@ -1,4 +1,4 @@
-/// The answer to `INFO`: sections of `field:value` lines, all kept, known or not.
+/// The reply to `INFO`: sections of `field:value` lines, all kept, known or not.
 ///
 /// Source: `genRedisInfoString` in `server.c`. Values stay text, in the server's units. Parsing never fails: other
 /// lines are skipped.
@@ -106,7 +106,7 @@ package struct InfoText: Sendable, Hashable {
 
     /// The value of a field, nil when it is missing; the first duplicate wins.
     ///
-    /// A module writes its section after the server's own, so the first one can't be a module's imitation.
+    /// A module writes its section after the server's own, so it can't shadow a field of the server.
     package subscript(_ field: String) -> String? {
         layout.index.firstIndex(of: field) { layout.fields[$0] }.map { values[$0] }
     }

@@ -23,10 +23,10 @@ package struct ReplicationInfo: Sendable, Hashable {
     package var lastIOSeconds: Int?
     /// As the replica reports it; this alone does not mean that data is arriving.
     package var syncInProgress = false
-    /// Data of a full sync is arriving.
+    /// Whether the data of a full sync is arriving.
     ///
-    /// False while the master still prepares it, and for Valkey 9.1 refused again and again by its master, which says
-    /// `master_sync_in_progress:1` with `master_sync_left_bytes:-1` all the time.
+    /// False while the master prepares the data. Also false for a Valkey 9.1 replica that its master keeps rejecting,
+    /// which constantly reports `master_sync_in_progress:1` with `master_sync_left_bytes:-1`.
     package var isReceivingSync = false
     /// The replica's offset in its master's stream, in bytes.
     package var replicaOffset: Int64?
@@ -68,7 +68,7 @@ extension ReplicationInfo {
         isReceivingSync = syncInProgress && (left != -1 || read > 0)
     }
 
-    // Never connected: -1 from 6.2 on, and before that the seconds since 1970, as no process is down that long.
+    // A replica that never connected reports -1 since 6.2, and the seconds since 1970 in older versions.
     private mutating func readDownTime(_ seconds: Int?) {
         guard let seconds, linkStatus != .up else { return }
         neverConnected = seconds < 0 || seconds >= 1_000_000_000

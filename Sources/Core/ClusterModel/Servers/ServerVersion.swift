@@ -28,7 +28,7 @@ package struct ServerVersion: Sendable, Hashable {
 
     /// Reads section `server` of `INFO`; nil when it was left out.
     ///
-    /// `valkey_version` is checked first, since every Valkey says `redis_version:7.2.4` for the sake of old clients.
+    /// `valkey_version` is checked first, since every Valkey reports `redis_version:7.2.4` for old clients.
     package init?(info: InfoText) {
         if let text = info["valkey_version"] {
             self.init(.valkey, text: text)
@@ -51,15 +51,15 @@ extension ServerVersion: CustomStringConvertible {
 }
 
 extension ServerVersion: Comparable {
-    /// Orders by number, then by flavour; the numbers of the two flavours went separate ways after 7.2.
+    /// Orders by number, then by flavour; the numbers of the two flavours diverged after 7.2.
     package static func < (left: ServerVersion, right: ServerVersion) -> Bool {
         (left.number, left.flavour.rawValue) < (right.number, right.flavour.rawValue)
     }
 }
 
 extension ServerVersion {
-    /// Whether a late bus packet can make it delete the keys of a slot that it has just been given.
+    /// Whether a late bus packet can make the server delete the keys of a newly assigned slot.
     ///
     /// Measured with `redis-cli --cluster reshard`: 7.0.15, 7.2.0, 7.2.2 and 7.2.3 lose keys, 7.0.10 and 7.2.4 do not.
-    package var mayDropMovedSlot: Bool { flavour == .redis && (70_013...70_203).contains(number) }
+    package var mayDropMigratedSlot: Bool { flavour == .redis && (70_013...70_203).contains(number) }
 }

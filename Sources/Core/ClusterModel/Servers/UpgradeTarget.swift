@@ -1,6 +1,6 @@
-/// The version that servers are to be upgraded to, as a person names it: `valkey-9.1`, or `redis-8.2.3` for one release.
+/// The target version of an upgrade, as the user writes it: `valkey-9.1`, or `redis-8.2.3` for a specific release.
 package struct UpgradeTarget: Sendable, Hashable {
-    /// Without a patch release the newest one is meant, whatever its number is.
+    /// A target without a patch number stands for the newest patch release.
     private static let newestPatch = 99
 
     package let version: ServerVersion

@@ -76,7 +76,7 @@ package struct ArgumentSplitter {
         return false
     }
 
-    /// What the backslash at this position stands for, nil if only for itself.
+    /// The escape sequence at this position; nil if the backslash is literal.
     private func escape(in quote: UInt8) -> (byte: UInt8, length: Int)? {
         guard position + 1 < line.count else { return nil }
         let next = line[position + 1]

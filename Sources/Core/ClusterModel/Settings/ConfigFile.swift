@@ -3,7 +3,7 @@
 /// Source: `loadServerConfigFromString` in `config.c`. A line is blank, a comment (its first character is `#`), or a
 /// directive; there are no comments after a directive.
 package struct ConfigFile: Sendable, Hashable {
-    /// The whole file, exactly as read or as edited.
+    /// The complete file, exactly as read or as edited.
     package private(set) var bytes: [UInt8]
     /// In the order of the file; `include` stays an ordinary directive.
     package private(set) var directives: [ConfigDirective] = []

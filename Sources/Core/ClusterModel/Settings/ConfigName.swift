@@ -3,7 +3,7 @@ package enum ConfigName {
     /// The one name under which rcdoctor reports a setting.
     ///
     /// `slave` is written `replica` (3.x and 4.0 know only the old names, 5.0 on lists both), and Valkey's new names,
-    /// such as `primaryauth`, give way to those that every version understands, such as `masterauth`. Lower case.
+    /// such as `primaryauth`, are mapped to those that every version understands, such as `masterauth`. Lower case.
     package static func canonical(_ name: String) -> String {
         if isCanonical(name) { return name }
         let name = name.lowercased()
@@ -19,11 +19,11 @@ package enum ConfigName {
     }
 
     /// Whether the value of a setting must never be shown: passwords, passphrases, users with their passwords, and
-    /// renamed commands, whose new names are kept from others on purpose.
+    /// renamed commands, whose new names are confidential.
     package static func isSecret(_ name: String) -> Bool { isSecret(canonical: canonical(name)) }
 
     static func isSecret(canonical name: String) -> Bool {
-        // A module registers its settings as MODULE.NAME, so only that name can tell.
+        // A module registers its settings as MODULE.NAME, so only the name indicates a secret.
         guard name.utf8.contains(UInt8(ascii: ".")) else { return secrets.contains(name) }
         return ["pass", "secret", "token"].contains { name.contains($0) }
     }

@@ -1,4 +1,4 @@
-/// The settings of a running server: the answer to `CONFIG GET *`.
+/// The settings of a running server: the reply to `CONFIG GET *`.
 package struct ConfigReply: Sendable, Hashable {
     /// A class, so that nodes with the same value can share one instance; equality is by value.
     package final class Setting: Sendable, Hashable, CustomStringConvertible {
@@ -20,18 +20,18 @@ package struct ConfigReply: Sendable, Hashable {
         package func hash(into hasher: inout Hasher) { hasher.combine(name) }
     }
 
-    /// Each setting once, in the order of the answer.
+    /// Each setting once, in the order of the reply.
     package private(set) var settings: [Setting] = []
     private var index = NameIndex()
     /// Servers have some three hundred, modules add theirs.
     private static let maxCount = 5_000
 
-    /// Takes the answer as RESP2 sends it: name, value, name, value; a name without a value is left out.
+    /// Takes the reply as RESP2 sends it: name, value, name, value; a name without a value is left out.
     package init(flat: [String]) {
         self.init(pairs: stride(from: 0, to: flat.count - 1, by: 2).map { (flat[$0], flat[$0 + 1]) })
     }
 
-    /// Takes the answer as RESP3 sends it; the first alias of a setting wins.
+    /// Takes the reply as RESP3 sends it; the first alias of a setting wins.
     package init(pairs: [(name: String, value: String)], sharing lines: SharedLines? = nil) {
         let pairs = pairs.prefix(Self.maxCount)
         var seen = Set<String>(minimumCapacity: pairs.count)
@@ -46,7 +46,7 @@ package struct ConfigReply: Sendable, Hashable {
         index.firstIndex(of: ConfigName.canonical(name)) { settings[$0].name }.map { settings[$0].value }
     }
 
-    /// The settings whose values are secret, in the order of the answer.
+    /// The settings whose values are secret, in the order of the reply.
     package var secrets: [(name: String, secret: Secret)] {
         settings.compactMap { setting in setting.value.secret.map { (setting.name, $0) } }
     }

@@ -3,7 +3,7 @@ package enum ConfigValue: Sendable, Hashable {
     case text(String)
     case secret(Secret)
 
-    /// The value of a setting of this name, hidden if the name says so.
+    /// Wraps the value of a setting, as a secret if the setting is confidential.
     package init(_ value: String, of name: String) {
         self.init(value, canonical: ConfigName.canonical(name))
     }

@@ -10,7 +10,7 @@ package enum DirectiveAge {
         ages[name.lowercased()].map { ($0.redis, $0.valkey) }
     }
 
-    /// Whether a server accepts it in its config file; true for a directive that is in no list.
+    /// Whether a server accepts the directive in its config file; true for a directive that is in no list.
     package static func isSupported(_ name: String, in version: ServerVersion) -> Bool {
         let name = name.lowercased()
         guard !version.isDevelopment, let age = ages[name] else { return true }
@@ -40,16 +40,16 @@ package enum DirectiveAge {
         return ages
     }()
 
-    /// Every Valkey began as a Redis 7.2.
-    private static let everyValkey = 70_200
+    /// Valkey was forked from Redis 7.2.
+    private static let firstValkeyVersion = 70_200
 
     private static let lists: [(redis: Int?, valkey: Int?, names: String)] = [
         (
-            30_200, everyValkey,
+            30_200, firstValkeyVersion,
             "list-compress-depth list-max-ziplist-size protected-mode slave-announce-ip slave-announce-port supervised"
         ),
         (
-            40_000, everyValkey,
+            40_000, firstValkeyVersion,
             """
             active-defrag-cycle-max active-defrag-cycle-min active-defrag-ignore-bytes active-defrag-threshold-lower
             active-defrag-threshold-upper activedefrag always-show-logo aof-use-rdb-preamble client-query-buffer-limit
@@ -59,7 +59,7 @@ package enum DirectiveAge {
             """
         ),
         (
-            50_000, everyValkey,
+            50_000, firstValkeyVersion,
             """
             active-defrag-max-scan-fields cluster-replica-no-failover cluster-replica-validity-factor dynamic-hz
             min-replicas-max-lag min-replicas-to-write rdb-save-incremental-fsync repl-ping-replica-period
@@ -69,7 +69,7 @@ package enum DirectiveAge {
             """
         ),
         (
-            60_000, everyValkey,
+            60_000, firstValkeyVersion,
             """
             aclfile acllog-max-len active-expire-effort cluster-allow-reads-when-down io-threads io-threads-do-reads
             jemalloc-bg-thread lazyfree-lazy-user-del masteruser oom-score-adj oom-score-adj-values rdb-del-sync-files
@@ -81,7 +81,7 @@ package enum DirectiveAge {
         ),
         (60_000, nil, "gopher-enabled"),
         (
-            60_200, everyValkey,
+            60_200, firstValkeyVersion,
             """
             acl-pubsub-default cluster-allow-replica-migration cluster-announce-tls-port crash-log-enabled
             crash-memcheck-enabled disable-thp lazyfree-lazy-user-flush maxmemory-eviction-tenacity proc-title-template
@@ -90,7 +90,7 @@ package enum DirectiveAge {
             """
         ),
         (
-            70_000, everyValkey,
+            70_000, firstValkeyVersion,
             """
             aof-timestamp-enabled appenddirname bind-source-addr busy-reply-threshold
             cluster-allow-pubsubshard-when-down cluster-announce-hostname cluster-link-sendbuf-limit cluster-port
@@ -102,7 +102,7 @@ package enum DirectiveAge {
             """
         ),
         (
-            70_200, everyValkey,
+            70_200, firstValkeyVersion,
             "cluster-announce-human-nodename locale-collate set-max-listpack-entries set-max-listpack-value"
         ),
         (
@@ -112,7 +112,7 @@ package enum DirectiveAge {
         (80_000, nil, "cluster-compatibility-sample-ratio replica-full-sync-buffer-limit"),
         (80_200, 80_000, "cluster-slot-stats-enabled"),
         (80_200, nil, "vset-force-single-threaded-execution"),
-        // Listed by 8.6 and not by 8.2. Redis 8.4 was not run, and is assumed to know them.
+        // Listed by 8.6 and not by 8.2. Redis 8.4 was not run, and is assumed to support them.
         (
             80_400, nil,
             """

@@ -77,7 +77,7 @@ package enum SettingText {
         return limits.keys.sorted().map { "\($0) \(limits[$0] ?? "")" }.joined(separator: " ")
     }
 
-    /// Sorts the letters; A stands for the classes that every version has in it.
+    /// Sorts the letters; `A` stands for the event classes that it includes in every version.
     private static func events(_ value: String) -> String {
         var letters = Set(value.filter { $0 != "\"" && $0 != "'" })
         if letters.contains("A") { letters.formUnion("g$lshzxet") }

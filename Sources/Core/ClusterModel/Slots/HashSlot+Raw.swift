@@ -2,7 +2,7 @@ extension HashSlot {
     /// Flag set if a hash tag determined the slot.
     package static let tagged = 0x4000
 
-    /// The slot of a key in raw memory, eight bytes at a time: captures ask for millions.
+    /// The slot of a key in raw memory, eight bytes at a time: a capture may contain millions of keys.
     package static func of(key: UnsafeRawPointer, count: Int) -> Int { slotWithTagFlag(of: key, count: count) & 0x3FFF }
 
     /// The same, with `tagged` added if a hash tag determined the slot.

@@ -2,7 +2,7 @@
 /// error text.
 package enum MigrationFailure: String, Sendable, CaseIterable {
     case unreachable, silent, login, secret, right, command, memory, stream, ownership, cancelled
-    /// The other end knows why.
+    /// Only the other node reports the reason.
     case disconnected
     case other
 

@@ -86,7 +86,7 @@ extension SlotSet {
     package init(bitmap: UnsafeRawBufferPointer) {
         words = [UInt64](repeating: 0, count: HashSlot.count / 64)
         words.withUnsafeMutableBytes { $0.copyMemory(from: .init(rebasing: bitmap.prefix(Self.bitmapLength))) }
-        // The bitmap is a little-endian number of 16384 bits, whatever this host is.
+        // The bitmap is a little-endian number of 16384 bits, regardless of the host's byte order.
         for index in words.indices { words[index] = UInt64(littleEndian: words[index]) }
         dropIfEmpty()
     }

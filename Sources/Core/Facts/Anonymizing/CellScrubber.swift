@@ -26,7 +26,7 @@ struct CellScrubber {
         "cluster-announce-client-ipv6", "slave-announce-ip", "replicaof", "slaveof",
     ]
 
-    /// Settings with user-chosen values: relative file names, and names for other programs.
+    /// Settings with user-chosen values: relative file names, and names for other software.
     private static let freeTextFields: Set<String> = [
         "aclfile", "appenddirname", "appendfilename", "availability-zone", "availability_zone", "cluster-config-file",
         "dbfilename", "dir", "include", "logfile", "pidfile", "proc-title-template", "syslog-ident", "tls-ca-cert-dir",

@@ -1,7 +1,7 @@
 /// Maps real names to numbers; a name keeps its number for the lifetime of the map.
 ///
 /// Unlike a hash, a number cannot be reversed by guessing names. The map reveals the real names, so it must stay on the
-/// machine that made the snapshot.
+/// host that made the snapshot.
 package struct Pseudonyms: Sendable, Codable {
     package enum Kind: String, Sendable, Codable, CaseIterable {
         case ipv4, ipv6, host, id, user, name, path
@@ -24,7 +24,7 @@ package struct Pseudonyms: Sendable, Codable {
     private static func text(_ number: Int, kind: Kind) -> String {
         let hex = String(number, radix: 16)
         return switch kind {
-        // Valid addresses and ids, so that everything that reads them keeps working.
+        // Valid addresses and IDs, so that everything that reads them keeps working.
         case .ipv4: "10.\(number >> 16 & 255).\(number >> 8 & 255).\(number & 255)"
         case .ipv6: "fd00::\(hex)"
         case .id: String(repeating: String(repeating: "0", count: max(0, 8 - hex.count)) + hex, count: 5)

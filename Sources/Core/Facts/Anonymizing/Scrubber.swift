@@ -1,9 +1,9 @@
 import ClusterModel
 
-/// Replaces what identifies a cluster and its owner in texts: addresses, host names, node ids, users, paths.
+/// Replaces what identifies a cluster and its owner in texts: addresses, host names, node IDs, users, paths.
 ///
 /// Loopback and wildcard addresses stay: they identify nobody, and rules use them to detect that all nodes share one
-/// machine.
+/// host.
 struct Scrubber {
     private(set) var pseudonyms: Pseudonyms
     /// Host names and IPv6 addresses found in address columns; other texts are searched for them.
@@ -39,7 +39,7 @@ struct Scrubber {
     }
 
     mutating func id(_ id: String) -> String {
-        // No replication history, or an id that was never reported.
+        // An all-zero replication ID is unset, or was never reported.
         id.allSatisfy { $0 == "0" } ? id : pseudonyms.pseudonym(of: id, kind: .id)
     }
 
@@ -80,7 +80,7 @@ struct Scrubber {
         }.joined(separator: " ")
     }
 
-    /// Anything else: ids, addresses, known hosts, and paths wherever they appear.
+    /// Anything else: IDs, addresses, known hosts, and paths wherever they appear.
     mutating func text(_ text: String) -> String {
         var result = ""
         var rest = text[...]
@@ -117,8 +117,8 @@ struct Scrubber {
             return path(bare) + stop
         }
         // A host name can be an ordinary word: treat it as a host if a port follows, or if it can't be a word.
-        let isMeant = bare.contains { $0 == "." || $0 == "-" || $0.isNumber } || rest.hasPrefix(":")
-        return hosts.contains(bare) && isMeant ? host(bare) + stop : word
+        let isHostReference = bare.contains { $0 == "." || $0 == "-" || $0.isNumber } || rest.hasPrefix(":")
+        return hosts.contains(bare) && isHostReference ? host(bare) + stop : word
     }
 
     private mutating func id(prefix: String) -> String {

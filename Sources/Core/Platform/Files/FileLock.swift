@@ -1,6 +1,6 @@
 import Glibc
 
-/// An exclusive advisory lock (flock) on a file, held until it is deallocated or the process ends, however it ends.
+/// An exclusive advisory lock (flock) on a file, held until it is deallocated or the process exits or is killed.
 package final class FileLock: Sendable {
     private let descriptor: Int32
 

@@ -15,7 +15,7 @@ package enum FilePath {
             .joined(separator: "/")
     }
 
-    /// The parent folder; `.` if the path has no slash.
+    /// The parent directory; `.` if the path has no slash.
     package static func directory(of path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
         return slash == path.startIndex ? "/" : String(path[..<slash])

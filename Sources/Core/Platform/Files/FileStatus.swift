@@ -55,7 +55,7 @@ package struct FileError: Error, CustomStringConvertible {
     /// Whether permission was denied.
     package var isDenied = false
     package var isMissing = false
-    /// The path is in a container or on another machine, where it may well exist.
+    /// The path is in a container or on another host, where it may well exist.
     package var mayExistElsewhere = false
 
     package init(_ description: String) { self.description = description }

@@ -1,5 +1,5 @@
 extension FileTree {
-    /// The machine's IPv4 addresses from /proc/net/fib_trie; empty if that can't be read.
+    /// The host's IPv4 addresses from /proc/net/fib_trie; empty if that can't be read.
     package var ownAddresses: Set<Substring> {
         // `|-- 10.0.0.2` and below it `/32 host LOCAL`.
         var own: Set<Substring> = []

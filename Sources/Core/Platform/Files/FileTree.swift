@@ -1,21 +1,21 @@
 import ClusterModel
 import Glibc
 
-/// A machine's files, as collectors read them: local, from a folder that represents a machine, or through a shell.
+/// A host's files, as collectors read them: local, from a directory that represents a host, or through a shell.
 ///
-/// Paths are absolute, as the machine or its container sees them.
+/// Paths are absolute, as the host or its container sees them.
 package struct FileTree: Sendable {
     private let source: any FileSource
-    /// The prefix of each path: a folder with a machine's files, or the root of a container's process.
+    /// The prefix of each path: a directory with a host's files, or the root of a container's process.
     private let root: String
     private let isContainer: Bool
 
-    /// - Parameter root: a folder that stands for `/`.
+    /// - Parameter root: a directory that stands for `/`.
     package init(_ root: String = "") { self.init(SystemFiles(), root: root) }
 
     /// Local files whose ages all refer to one moment, however long it takes to read them.
     ///
-    /// Ages decide which copy of the data is newer, so the time between reading two files must not affect them.
+    /// Ages decide which dataset is newer, so the time between reading two files must not affect them.
     package init(at moment: HostClock) { self.init(SystemFiles(moment: moment)) }
 
     package init(_ source: any FileSource, root: String = "", isContainer: Bool = false) {
@@ -32,10 +32,10 @@ package struct FileTree: Sendable {
         return FileTree(source, root: root + "/proc/\(pid)/root", isContainer: true)
     }
 
-    /// Whether this is the local machine, which can also be queried by other means than files.
+    /// Whether this is the local host, which can also be queried by other means than files.
     package var isLocalHost: Bool { source is SystemFiles && root.isEmpty }
 
-    /// Whether reads go to a remote machine.
+    /// Whether reads go to a remote host.
     package var isRemote: Bool { source.isRemote }
 
     package var clock: HostClock { source.clock }
@@ -68,10 +68,10 @@ package struct FileTree: Sendable {
     /// The size and free space of the file system that contains a path; nil if they can't be read.
     package func space(_ path: String) -> DiskSpace? { source.space(root + path) }
 
-    /// A key that identifies a file across containers and machines.
+    /// A key that identifies a file across containers and hosts.
     package func identity(_ path: String) -> String { source.identity(root + path, resolvesLinks: !isContainer) }
 
-    /// The entries of a folder without `.` and `..`, in no particular order; empty if it can't be read.
+    /// The entries of a directory without `.` and `..`, in no particular order; empty if it can't be read.
     package func entries(in directory: String) -> [FileEntry] { source.entries(in: root + directory) }
 
     package func names(in directory: String) -> [String] { entries(in: directory).map(\.name) }
@@ -95,12 +95,12 @@ package struct FileTree: Sendable {
     /// The target of a symbolic link; nil if the path is not a link or can't be read.
     package func link(_ path: String) -> String? { source.link(root + path) }
 
-    /// Reads a folder's symlinks by name; the kernel walks the path to it only once.
+    /// Reads a directory's symlinks by name; the kernel walks the path to it only once.
     package func withLinks(in directory: String, body: ((String) -> String?) -> Void) {
         source.withLinks(in: root + directory, body: body)
     }
 
-    /// The output of a read-only program, nil if not installed; nothing is run for a folder that represents a machine.
+    /// The output of a read-only tool; nil if it is not installed, or if a directory represents the host.
     package func output(of executable: String, arguments: [String] = []) -> String? {
         root.isEmpty ? source.output(of: executable, arguments: arguments) : nil
     }
@@ -153,7 +153,7 @@ package struct FileTree: Sendable {
         line(path)?.split(separator: " ").first { $0.hasPrefix("[") }.map { String($0.dropFirst().dropLast()) }
     }
 
-    /// How many descriptors a process has; since Linux 6.2 their folder reports it as its size.
+    /// How many descriptors a process has; since Linux 6.2 their directory reports it as its size.
     ///
     /// Nil if access is denied.
     package func descriptorCount(of pid: Int) -> Int? {
@@ -164,9 +164,9 @@ package struct FileTree: Sendable {
     }
 }
 
-/// Where a machine's files come from.
+/// Where a host's files come from.
 package protocol FileSource: Sendable {
-    /// Whether reads go to another machine.
+    /// Whether reads go to another host.
     var isRemote: Bool { get }
     var clock: HostClock { get }
     /// The status of a path, following symlinks.
@@ -193,7 +193,7 @@ package enum FilePart: Hashable {
 
 package struct FileEntry: Sendable, Hashable {
     package let name: String
-    /// A link to a folder does not count.
+    /// A link to a directory does not count.
     package let isDirectory: Bool
 
     package init(name: String, isDirectory: Bool) {

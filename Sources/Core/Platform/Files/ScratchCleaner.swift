@@ -1,13 +1,13 @@
 import Foundation
 import Synchronization
 
-/// A second process that removes a ``ScratchDirectory`` if this one ends without doing so.
+/// A second process that removes a ``ScratchDirectory`` if this process exits without doing so.
 ///
-/// Unpacked files hold passwords. A signal handler would miss SIGKILL and crashes; the cleaner waits for the end of a
-/// pipe, which the kernel closes however this process ends.
+/// Unpacked files contain passwords. A signal handler would miss SIGKILL and crashes, so the cleaner waits for EOF on a
+/// pipe, which the kernel always closes when this process exits.
 package struct ScratchCleaner: Sendable {
     private static let flag = "---remove-scratch-folder"
-    /// Only a program that has called `runIfRequested` can be started as a cleaner.
+    /// Only an executable that has called `runIfRequested` can be started as a cleaner.
     private static let isAvailable = Atomic(false)
 
     private let process: ChildProcess
@@ -21,7 +21,7 @@ package struct ScratchCleaner: Sendable {
         }
         var byte: UInt8 = 0
         while read(STDIN_FILENO, &byte, 1) < 0, errno == EINTR {}
-        // tar or unzip may outlive the scan, and add files until their folder is gone.
+        // tar or unzip may outlive the scan, and add files until their directory is removed.
         for _ in 1...100 where !ScratchDirectory.remove(arguments[1]) { usleep(50_000) }
         exit(0)
     }
@@ -44,7 +44,7 @@ package struct ScratchCleaner: Sendable {
         descriptor = pipe.write
     }
 
-    /// Stops the cleaner; call it after the folder has been removed.
+    /// Stops the cleaner; call it after the directory has been removed.
     func stop() {
         process.kill()
         close(descriptor)

@@ -1,12 +1,12 @@
 import ClusterModel
 package import Foundation
 
-/// A private temporary folder for unpacked or piped inputs, removed on deinitialization or when the process ends.
+/// A private temporary directory for unpacked or piped inputs, removed on deinitialization or at process exit.
 package final class ScratchDirectory: Sendable {
     package let path: String
     private let cleaner: ScratchCleaner?
 
-    /// The most that is unpacked from one input, in bytes.
+    /// The limit on the unpacked size of one input, in bytes.
     static let maxBytes = 1 << 30
 
     /// - Parameter inMemory: prefers a memory-backed file system, so that passwords in piped input reach no disk.
@@ -37,9 +37,9 @@ package final class ScratchDirectory: Sendable {
         path.wholeMatch(of: #/(?s)(?:/.*)?/rcdoctor-[A-Za-z0-9]{6}/#) != nil
     }
 
-    /// Removes a folder with its contents, and returns whether it is gone.
+    /// Removes a directory with its contents, and returns whether it no longer exists.
     static func remove(_ path: String) -> Bool {
-        // An archive may hold folders that their owner can't write to.
+        // An archive may hold directories that their owner can't write to.
         sanitize(path)
         try? FileManager.default.removeItem(atPath: path)
         return access(path, F_OK) != 0
@@ -93,12 +93,12 @@ package final class ScratchDirectory: Sendable {
         return result
     }
 
-    /// Extracts an archive, and returns the folder with its files; links and devices are left out.
+    /// Extracts an archive, and returns the directory with its files; links and devices are left out.
     package func extract(_ file: String, isZip: Bool) throws(UnreadableInputError) -> String {
         let (directory, executable) = (path + "/files", isZip ? "unzip" : "tar")
         mkdir(directory, 0o700)
         defer { Self.sanitize(directory) }
-        // The sizes that an archive declares may be wrong, so the limit is checked against what comes out.
+        // The sizes that an archive declares may be wrong, so the limit is checked against the actual output.
         try unpack(executable, arguments: isZip ? ["-p", "-P", "", file] : ["-xOf", file])
         try unpack(
             executable,
@@ -107,7 +107,7 @@ package final class ScratchDirectory: Sendable {
         return directory
     }
 
-    /// Makes files and folders private and readable, and removes everything else.
+    /// Makes files and directories private and readable, and removes everything else.
     private static func sanitize(_ root: String) {
         var paths = [root]
         while let path = paths.popLast() {
@@ -123,7 +123,7 @@ package final class ScratchDirectory: Sendable {
         }
     }
 
-    /// Runs a program that must succeed, and write no more than `maxBytes`.
+    /// Runs a tool that must succeed, and write no more than `maxBytes`.
     private func unpack(
         _ executable: String,
         arguments: [String],

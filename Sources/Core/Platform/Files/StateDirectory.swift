@@ -1,7 +1,7 @@
 import ClusterModel
 package import Foundation
 
-/// Where rcdoctor keeps what it must remember: `$XDG_STATE_HOME/rcdoctor`, else `~/.local/state/rcdoctor`.
+/// Where rcdoctor keeps its state: `$XDG_STATE_HOME/rcdoctor`, else `~/.local/state/rcdoctor`.
 ///
 /// XDG Base Directory Specification 0.8. Files here are readable by their owner alone.
 package enum StateDirectory {
@@ -14,7 +14,7 @@ package enum StateDirectory {
         return URL(fileURLWithPath: home).appending(path: ".local/state/rcdoctor")
     }
 
-    /// The names in a folder; none if it does not exist yet, or, with a warning, if it can't be read.
+    /// The names in a directory; none if it does not exist yet, or, with a warning, if it can't be read.
     package static func names(in directory: URL) -> [String] {
         if access(directory.path, F_OK) != 0, errno == ENOENT || errno == ENOTDIR { return [] }
         return withWarningOnFailure("the directory \(directory.path) can't be read") {
@@ -22,7 +22,7 @@ package enum StateDirectory {
         } ?? []
     }
 
-    /// The stems of all files of one kind in a folder, the newest last.
+    /// The stems of all files of one kind in a directory, the newest last.
     package static func stems(in directory: URL, suffix: String) -> [String] {
         names(in: directory).filter { $0.hasSuffix(suffix) }.map { String($0.dropLast(suffix.count)) }
             .sorted { $0.compare($1, options: .numeric) == .orderedAscending }
@@ -40,7 +40,7 @@ package enum StateDirectory {
         return "\(parts.first ?? "")-\(count.plus(1))"
     }
 
-    /// Creates a folder with mode 0700, unless it exists.
+    /// Creates a directory with mode 0700, unless it exists.
     ///
     /// - Throws: `FileError` if it can't be created, or if it belongs to another user, who could replace its files.
     package static func create(_ directory: URL) throws {

@@ -2,7 +2,7 @@ import Glibc
 
 /// Local files, treated as untrusted.
 struct SystemFiles: FileSource {
-    /// The limit on a folder's entries, high enough for the file descriptors of a process.
+    /// The limit on a directory's entries, high enough for the file descriptors of a process.
     private static let maxEntries = 200_000
 
     /// The time that file ages are relative to; nil to use the current time for each.
@@ -93,7 +93,7 @@ struct SystemFiles: FileSource {
         )
     }
 
-    /// The path without symbolic links; for a file that does not exist, that of its folder with its name.
+    /// The path with symbolic links resolved; for a missing file, only its directory is resolved.
     func identity(_ path: String, resolvesLinks: Bool) -> String {
         guard resolvesLinks else { return path }
         if let real = Self.resolved(path) { return real }

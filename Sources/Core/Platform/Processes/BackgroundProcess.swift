@@ -1,17 +1,17 @@
 import Glibc
 
-/// A program that runs beside this process and ends with it, however this process ends.
+/// A child process that is killed when this process exits for any reason.
 ///
-/// Ctrl-C does not reach it, so it still serves while a repair finishes its step.
+/// Ctrl-C does not reach the child, so it stays available while a repair finishes its step.
 package struct BackgroundProcess: Sendable {
-    /// The shell waits for the end of a pipe, which the kernel closes after SIGKILL too, and kills its process group.
+    /// The shell waits for EOF on a pipe, which the kernel closes after SIGKILL too, and kills its process group.
     private static let script = #""$@" </dev/null & exec >/dev/null 2>&1; read -r _; kill -KILL 0"#
 
     private let shell: ChildProcess
     private let input: Int32
     private let output: Int32
 
-    /// - Parameter command: a program of the search path, and its arguments.
+    /// - Parameter command: an executable in the search path, and its arguments.
     package init(_ command: [String]) throws(SystemError) {
         let (input, output) = (try ChildProcess.pipe(), try ChildProcess.pipe())
         defer { for descriptor in [input.read, output.write] { close(descriptor) } }
@@ -31,7 +31,7 @@ package struct BackgroundProcess: Sendable {
         _ = fcntl(self.output, F_SETFL, O_NONBLOCK)
     }
 
-    /// What it has printed since the last call, on both streams; does not wait.
+    /// Returns the output of both streams since the last call, without blocking.
     package func read() -> (text: String, hasEnded: Bool) {
         var bytes: [UInt8] = []
         var chunk = [UInt8](repeating: 0, count: 4096)

@@ -1,35 +1,35 @@
 import Foundation
 import Synchronization
 
-/// A running program whose standard streams the caller reads and writes itself, without a task.
+/// A child process whose standard streams the caller reads and writes directly, without a task.
 ///
-/// To run a program to its end, use ``ExternalProgram``.
+/// To run a process to completion, use ``ExternalProgram``.
 package struct ChildProcess: Sendable {
     /// How a child treats signals.
     package enum Signals: Sendable {
-        /// It blocks and ignores those that the calling thread does.
+        /// The child blocks and ignores the same signals as the calling thread.
         case inherited
-        /// It blocks and ignores none.
+        /// The child neither blocks nor ignores any signal.
         case reset
         /// As `reset`, in its own process group, which the signals of a terminal don't reach.
         case resetInOwnGroup
-        /// It has its own process group, and blocks those that a terminal or a supervisor sends to all our processes.
+        /// The child has its own process group, and blocks the signals that a terminal or a supervisor broadcasts.
         case detached
     }
 
-    /// Keeps a child from starting while a new pipe is still inheritable; it would hold the pipe of another open.
+    /// Keeps a child from starting while a new pipe is still inheritable; it would keep another child's pipe open.
     ///
     /// `pipe2` would need no lock, but Swift does not import it.
     private static let descriptorLock = Mutex(())
 
     package let processID: Int32
 
-    /// Starts a program without a shell.
+    /// Starts a process without a shell.
     ///
     /// - Parameters:
-    ///   - command: the program, as a path or a name in the search path, and its arguments.
-    ///   - input: a descriptor that stays the caller's to close, as do `output` and `errors`; nil for /dev/null.
-    ///   - closesOtherDescriptors: for a program that may start a daemon, which would hold our connections open.
+    ///   - command: the executable, as a path or a name in the search path, and its arguments.
+    ///   - input: a descriptor that the caller must close, like `output` and `errors`; nil for /dev/null.
+    ///   - closesOtherDescriptors: for a process that may start a daemon, which would hold our connections open.
     package init(
         _ command: [String],
         environment: [String: String] = Environment.withoutPasswords,
@@ -89,7 +89,7 @@ package struct ChildProcess: Sendable {
         }
     }
 
-    /// A pipe that only the child which is given one of its ends inherits.
+    /// Creates a pipe that a child inherits only if one of its ends is passed to that child.
     package static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
         try descriptorLock.withLock { _ throws(SystemError) in
             var ends: [Int32] = [-1, -1]
@@ -99,13 +99,13 @@ package struct ChildProcess: Sendable {
         }
     }
 
-    /// Whether it has not ended yet; one that has must still be waited for.
+    /// Whether the child is still running; a child that has exited must still be waited for.
     package var isRunning: Bool {
         var info = siginfo_t()
         return waitid(P_PID, id_t(processID), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_signo == 0
     }
 
-    /// Blocks until it has ended, and returns its exit status; nil if a signal ended it.
+    /// Blocks until the child exits, and returns its exit status; nil if a signal killed it.
     @discardableResult
     package func wait() -> Int32? {
         var status: Int32 = 0
@@ -115,14 +115,14 @@ package struct ChildProcess: Sendable {
         return status & 0x7F == 0 ? status >> 8 & 0xFF : nil
     }
 
-    /// Ends it at once, with its process group if it has its own; the result is that of ``wait()``.
+    /// Kills the child, and its process group if it has its own; returns the result of ``wait()``.
     @discardableResult
     package func kill() -> Int32? {
         _ = Glibc.kill(getpgid(processID) == processID ? -processID : processID, SIGKILL)
         return wait()
     }
 
-    /// Asks it to end, and kills it after 100 ms.
+    /// Sends SIGTERM, and kills the child after 100 ms.
     package func terminate() {
         _ = Glibc.kill(processID, SIGTERM)
         for _ in 0..<50 {

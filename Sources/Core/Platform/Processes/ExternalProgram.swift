@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// A program to run to its end, with limits on its time and its output.
+/// An external tool to run to completion, with limits on its time and its output.
 package struct ExternalProgram: Sendable {
     /// What happens to standard output and standard error.
     package enum OutputMode: Sendable {
@@ -31,13 +31,13 @@ package struct ExternalProgram: Sendable {
     private let timeout: Duration?
     private var environment = Environment.withoutPasswords
     private var input: [UInt8] = []
-    /// The program is killed once it has written this much to one stream.
+    /// The process is killed once it has written this much to one stream.
     private var maxBytes = 128 << 20
     private var isScript = false
 
-    /// One of the operator's programs, such as kubectl, with the operator's environment and up to 128 MiB of output.
+    /// One of the operator's tools, such as kubectl, with the operator's environment and up to 128 MiB of output.
     ///
-    /// - Parameter command: the program, as a path or a name in the search path, and its arguments.
+    /// - Parameter command: the executable, as a path or a name in the search path, and its arguments.
     package init(_ command: [String], output: OutputMode = .separate, timeout: Duration?) {
         self.command = command
         outputMode = output
@@ -75,7 +75,7 @@ package struct ExternalProgram: Sendable {
         return executable
     }
 
-    /// Runs it, without waiting for programs that it leaves running.
+    /// Runs the tool, without waiting for processes that it leaves running.
     ///
     /// Cancelling the task kills only a script: an interrupted repair needs kubectl to finish its step.
     ///
@@ -92,7 +92,7 @@ package struct ExternalProgram: Sendable {
 
     /// Runs it on the calling thread.
     ///
-    /// - Parameter sink: receives output of any length in place of the result; returning false kills the program.
+    /// - Parameter sink: receives output of any length in place of the result; returning false kills the process.
     /// - Throws: if it can't be started.
     package func runBlocking(sink: ((ArraySlice<UInt8>) -> Bool)? = nil) throws(SystemError) -> Result {
         let (child, streams) = try start()

@@ -11,7 +11,7 @@ package struct ListeningSocket: Sendable, Hashable {
     package let inode: Int
 
     package static func all(_ files: FileTree) -> [ListeningSocket] {
-        (files.isLocalHost ? SocketDiagnosis.listeners() : nil) ?? listed(files)
+        (files.isLocalHost ? SocketDiagnostics.listeners() : nil) ?? listed(files)
     }
 
     static func listed(_ files: FileTree) -> [ListeningSocket] {
@@ -41,7 +41,7 @@ package struct ListeningSocket: Sendable, Hashable {
         self.inode = inode
     }
 
-    /// Words of four bytes, each in the machine's byte order (little-endian everywhere that servers run).
+    /// Words of four bytes, each in the host's byte order (little-endian everywhere that servers run).
     package static func address(_ hex: Substring) -> String? {
         var bytes: [UInt8] = []
         var rest = hex

@@ -1,12 +1,12 @@
 import Foundation
 import Glibc
 
-/// A loopback port that starts a program for each connection, with the socket as its input and output, as inetd does.
+/// A loopback port that starts a process for each connection, with the socket as its input and output, as inetd does.
 package struct ProcessListener: Sendable {
     package let port: Int
     private let socket: Int32
 
-    /// - Parameter command: a program of the search path that ends at the end of its input, and its arguments.
+    /// - Parameter command: an executable in the search path that exits on EOF, and its arguments.
     package init(_ command: [String]) throws(SystemError) {
         let socket = Glibc.socket(AF_INET, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
         guard socket >= 0 else { throw SystemError(errno) }
@@ -29,7 +29,7 @@ package struct ProcessListener: Sendable {
         Thread.detachNewThread { Self.serve(socket, command: command, environment: environment) }
     }
 
-    /// Open connections stay.
+    /// Stops listening; established connections stay open.
     package func stop() { shutdown(socket, Int32(SHUT_RDWR)) }
 
     private static func serve(_ socket: Int32, command: [String], environment: [String: String]) {

@@ -1,10 +1,10 @@
 import Glibc
 
-/// The clock of a machine, by which its files and logs are dated.
+/// The clock of a host, by which its files and logs are dated.
 package struct HostClock: Sendable {
     /// Unix time in seconds.
     package let now: Int
-    /// Seconds that its local time is ahead of UTC; nil for this machine, which knows its zone.
+    /// The host's UTC offset in seconds; nil for the local host, whose time zone is known.
     var offset: Int?
 
     package init(now: Int, offset: Int? = nil) {
@@ -17,7 +17,7 @@ package struct HostClock: Sendable {
     /// Seconds since a Unix time; zero if it lies in the future.
     package func age(_ moment: Int) -> Int { max(0, now - moment) }
 
-    /// Converts the machine's local time to Unix time; `month` and `day` start at 1.
+    /// Converts the host's local time to Unix time; `month` and `day` start at 1.
     package func unixTime(year: Int, month: Int, day: Int, hour: Int, minute: Int, second: Int) -> Int {
         var parts = tm()
         parts.tm_year = Int32(year - 1900)

@@ -1,10 +1,10 @@
 import Foundation
 import Synchronization
 
-/// Measures the time in which this process did not run: it was stopped or swapped out, or its machine was suspended.
+/// Measures the time in which this process did not run: it was stopped or swapped out, or its host was suspended.
 ///
-/// Deadlines expire and replies wait unread meanwhile, which looks like slow or frozen servers. The monitor has a thread
-/// of its own, so that tasks which keep all cores busy don't count as a pause.
+/// Deadlines expire and replies wait unread meanwhile, which looks like slow or frozen servers. The monitor has a
+/// thread of its own, so that tasks which keep all cores busy don't count as a pause.
 package final class PauseMonitor: Sendable {
     private static let tickSeconds = 0.05
     /// Longer than the period of a CPU quota (100 ms), and shorter than the shortest deadline of a probe (300 ms).

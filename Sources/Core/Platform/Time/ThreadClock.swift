@@ -1,6 +1,6 @@
 import Glibc
 
-/// A CPU-time clock, for measuring work independently of the machine's load.
+/// A CPU-time clock, for measuring work independently of the host's load.
 package enum ThreadClock {
     /// This thread's CPU time, unaffected by other processes.
     package static var seconds: Double {

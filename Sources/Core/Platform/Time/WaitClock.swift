@@ -2,7 +2,7 @@ import Synchronization
 
 /// The clock by which rcdoctor waits for a cluster to change: before a recheck, and between the steps of a repair.
 ///
-/// Timeouts of requests stay on `ContinuousClock`, since a server needs real time to answer.
+/// Timeouts of requests stay on `ContinuousClock`, since a server needs real time to respond.
 package enum WaitClock {
     private final class Offset: Sendable {
         let skipped = Mutex(Duration.zero)

@@ -10,7 +10,7 @@ package enum ConnectionAttemptDerivation: Derivation {
 
 /// The cause of each broken connection: the lowest layer that fails.
 ///
-/// Reaching a layer implies passing those below it, so they are cleared if it works or fails for its own reason. Only
+/// Reaching a layer implies passing those below it, so success or failure at one layer clears the lower layers. Only
 /// `data` proves nothing by failing: silence may come from any layer.
 package enum BrokenConnectionDerivation: Derivation {
     package static func derive(from db: Database) throws -> [BrokenConnectionFact] {
@@ -82,7 +82,7 @@ extension ConnectionAttemptFact {
         guard age <= failure.age else { return false }
         // Connecting takes only small packets.
         if failure.result == .largeLost, layer == .packets { return false }
-        // A probe on another's behalf takes a different network path, so it is evidence for its own layer only.
+        // A probe on behalf of a node takes a different network path, so it is evidence for one layer only.
         if probed, origin != "rcdoctor" { return result == .ok && layer == failure.layer }
         return result == .ok ? layer >= failure.layer : layer > failure.layer && layer != .data
     }

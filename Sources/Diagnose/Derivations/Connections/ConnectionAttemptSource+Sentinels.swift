@@ -10,7 +10,7 @@ extension ConnectionAttemptSource {
         """
 
     static let sentinels = [
-        // A server that answers each PING, but never with PONG, refuses this Sentinel.
+        // A server that replies to each PING, but never with PONG, is rejecting this Sentinel.
         ConnectionAttemptSource(
             sql: """
                 SELECT w.origin, w.target, 'watch' AS purpose, 0 AS age_seconds, 'data' AS layer,
@@ -34,7 +34,7 @@ extension ConnectionAttemptSource {
                 GROUP BY w.origin, w.target
                 """
         ),
-        // If the server doesn't answer this scan either, the scan's own attempt shows why.
+        // If the server doesn't respond to this scan either, the scan's own attempt shows why.
         ConnectionAttemptSource(
             sql: """
                 SELECT w.origin, w.target, 'watch' AS purpose, 1 AS probed, 0 AS age_seconds, n.state AS result,

@@ -38,7 +38,7 @@ struct ConnectionAttemptSource {
         }
     }
 
-    /// Probes that ran on the nodes' own machines.
+    /// Probes that ran on the nodes' own hosts.
     static let hosts = ConnectionAttemptSource(
         sql: """
             SELECT p.origin, p.node AS target,
@@ -125,7 +125,7 @@ extension ConnectionAttemptSource {
                 WHERE e.kind GLOB 'master-*-*' OR e.kind IN ('rdb-version-too-new', 'sync-timeout', 'sync-failed')
                 """
         ),
-        // The replica's own report. A down link doesn't say why; a full sync in progress has passed the login. Servers
+        // The replica's own report. A down link has no reason; a running full sync has passed authentication. Servers
         // known only from files have no link yet.
         ConnectionAttemptSource(
             sql: """
@@ -168,7 +168,7 @@ extension ConnectionAttemptSource {
                 GROUP BY r.node
                 """
         ),
-        // What would block it, based on both nodes' files.
+        // What would block replication, based on both nodes' files.
         ConnectionAttemptSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 1 AS probed, 0 AS age_seconds,
@@ -177,7 +177,7 @@ extension ConnectionAttemptSource {
                 JOIN probe AS p ON p.kind = 'replication-start' AND p.origin = r.node AND p.node = r.master
                 """
         ),
-        // It is waiting for a reply to its SYN or to its handshake. A rejected replica also passes through both states.
+        // The replica awaits a reply to its SYN or its handshake. A rejected replica also passes through both states.
         ConnectionAttemptSource(
             sql: """
                 SELECT p.node AS origin, l.master AS target, 'replication' AS purpose, 0 AS age_seconds,
@@ -190,7 +190,7 @@ extension ConnectionAttemptSource {
                     AND coalesce(c.result, 'works') = 'works'
                 """
         ),
-        // The latest error in its log.
+        // The latest error in the replica's log.
         ConnectionAttemptSource(
             sql: """
                 SELECT e.node AS origin, r.master AS target, 'replication' AS purpose, e.age_seconds, e.count,
@@ -206,7 +206,7 @@ extension ConnectionAttemptSource {
                         AND e.node IN (SELECT node FROM node WHERE origin = 'predicted'))
                 """
         ),
-        // Its master disconnects it when its output buffer grows too large.
+        // The master disconnects a replica whose output buffer grows too large.
         ConnectionAttemptSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, e.age_seconds, e.recent_count AS count,

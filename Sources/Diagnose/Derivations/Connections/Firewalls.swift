@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import GRDB
 
-/// Searches the firewalls of the examined machines for what blocks traffic between two nodes.
+/// Searches the firewalls of the examined hosts for what blocks traffic between two nodes.
 struct Firewalls {
     private struct NodeLocation {
         let host: String?
@@ -57,7 +57,7 @@ struct Firewalls {
         return first...last
     }
 
-    /// Returns the firewall rule that most likely drops the traffic, and the node whose machine has that rule.
+    /// Returns the firewall rule that most likely drops the traffic, and the node whose host has that rule.
     func blockingRule(of attempt: ConnectionAttemptFact) -> (node: String, rule: String)? {
         guard !rules.isEmpty, attempt.layer == .packets, let target = locations[attempt.target] else { return nil }
         let port = attempt.purpose == .bus ? target.busPort : target.port
@@ -84,7 +84,7 @@ extension Firewalls.Rule {
         guard self.direction == nil || self.direction == direction else { return false }
         if let exceptions { return !exceptions.contains { $0.contains(port) } }
         if let peers, let other, !peers.contains(where: { $0.contains(other) }) { return false }
-        // The address of this machine is unknown, so a rule for certain addresses must have matched something.
+        // The address of this host is unknown, so a rule for certain addresses must have matched something.
         if peers != nil, other == nil, text.contains("packets 0 ") { return false }
         // A rule with no port or address matches anything, so it counts only if it has matched packets.
         return ports?.contains(port) ?? (peers != nil || packets > 0)

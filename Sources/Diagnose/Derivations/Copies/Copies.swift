@@ -2,16 +2,16 @@ import ClusterModel
 import Facts
 package import GRDB
 
-/// Every copy of every shard's data, and the master that each node replicates.
+/// Every dataset of every shard, and the master that each node replicates from.
 package struct Copies: Sendable {
     /// What one Sentinel would do for one group.
     package struct Sentinel: Sendable {
         package let node: String
         package let group: String
         package let master: String
-        /// The replica that it would promote; nil if none is eligible.
+        /// The replica that the Sentinel would promote; nil if none is eligible.
         package let candidate: String?
-        /// The master and the replicas that it lists.
+        /// The master and the replicas that the Sentinel lists.
         package let members: [String]
         package let downAfterMilliseconds: Int
     }
@@ -21,14 +21,14 @@ package struct Copies: Sendable {
     /// Maps the alternative addresses that replicas and Sentinels use to nodes.
     private var aliases: [String: String] = [:]
 
-    /// All copies, sorted by node address.
+    /// All datasets, sorted by node address.
     package var all: [DataCopy] { copies.values.sorted { $0.node < $1.node } }
 
     package init(_ copies: [DataCopy] = []) {
         for copy in copies { self.copies[copy.node] = copy }
     }
 
-    /// The copy on a node; its `place` is `unknown` if there are no facts about the node.
+    /// The dataset on a node; its `place` is `unknown` if there are no facts about the node.
     package subscript(node: String) -> DataCopy {
         get { copies[node] ?? DataCopy(node: node) }
         set { copies[node] = newValue }
@@ -40,12 +40,12 @@ package struct Copies: Sendable {
     /// Resolves an alias to the node's address, and returns any other address unchanged.
     package func node(at address: String) -> String { aliases[address] ?? address }
 
-    /// The copies that a full sync from this master would overwrite, sorted by node address.
+    /// The datasets that a full sync from this master would overwrite, sorted by node address.
     package func attachedReplicas(of master: String) -> [DataCopy] {
         copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
     }
 
-    /// The direct and indirect followers of a master, breadth first.
+    /// The direct and indirect replicas of a master, breadth first.
     package func descendants(of master: String) -> [DataCopy] {
         var found: [DataCopy] = []
         var level = [master]
@@ -69,13 +69,13 @@ package struct Copies: Sendable {
     package func shard(of node: String) -> [DataCopy] {
         func top(_ node: String) -> String { chain(from: node).last ?? node }
         var known = sentinels.filter { $0.members.contains(node) }.flatMap(\.members)
-        // Servers that follow themselves or each other don't say where they belong.
+        // The shard of servers in a replication cycle can't be determined from their links.
         if known.isEmpty, self[top(node)].process?.isMaster == false { known = Array(copies.keys) }
         let tops = Set(([node] + known).map(top))
         return tops.union(tops.flatMap(descendants).map(\.node)).sorted().map { self[$0] }
     }
 
-    /// Whether the data of a copy is kept if it is replaced by this master's.
+    /// Whether the keys of a dataset survive a full sync from this master.
     ///
     /// A replica that has changed shards leaves its data with its former master.
     package func survival(of copy: DataCopy, under master: DataCopy) -> Containment {
@@ -88,9 +88,9 @@ package struct Copies: Sendable {
         return isElsewhere ? .contained : own
     }
 
-    /// Returns a copy that contains the data of all others in the shard, preferring the master's, or nil if none does.
+    /// The dataset that contains all others in the shard, preferring the master's; nil if there is none.
     ///
-    /// Copies that can't be examined are left out.
+    /// Datasets that can't be examined are left out.
     package func best(in master: String) -> DataCopy? {
         let members = ([self[master]] + descendants(of: master)).filter { $0.place != .unknown }
         let complete = members.filter { one in
@@ -103,7 +103,7 @@ package struct Copies: Sendable {
 
     /// The replicas of one shard, in the order in which to promote them.
     ///
-    /// One with a `noFailoverSetting` comes first only if no other is as current; then the user has to choose.
+    /// A replica with a `noFailoverSetting` comes first only if no other is as current; the user must then choose.
     ///
     /// - Parameter areCurrent: all of them catch up before the failover.
     package func successors(among nodes: [String], areCurrent: Bool = false) -> [DataCopy] {
@@ -111,10 +111,10 @@ package struct Copies: Sendable {
         func rank(_ one: DataCopy) -> (Int, Int, Int, String) {
             let lag = areCurrent ? 0 : -(one.position?.offset ?? 0)
             let isFailoverDisabled = one.noFailoverSetting == nil ? 0 : 1
-            // Offsets can be compared only within one history.
-            let holdsAll =
+            // Offsets can be compared only under the same replication ID.
+            let containsAllOthers =
                 areCurrent || replicas.allSatisfy { $0.node == one.node || one.containment(of: $0) >= .presumed }
-            return holdsAll ? (0, isFailoverDisabled, lag, one.node) : (1, lag, isFailoverDisabled, one.node)
+            return containsAllOthers ? (0, isFailoverDisabled, lag, one.node) : (1, lag, isFailoverDisabled, one.node)
         }
         return replicas.sorted { rank($0) < rank($1) }
     }
@@ -123,10 +123,10 @@ package struct Copies: Sendable {
 // MARK: - From the facts
 
 extension Copies {
-    /// Reads the copies from a store whose `member` and `shard` tables are already derived.
+    /// Reads the datasets from a store whose `member` and `shard` tables are already derived.
     package init(_ db: Database) throws {
         self.init()
-        // The servers of a scan of files are predicted; only their files are real.
+        // In a scan of files, the runtime state of servers is only predicted.
         let isFileScan = try db.strings("SELECT kind FROM run") == ["files"]
         let infoRows = isFileScan ? nil : try InfoRows(db, where: Self.infoCondition)
         var links: [(node: String, isMaster: Bool, host: String?, port: Int?)] = []
@@ -208,7 +208,7 @@ extension Copies {
         FROM sentinel_master AS m ORDER BY m.node
         """
 
-    /// Stopped servers whose data folder is known: it is where they last had it, and holds their nodes.conf.
+    /// Stopped servers whose last known data directory still contains their nodes.conf.
     private static let stoppedNodes = """
         SELECT s.node FROM stopped_server AS s
         JOIN data_file AS d ON d.node = s.node AND d.kind = 'rdb' AND substr(d.path, 1, length(s.folder)) = s.folder
@@ -216,7 +216,7 @@ extension Copies {
             AND NOT EXISTS (SELECT 1 FROM nodes_conf AS c WHERE c.node = s.node AND c.state = 'missing')
         """
 
-    /// A replica syncs from whatever answers at its master's address, even if that has another node id by now.
+    /// A replica syncs from any server at its master's address, even one with a different node ID.
     private mutating func follow(_ node: String, address host: String, port: Int?) {
         guard let port else { return }
         let advertised = Endpoint(host: host, port: port)
@@ -229,7 +229,7 @@ extension Copies {
         }
     }
 
-    /// A master that was replaced becomes a replica as soon as it hears of that.
+    /// A master that was replaced becomes a replica as soon as it learns of the failover.
     private mutating func addFormerMasters(_ db: Database) throws {
         let sql = """
             SELECT m.node, c.slots FROM member AS m JOIN nodes_conf AS c ON c.node = m.node
@@ -249,7 +249,7 @@ extension Copies {
             WHERE a.role = 'master' AND b.role = 'master' AND a.node <> b.node
             """
         for row in try db.rows(promoted) { copies[row["node"]]?.master = row.text("successor") }
-        // Of Sentinels that disagree, those with the highest config epoch prevail.
+        // If Sentinels disagree, the highest config epoch wins.
         let watched = """
             SELECT m.master, o.node FROM sentinel_master AS m
             JOIN (SELECT name, replica AS node FROM sentinel_replica UNION SELECT name, master FROM sentinel_master) AS o

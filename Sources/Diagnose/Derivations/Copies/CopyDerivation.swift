@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// The copies of each shard's data, and which contains which.
+/// Derives the datasets of each shard, and which dataset contains which.
 package enum CopyDerivation: Derivation {
     package static func derive(from db: Database) throws -> [CopyFact] {
         let copies = try Copies(db)

@@ -1,12 +1,12 @@
 package import ClusterModel
 import Facts
 
-/// Whether one copy contains all the data of another, ordered from worst to best.
+/// Whether one dataset contains all the data of another, ordered from worst to best.
 package enum Containment: String, Sendable, Comparable {
-    /// Some of the other copy's data is missing.
+    /// Some of the other dataset's data is missing.
     case lacking
     case unknown
-    /// Timestamps and circumstances suggest containment, but no replication id proves it.
+    /// Timestamps and circumstances suggest containment, but no replication ID proves it.
     case presumed
     case contained
 
@@ -15,17 +15,17 @@ package enum Containment: String, Sendable, Comparable {
     package static func < (left: Self, right: Self) -> Bool { left.rank < right.rank }
 }
 
-/// One copy of a shard's data: the memory of a node, or the files of a stopped one.
+/// The dataset of one node: in memory, or in files if the node is stopped.
 ///
-/// Times are in seconds since the scan, so those of the past are negative. What INFO says after each kind of start was
-/// measured on Redis 6.2.6, 7.2.11 and 8.8.0, and on Valkey 9.1.0.
+/// Times are in seconds since the scan, so those of the past are negative. What INFO reports after each kind of start
+/// was measured on Redis 6.2.6, 7.2.11 and 8.8.0, and on Valkey 9.1.0.
 package struct DataCopy: Sendable {
     /// Where the newest data of a node is stored.
     package enum Place: String, Sendable {
         case memory, rdb, aof
         /// A stopped node without data.
         case none
-        /// It can't be examined.
+        /// The node can't be examined.
         case unknown
     }
 
@@ -34,7 +34,7 @@ package struct DataCopy: Sendable {
         case nothing, rdb, aof, unknown
     }
 
-    /// A point in a history of writes: a replication id, and an offset in bytes.
+    /// A point in a replication stream: a replication ID, and an offset in bytes.
     package struct Position: Sendable, Hashable {
         package let id: String
         package let offset: Int
@@ -46,20 +46,20 @@ package struct DataCopy: Sendable {
     package struct Process: Sendable {
         package var isMaster: Bool
         package var linkIsUp: Bool
-        /// A full sync is replacing its data already.
+        /// A full sync is already replacing the dataset.
         package var isSyncing: Bool
         package var loaded: Source
-        /// No command has written to it since it started.
-        package var isUnwritten: Bool
-        /// Successful calls of commands that write, since it started.
+        /// The server has run no write command since startup.
+        package var hasNoWrites: Bool
+        /// Successful write commands since startup.
         package var writes: Int
         /// Keys have come from another master (MIGRATE, ASKING) since it started.
         package var hasImported: Bool
         package var writesAOF: Bool
         var started: Int
-        /// A replica has synced from it since it started.
+        /// A replica has synced from this server since startup.
         var hasServedSync: Bool
-        /// The number of keys without a TTL, which expiry can't change.
+        /// The number of keys without a TTL, which is unaffected by expiring keys.
         var persistentKeys: Int
         /// By database: all keys, and those without a TTL.
         var databases: [String: (keys: Int, lasting: Int)]
@@ -67,9 +67,9 @@ package struct DataCopy: Sendable {
         package var libraries: Int
         /// Calls of FLUSHALL and FLUSHDB since it started; a replica counts those of its master.
         var flushes: Int
-        /// It is a replica that takes writes.
+        /// The server is a writable replica.
         var isWritable: Bool
-        /// It is a replica that has not reached a master since it started, or since it was a master itself.
+        /// The server is a replica that has not reached a master since it started or was demoted.
         var hasNeverSynced: Bool
     }
 
@@ -77,7 +77,7 @@ package struct DataCopy: Sendable {
     private static let timeTolerance = 2
 
     package let node: String
-    /// The master whose data replaces this copy at the next full sync.
+    /// The master whose data replaces this dataset at the next full sync.
     package var master: String?
     package private(set) var place: Place
     /// The number of keys in all databases; nil unless the server is running and has finished loading.
@@ -85,30 +85,30 @@ package struct DataCopy: Sendable {
     /// The size of the dataset in memory, or of the data files of a stopped node.
     package private(set) var bytes: Int?
     package private(set) var position: Position?
-    /// When its data last changed, at the latest; nil if unknown, or if it may change at any time.
+    /// The latest time at which the data may have changed; nil if unknown, or if it may change at any time.
     package private(set) var changedAt: Int?
     package var process: Process?
-    /// The setting by which the operator keeps it from being promoted, with its value.
+    /// The setting that prevents the node's promotion, with its value.
     package var noFailoverSetting: String?
     /// Whether `save` is configured, so that the server writes an RDB file on shutdown.
     package var hasSavePoints = false
     package let files: DataFiles
-    /// Where its history branched off from an earlier one: `master_replid2`.
+    /// The previous replication ID (`master_replid2`), and the offset at which it was replaced.
     private var fork: Position?
-    /// Whether its offset continues that of `fork`.
+    /// Whether the replication offset continues from the offset of `fork`.
     private var keepsOffset = true
-    /// Whether its replication id came from replication, and not from a restart.
+    /// Whether its replication ID came from replication, and not from a restart.
     private var hasHistory = false
-    /// When it started with no data, which rules out that it contains anything older.
+    /// When the server started with no data; the dataset can't contain anything older.
     private var startedEmptyAt: Int?
     /// When the file that a running server loaded was written.
     private var loadedFileWrittenAt: Int?
-    /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication id after that long.
+    /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication ID after that long.
     var backlogTTL = 3600
 
     package var isEmpty: Bool { place == .none || keys == 0 && process?.libraries ?? 0 == 0 }
 
-    /// Whether it is a master that continues the history of another.
+    /// Whether the node is a master that continues the replication stream of a former master.
     package var wasPromoted: Bool { process?.isMaster == true && fork != nil }
 
     /// A file with data that a running master did not load, and that its next save or AOF rewrite replaces.
@@ -123,7 +123,7 @@ package struct DataCopy: Sendable {
         return process.loaded == .nothing && files.rdbHasKeys && isOlder(files.rdbAge) ? .rdb : nil
     }
 
-    /// The copy of a stopped node, or, without files, one that can't be examined.
+    /// The dataset of a stopped node, or, without files, one that can't be examined.
     package init(node: String, files: DataFiles = DataFiles()) {
         self.node = node
         self.files = files
@@ -134,15 +134,15 @@ package struct DataCopy: Sendable {
             (bytes, changedAt) = (rdb.bytes, files.rdbAge.map { -$0 })
         } else if place == .aof {
             bytes = files.aof.reduce(0) { $0.plus($1.bytes ?? 0) }
-            (changedAt, startedEmptyAt) = (files.aofAge.map { -$0 }, files.aofBeganEmpty.map { -$0 })
+            (changedAt, startedEmptyAt) = (files.aofAge.map { -$0 }, files.emptyAOFAge.map { -$0 })
         }
     }
 
-    /// The copy of a running node.
+    /// The dataset of a running node.
     ///
     /// - Parameters:
     ///   - info: its INFO, with the section commandstats.
-    ///   - now: when it answered.
+    ///   - now: when it responded.
     package init(node: String, info: InfoText, files: DataFiles = DataFiles(), at now: Int = 0) {
         self.node = node
         self.files = files
@@ -153,8 +153,8 @@ package struct DataCopy: Sendable {
         let keys = info.databases.values.reduce(0) { $0.plus($1) }
         let started = now.minus(info.integer("uptime_in_seconds") ?? 0)
         let writes = Self.writes(info)
-        let isUnwritten = writes == 0 && Self.hasCountedWrites(info)
-        let loaded = Self.source(info, files: files, keys: keys, started: started, isUnwritten: isUnwritten)
+        let hasNoWrites = writes == 0 && Self.hasCountedWrites(info)
+        let loaded = Self.source(info, files: files, keys: keys, started: started, hasNoWrites: hasNoWrites)
         var databases: [String: (keys: Int, lasting: Int)] = [:]
         for entry in info.entries(in: "keyspace") {
             let counts = InfoPairs(entry.value)
@@ -174,7 +174,7 @@ package struct DataCopy: Sendable {
             linkIsUp: link.linkStatus == .up,
             isSyncing: link.isReceivingSync,
             loaded: loaded,
-            isUnwritten: isUnwritten,
+            hasNoWrites: hasNoWrites,
             writes: writes,
             hasImported: ["restore-asking", "restore", "asking"].contains { info["cmdstat_\($0)"] != nil },
             writesAOF: info["aof_enabled"] == "1",
@@ -194,14 +194,14 @@ package struct DataCopy: Sendable {
             ? fork != nil || info.integer("total_net_repl_input_bytes") ?? 0 > 0 : !link.neverConnected
         hasHistory = wasReplica || position?.offset ?? 0 > 0 && (link.role == .master || loaded != .aof)
         if !wasReplica {
-            startedEmptyAt = loaded == .nothing ? started : loaded == .aof ? files.aofBeganEmpty.map { -$0 } : nil
+            startedEmptyAt = loaded == .nothing ? started : loaded == .aof ? files.emptyAOFAge.map { -$0 } : nil
         }
         // A file that is older than the process is the one that it loaded.
         let written = (loaded == .aof ? files.aofAge : loaded == .rdb ? files.rdbAge : nil).map { -$0 }
         loadedFileWrittenAt = written.flatMap { $0 <= started.plus(Self.timeTolerance) ? $0 : nil }
         changedAt =
-            link.downSeconds.map { now.minus($0) } ?? (isUnwritten && !link.hasSynced(info) ? loadedFileWrittenAt : nil)
-        // Before 7.0 a master does not take over the replication id of its RDB.
+            link.downSeconds.map { now.minus($0) } ?? (hasNoWrites && !link.hasSynced(info) ? loadedFileWrittenAt : nil)
+        // Before 7.0 a master does not restore the replication ID from its RDB file.
         if fork == nil, link.role == .master, loaded == .rdb, loadedFileWrittenAt != nil {
             fork = Self.position(files.rdb?.replid, offset: files.rdb?.offset)
             keepsOffset = false
@@ -215,7 +215,7 @@ package struct DataCopy: Sendable {
         else {
             return
         }
-        // A promoted replica no longer says when it last heard from its master.
+        // A promoted replica no longer reports when it last heard from its master.
         loadedFileWrittenAt =
             !old.isMaster && process.isMaster ? earlier.changedAt : earlier.loadedFileWrittenAt ?? loadedFileWrittenAt
         // Times in whole seconds may differ by one between two queries.
@@ -225,31 +225,31 @@ package struct DataCopy: Sendable {
         if fork == nil, !earlier.keepsOffset, process.isMaster { (fork, keepsOffset) = (earlier.fork, false) }
     }
 
-    /// Empties the copy, as FLUSHALL or a restart that loads nothing would.
+    /// Empties the dataset, as FLUSHALL or a restart that loads nothing would.
     package mutating func erase() {
         (place, keys, position, fork, process) = (.none, nil, nil, nil, nil)
     }
 
     // MARK: - Which contains which
 
-    /// Returns whether this copy contains all the data of the other.
+    /// Returns whether this dataset contains all the data of `other`.
     ///
-    /// Replication history decides, because deletion, expiry and eviction within one history are not data loss.
-    /// Comparing the contents can only lower the result.
+    /// Replication IDs and offsets decide, because keys that were deleted, expired or evicted within one replication
+    /// stream are not lost data. Comparing the contents can only lower the result.
     package func containment(of other: DataCopy) -> Containment {
         min(containmentByReplicationID(of: other), containmentByContents(of: other))
     }
 
-    /// Whether it is a writable replica with more keys in some database than its master.
+    /// Whether the node is a writable replica with more keys in some database than its master.
     package func hasOwnKeys(beside master: DataCopy) -> Bool {
         guard let own = process, own.isWritable, let other = master.process else { return false }
         return own.databases.contains { $1.keys > other.databases[$0]?.keys ?? 0 }
     }
 
-    /// Whether it has been flushed, and lacks most of the other's keys without a TTL in some database.
+    /// Whether this dataset was flushed, and in some database lacks most of the keys without a TTL that `other` has.
     func wasFlushed(unlike other: DataCopy) -> Bool { process?.flushes ?? 0 > 0 && lacksMostKeys(of: other) }
 
-    /// Whether it has counted more flushes than the other, which may have missed one.
+    /// Whether this server has counted more flushes than `other`, which may have missed one.
     package func hasMoreFlushes(than other: DataCopy) -> Bool { process?.flushes ?? 0 > other.process?.flushes ?? 0 }
 
     private func lacksMostKeys(of other: DataCopy) -> Bool {
@@ -264,7 +264,7 @@ package struct DataCopy: Sendable {
         if master == other.node, hasOwnKeys(beside: other) { return .unknown }
         if others.linkIsUp { return .contained }
         if others.libraries > own.libraries || wasFlushed(unlike: other) { return .lacking }
-        // Counts can't tell a drained queue from a database refilled after a flush, so the copy gets backed up.
+        // Counts can't tell a drained queue from a database refilled after a flush, so the dataset is backed up.
         let isUncertain = lacksMostKeys(of: other) || hasMoreFlushes(than: other) || others.isWritable
         return isUncertain ? .presumed : .contained
     }
@@ -272,29 +272,29 @@ package struct DataCopy: Sendable {
     private func containmentByReplicationID(of other: DataCopy) -> Containment {
         if other.place == .unknown { return .unknown }
         if other.isEmpty {
-            // If the other is empty because it deleted these keys, a sync would bring them back.
+            // If `other` is empty because it deleted these keys, a sync would bring them back.
             if isEmpty || place == .unknown { return .contained }
             if other.covers(self), !covers(other) { return .lacking }
             return other.process?.loaded == .aof && other.startedEmptyAt == nil ? .unknown : .contained
         }
         if place == .unknown { return .unknown }
-        // A replica's answer may be later than its master's.
+        // A replica may have been queried later than its master.
         if covers(other) || other.process?.linkIsUp == true && other.master == node { return .contained }
         if sharesReplicationID(with: other) { return .lacking }
-        // Nothing is presumed of a copy that has taken writes as a master since.
+        // Containment is never presumed if `other` has since accepted writes as a master.
         let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
         return min(
             containmentByTime(of: other),
-            wasMaster && other.process?.isUnwritten == false ? .unknown : .contained
+            wasMaster && other.process?.hasNoWrites == false ? .unknown : .contained
         )
     }
 
-    /// Whether the history of this copy passes through the other's data.
+    /// Whether this dataset's replication stream includes the replication ID and offset of `other`.
     func covers(_ other: DataCopy) -> Bool {
         var points = [other.position]
-        // Without a write of its own it is still where it branched off.
+        // Without writes of its own, `other` is still at the last offset of its previous replication ID.
         if let fork = other.fork,
-            other.process?.isUnwritten == true || other.keepsOffset && other.position?.offset == fork.offset
+            other.process?.hasNoWrites == true || other.keepsOffset && other.position?.offset == fork.offset
         {
             points.append(fork)
         }
@@ -307,13 +307,13 @@ package struct DataCopy: Sendable {
         )
     }
 
-    /// Compares copies with no replication id in common: an AOF stores none, and a master sometimes changes its id.
+    /// Compares datasets with no replication ID in common: an AOF stores none, and a master may change its ID.
     private func containmentByTime(of other: DataCopy) -> Containment {
-        let isItsMaster = other.master == node
-        if isItsMaster, let process, hasRun(process, since: other) {
-            // Then this very process sent what a replica last wrote to its AOF.
-            let isItsAOF = !other.hasHistory && other.changedAt != nil && fork == nil && process.hasServedSync
-            return isItsAOF ? .contained : .presumed
+        let isMasterOfOther = other.master == node
+        if isMasterOfOther, let process, hasRun(process, since: other) {
+            // In this case, the replica's last AOF writes came from this same master process.
+            let isAOFOfReplica = !other.hasHistory && other.changedAt != nil && fork == nil && process.hasServedSync
+            return isAOFOfReplica ? .contained : .presumed
         }
         if let startedEmptyAt {
             let isOlder = other.changedAt.map { $0 < startedEmptyAt } ?? false
@@ -322,15 +322,15 @@ package struct DataCopy: Sendable {
         }
         if isEmpty { return process?.loaded == .aof && startedEmptyAt == nil ? .unknown : .lacking }
         let written = process?.isMaster == true ? loadedFileWrittenAt : changedAt
-        // Within the same second an AOF has more than a snapshot.
-        let isOfAOF = other.place == .aof || other.process?.loaded == .aof && !other.hasHistory
-        let margin = isOfAOF && (place == .rdb || process?.loaded == .rdb && process?.isMaster == true) ? -1 : 1
-        let isAsNew = written.flatMap { own in other.changedAt.map { own.plus(margin) >= $0 } }
-        guard isItsMaster, place == .aof || process?.loaded == .aof else {
-            return isAsNew == true ? .presumed : .unknown
+        // An AOF is more recent than an RDB file that was written in the same second.
+        let isFromAOF = other.place == .aof || other.process?.loaded == .aof && !other.hasHistory
+        let margin = isFromAOF && (place == .rdb || process?.loaded == .rdb && process?.isMaster == true) ? -1 : 1
+        let isAtLeastAsRecent = written.flatMap { own in other.changedAt.map { own.plus(margin) >= $0 } }
+        guard isMasterOfOther, place == .aof || process?.loaded == .aof else {
+            return isAtLeastAsRecent == true ? .presumed : .unknown
         }
-        // An AOF that is older than the last contact is complete if nobody wrote since, and then the counts agree.
-        if isAsNew == false, let own = process?.persistentKeys, let others = other.process?.persistentKeys,
+        // An AOF older than the last contact is complete if there were no later writes; then the key counts match.
+        if isAtLeastAsRecent == false, let own = process?.persistentKeys, let others = other.process?.persistentKeys,
             own != others
         {
             return .unknown
@@ -338,15 +338,15 @@ package struct DataCopy: Sendable {
         return .presumed
     }
 
-    /// Whether this master has run without a break since the other copy last changed.
+    /// Whether this master has run without a break since the other dataset last changed.
     private func hasRun(_ process: Process, since other: DataCopy) -> Bool {
         guard process.isMaster,
-            let last = other.changedAt ?? other.process.flatMap({ $0.isUnwritten ? $0.started : nil }),
+            let last = other.changedAt ?? other.process.flatMap({ $0.hasNoWrites ? $0.started : nil }),
             process.started.plus(Self.timeTolerance) < last
         else { return false }
-        // An RDB without a replication id was written by a server that had neither master nor replicas.
+        // An RDB without a replication ID was written by a server that had neither master nor replicas.
         guard other.hasHistory else { return other.place != .rdb && (process.hasServedSync || fork != nil) }
-        // Two failovers, or a long time without replicas, leave no id in common, but the offset keeps growing.
+        // Two failovers, or a long time without replicas, leave no ID in common, but the offset keeps growing.
         return (fork != nil || backlogTTL > 0 && -last >= backlogTTL)
             && position?.offset ?? 0 >= other.position?.offset ?? 0
     }
@@ -358,7 +358,7 @@ package struct DataCopy: Sendable {
         return Position(id: id, offset: offset)
     }
 
-    /// CONFIG RESETSTAT clears the commands, but not the count of changes; loading an AOF raises that.
+    /// CONFIG RESETSTAT clears commandstats but not `rdb_changes_since_last_save`, which loading an AOF also raises.
     private static func hasCountedWrites(_ info: InfoText) -> Bool {
         !info.entries(in: "commandstats").isEmpty
             && (info["aof_enabled"] == "1" || info["rdb_changes_since_last_save"] == "0")
@@ -373,23 +373,23 @@ package struct DataCopy: Sendable {
         }
     }
 
-    private static func source(_ info: InfoText, files: DataFiles, keys: Int, started: Int, isUnwritten: Bool)
+    private static func source(_ info: InfoText, files: DataFiles, keys: Int, started: Int, hasNoWrites: Bool)
         -> Source
     {
         let loadedKeys = info.integer("rdb_last_load_keys_loaded")
         guard info["aof_enabled"] == "1" else {
             if let loadedKeys { return loadedKeys > 0 ? .rdb : .nothing }
-            if isUnwritten { return keys > 0 ? .rdb : .nothing }
+            if hasNoWrites { return keys > 0 ? .rdb : .nothing }
             guard !files.facts.isEmpty else { return .unknown }
             return files.rdb == nil
                 ? .nothing : -(files.rdbAge ?? 0) > started ? .unknown : files.rdbHasKeys ? .rdb : .nothing
         }
-        // After a rewrite the sizes say nothing about the start, and the AOF may have been enabled since.
+        // After a rewrite the sizes don't reflect the startup, and the AOF may have been enabled since.
         guard info["aof_last_rewrite_time_sec"] == "-1", info["aof_rewrite_in_progress"] != "1" else {
-            return loadedKeys ?? 0 > 0 || isUnwritten && keys > 0 ? .aof : .unknown
+            return loadedKeys ?? 0 > 0 || hasNoWrites && keys > 0 ? .aof : .unknown
         }
         if keys == 0, info.integer("aof_current_size") ?? 0 <= DataFiles.emptyBytes { return .nothing }
-        if info.integer("aof_base_size") ?? 0 > 0 || isUnwritten && keys > 0 { return .aof }
+        if info.integer("aof_base_size") ?? 0 > 0 || hasNoWrites && keys > 0 { return .aof }
         // Without the RDB preamble an empty base file has no bytes, whatever follows it.
         return files.hasPreamble ? .nothing : .unknown
     }

@@ -6,9 +6,9 @@ package struct DataFiles: Sendable {
     /// The RDB at the beginning of an AOF has 88 to 92 bytes if it holds no key.
     static let emptyBytes = 95
 
-    /// Empty if the node's folder could not be examined.
+    /// Empty if the node's directory could not be examined.
     package var facts: [DataFileFact] = []
-    /// Whether its config file says `appendonly yes`; then a server reads only the AOF, else only the RDB.
+    /// Whether the config file has `appendonly yes`; a server then loads only the AOF, otherwise only the RDB file.
     package var readsAOF = false
     /// `aof-use-rdb-preamble`.
     var hasPreamble = true
@@ -26,7 +26,7 @@ package struct DataFiles: Sendable {
     var aofAge: Int? { aofData.filter(Self.hasKeys).compactMap(\.ageSeconds).min() }
 
     /// Seconds since a server that had no data began this AOF; only Redis 7.0 and later show that.
-    var aofBeganEmpty: Int? {
+    var emptyAOFAge: Int? {
         aof.first { $0.kind == "aof-base" && $0.path.contains(".1.base.") && !Self.hasKeys($0) }
             .flatMap { $0.createdSeconds ?? $0.ageSeconds }
     }
@@ -39,7 +39,7 @@ package struct DataFiles: Sendable {
         // An AOF that is in use contains everything in the RDB file.
         if aofHasKeys, readsAOF || !rdbHasKeys || aofAge ?? .max < rdbAge ?? 0 { return .aof }
         // The same goes for an empty AOF that is at least as new: the keys were deleted.
-        if readsAOF, let age = aofData.compactMap(\.ageSeconds).min(), aofBeganEmpty == nil, age <= rdbAge ?? 0 {
+        if readsAOF, let age = aofData.compactMap(\.ageSeconds).min(), emptyAOFAge == nil, age <= rdbAge ?? 0 {
             return .none
         }
         return rdbHasKeys ? .rdb : .none

@@ -1,16 +1,16 @@
 package import Facts
 package import GRDB
 
-/// Why a member does not answer; the raw values are those of `absent_member.reason`.
+/// Why a member does not respond; the raw values are those of `absent_member.reason`.
 package enum Absence: String, Sendable {
-    /// The host answers, and the server is not running on it.
+    /// The host responds, and the server is not running on it.
     case stopped
     /// The server is stopped, and its config file or nodes.conf no longer exists.
     case removed
     /// The server accepts connections, and does not reply.
     case hung
     case hostUnreachable = "host_unreachable"
-    /// A server with another node id has its address or its pod.
+    /// A server with another node ID has its address or its pod.
     case replaced
     /// The other nodes list it as `noaddr`.
     case addressLost = "address_lost"
@@ -18,14 +18,14 @@ package enum Absence: String, Sendable {
     case neverReached = "never_reached"
 }
 
-/// Classifies the members that do not answer.
+/// Classifies the members that do not respond.
 ///
 /// A server that replies with an error is not absent, and neither is one that only rcdoctor can't reach.
 package enum AbsentMemberDerivation: Derivation {
     package static func derive(from db: Database) throws -> [AbsentMemberFact] {
         try db.rows(candidates).compactMap { row in
             guard let reason = absence(row) else { return nil }
-            // A replaced pod has ended, but a server whose address was taken may have moved.
+            // A replaced pod has terminated, but a server whose address was reused may have moved.
             let mayHaveMoved = reason == .replaced && row.text("state") != "unreachable"
             return AbsentMemberFact(
                 node: row["node"],

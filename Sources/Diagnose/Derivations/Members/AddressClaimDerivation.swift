@@ -1,10 +1,10 @@
 package import Facts
 package import GRDB
 
-/// Addresses that are announced for each node, with what answers there.
+/// Addresses that are announced for each node, with the server that responds there.
 package enum AddressClaimDerivation: Derivation {
     package static func derive(from db: Database) throws -> [AddressClaimFact] {
-        // The address that the node itself announces shows in the others' views; where clients are sent is in advertised_endpoint.
+        // A node's announced address appears in other nodes' views; advertised_endpoint has the address for clients.
         let sql = """
             WITH claim AS (
                 SELECT subject_id AS id, subject AS address, sum(observers) AS observers, max(own) AS own

@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// Pairs of nodes that both answered, of which one has lost or suspects the other.
+/// Pairs of nodes that both responded, where one has lost its link to the other or flags it as failing.
 ///
 /// Only such pairs have rows; the consensus is expanded per observer only if it is unhealthy.
 package enum BlindSpotDerivation: Derivation {
@@ -39,7 +39,7 @@ package enum BlindSpotDerivation: Derivation {
         }
     }
 
-    /// A node in handshake is still joining, and an id without an address is a ghost.
+    /// A node in handshake is still joining, and an ID without an address is a ghost.
     private static func isBad(_ nodeView: Views.NodeView) -> Bool {
         nodeView.isFailing || (nodeView.health == "ok" && !nodeView.connected)
     }

@@ -2,9 +2,9 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Ids that no server has: without an address, at an address now used by another id, or replaced in its pod.
+/// IDs that no server has: without an address, at an address now used by another ID, or replaced in its pod.
 ///
-/// A member that is only down does not count: its address is its own.
+/// A member that is only down does not count: no other node has its address.
 package enum GhostMemberDerivation: Derivation {
     package static func derive(from db: Database) throws -> [GhostMemberFact] {
         let sql = """
@@ -40,7 +40,7 @@ package enum GhostMemberDerivation: Derivation {
             let name: String = row["node"]
             return GhostMemberFact(
                 id: row["id"],
-                // A member without a known address is named by a prefix of its id.
+                // A member without a known address is named by a prefix of its ID.
                 address: Endpoint(name) == nil ? nil : name,
                 observers: row["observers"],
                 flags: row["flags"] ?? "",

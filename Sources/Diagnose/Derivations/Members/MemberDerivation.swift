@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Derives cluster membership: one row per known node id, with the other nodes' view of it.
+/// Derives cluster membership: one row per known node ID, with the other nodes' view of it.
 package enum MemberDerivation: Derivation {
     /// Node states in which the process is known to run: it replied, even if with an error.
     private static let alive: Set<String> = [
@@ -22,7 +22,7 @@ package enum MemberDerivation: Derivation {
         let addresses = groups.compactMapValues { $0.first?["subject"] as String? }
         let members: [MemberFact] = groups.keys.sorted().compactMap { id in
             let rows = groups[id] ?? []
-            // A handshake entry has a made-up id that changes; it is not a member yet.
+            // A handshake entry has a made-up ID that changes; it is not a member yet.
             guard rows.contains(where: { $0["health"] != "handshake" }) else { return nil }
             var member = member(id, nodeViews: rows, nodes: nodes, silences: silences, addresses: addresses)
             if isPredicted, let node = member?.node, nodes[node] == nil { member?.answered = true }
@@ -71,7 +71,7 @@ package enum MemberDerivation: Derivation {
             disconnectedVotes: votes { $0["connected"] == 0 },
             answered: alive.contains(process?.state ?? "") && (process?.id == nil || process?.id == id)
         )
-        fact.elsewhere = livesElsewhere(fact, state: process?.state, silence: silences[address])
+        fact.elsewhere = runsAtAnotherAddress(fact, state: process?.state, silence: silences[address])
         return fact
     }
 
@@ -84,15 +84,15 @@ package enum MemberDerivation: Derivation {
         return try db.rows(sql).reduce(into: [:]) { $0[$1["node"] as String] = $1["long"] as Bool }
     }
 
-    /// A node that is absent from its address, but that no other node suspects, runs at another address.
+    /// A node that is absent from its address, but that no other node flags PFAIL, runs at another address.
     ///
-    /// Either all links to it are up, or a ping has been pending for so long that only the node's own pings keep it
-    /// from being suspected (`clusterCron` treats any data from a node as proof that it is alive).
-    private static func livesElsewhere(_ member: MemberFact, state: String?, silence: Bool?) -> Bool {
+    /// Either all links to the node are up, or a ping has been pending for so long that only the node's own pings
+    /// prevent the PFAIL flag (`clusterCron` treats any data from a node as proof that it is alive).
+    private static func runsAtAnotherAddress(_ member: MemberFact, state: String?, silence: Bool?) -> Bool {
         guard ["refused", "timed_out", "unreachable"].contains(state ?? ""), member.observers > 0,
             member.failVotes == 0, member.pfailVotes * 2 < member.observers
         else { return false }
-        // Between two of its pings some may suspect it for a moment.
+        // Some peers may briefly flag the node PFAIL between two of its pings.
         return silence ?? (member.disconnectedVotes == 0 && member.pfailVotes == 0)
     }
 }

@@ -1,7 +1,7 @@
 package import Facts
 package import GRDB
 
-/// The cluster's partitions: two nodes are separated if each suspects the other.
+/// The cluster's partitions: two nodes are separated if each flags the other PFAIL or FAIL.
 ///
 /// One side alone is not enough: a node that is wrongly marked fail still sees everybody. A link that is merely
 /// disconnected at this moment does not count.

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// The machine of each member: from local examination, or else the host of its address.
+/// The host of each member: from local examination, or else from its address.
 package enum PlacementDerivation: Derivation {
     package static func derive(from db: Database) throws -> [PlacementFact] {
         let sql = """
@@ -13,11 +13,11 @@ package enum PlacementDerivation: Derivation {
             WHERE m.elsewhere IS NOT 1 AND m.id NOT IN (SELECT id FROM ghost_member)
             ORDER BY m.node
             """
-        // From inside, a pod looks like a machine, but several pods share one.
+        // From inside, a pod looks like a host, but several pods share one.
         let pods = try texts("SELECT node, machine FROM pod WHERE machine IS NOT NULL", in: db)
         let hosts = try texts("SELECT node, min(machine) FROM host_process GROUP BY node", in: db)
             .merging(pods) { $1 }
-        // The address that most peers use for each node, provided that the same node answers there.
+        // The address that most peers use for each node, provided that the same node responds there.
         let announcements = try texts(
             """
             SELECT id, address FROM address_claim WHERE own = 0 AND answers_id = id
@@ -25,7 +25,7 @@ package enum PlacementDerivation: Derivation {
             """,
             in: db
         )
-        // A dead node has no process, but its machine is known if a living one has the same address.
+        // A stopped node has no process, but its host is known if a running node has the same address.
         let hostsByAddress = try texts(
             """
             SELECT n.host, min(p.machine) FROM node AS n JOIN host_process AS p USING (node)
@@ -33,7 +33,7 @@ package enum PlacementDerivation: Derivation {
             """,
             in: db
         )
-        // A dead node with a loopback address ran on the examined machine.
+        // A stopped node with a loopback address ran on the examined host.
         let examined = hosts.values.min()
         return try db.rows(sql).compactMap { row -> PlacementFact? in
             let node: String = row["node"]

@@ -12,9 +12,9 @@ struct ReplicationMembers {
     private struct PeerReports {
         var master: String?
         var isReplica = false
-        /// Replication flows between it and another server.
+        /// Replication flows between this server and another server.
         var isStreaming = false
-        /// The observers that can reach it, and those that can't.
+        /// The observers that can reach the server, and those that can't.
         var reachableFrom: Set<String> = []
         var unreachableFrom: Set<String> = []
     }
@@ -65,7 +65,7 @@ struct ReplicationMembers {
         }
     }
 
-    /// Sentinels remember servers that nobody else lists any more.
+    /// Sentinels still list servers that no master or replica reports any more.
     private mutating func addSentinels(_ db: Database) throws {
         for row in try db.rows("SELECT node, master, down FROM sentinel_master ORDER BY node, name") {
             record(observer: row["node"], of: row["master"], isReachable: row.number("down") == 0)
@@ -116,7 +116,7 @@ struct ReplicationMembers {
                 pfailVotes: 0,
                 disconnectedVotes: 0,
                 answered: Self.alive.contains(state),
-                // It is only unreachable from here.
+                // The server is running, but rcdoctor can't reach it.
                 elsewhere: isSilent && reported.isStreaming
             )
         }

@@ -5,8 +5,8 @@ package import GRDB
 /// Masters that own slots, with the number of their replicas.
 package enum ShardDerivation: Derivation {
     package static func derive(from db: Database) throws -> [ShardFact] {
-        // Dead: nothing listens at its port, or a majority of the others marks it fail and it does not answer us either.
-        // One that lives at another address than the one that it announces is alive.
+        // A master is down if nothing listens on its port, or if most nodes flag it FAIL and rcdoctor gets no reply. A
+        // master that runs at an address other than the announced one is alive.
         let sql = """
             WITH life AS (
                 SELECT m.*, (NOT coalesce(n.state = 'refused', 0) OR coalesce(m.elsewhere, 0))

@@ -19,15 +19,15 @@ struct Views {
         var isFailing: Bool { health == "pfail" || health == "fail" }
     }
 
-    /// Nodes that gave their view, by address, in order.
+    /// Nodes that reported their view, by address, in order.
     let observers: [String]
-    /// Each node's own view of itself, by id.
+    /// Each node's own view of itself, by ID.
     let own: [String: NodeView]
-    /// What most others say, by id.
+    /// The majority view of each node, by ID.
     let consensus: [String: NodeView]
-    /// Observers that disagree, by subject id.
+    /// Observers that disagree, by subject ID.
     let disagreements: [String: [(observer: String, nodeView: NodeView)]]
-    /// Observers that don't know the subject, by subject id.
+    /// Observers that don't know the subject, by subject ID.
     let unaware: [String: Set<String>]
 
     init(_ db: Database) throws {

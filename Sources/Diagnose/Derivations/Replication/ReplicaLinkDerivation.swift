@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Each replica's link to its master, with what that master says about the replica.
+/// Each replica's link to its master, with what that master reports about the replica.
 package enum ReplicaLinkDerivation: ReplicationDerivation {
     package static func derive(from db: Database, reports: ReplicationReports) throws -> [ReplicaLinkFact] {
         let masters = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")

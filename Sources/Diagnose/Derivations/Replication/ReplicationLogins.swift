@@ -1,7 +1,7 @@
 import Facts
 package import GRDB
 
-/// Predicts from settings and login probes whether one server could authenticate to another as its replica.
+/// Predicts from settings and AUTH probes whether one server could authenticate to another as its replica.
 ///
 /// Shared by diagnosis and repair.
 package struct ReplicationLogins: Sendable {
@@ -42,7 +42,7 @@ package struct ReplicationLogins: Sendable {
         ).reduce(into: [:]) { $0[Pair(node: $1["origin"], target: $1["node"])] = $1["result"] as String }
     }
 
-    /// Whether the login would fail; false if that is not known.
+    /// Whether authentication would fail; false if that is not known.
     package func isRefused(_ replica: String, by master: String) -> Bool {
         login(of: replica, at: master).map { !["works", "unknown"].contains($0.result) } ?? false
     }
@@ -57,7 +57,7 @@ package struct ReplicationLogins: Sendable {
         if result != "works", !master.users.isEmpty {
             if account == nil { result = "unknown_user" } else if account?.isOn == false { result = "user_off" }
         }
-        // A login that is accepted says nothing about what the user may do then.
+        // Successful authentication does not imply that the user has the required permissions.
         // If both sides enable dual-channel replication, the replica requests a full sync with SYNC (Valkey 9.1.0).
         let lacksSync = replica.usesDualChannel && master.usesDualChannel && account?.canSync == false
         if result == "works", account?.canReplicate == false || lacksSync { result = "no_permission" }
@@ -70,7 +70,7 @@ package struct ReplicationLogins: Sendable {
         )
     }
 
-    /// What a real login attempt shows about the password, if anything.
+    /// What a real authentication attempt shows about the password, if anything.
     private static func loginResult(ofProbe result: String) -> String? {
         switch result {
         case "accepted": "works"
@@ -89,7 +89,7 @@ package struct ReplicationLogins: Sendable {
         guard let needsPassword = master.needsPassword else { return "unknown" }
         if !needsPassword { return hasPassword ? "no_password_wanted" : "works" }
         guard hasPassword else { return "no_password" }
-        // A node that requires auth without requirepass has its password from ACL SETUSER, which can't be compared.
+        // Without requirepass, a required password comes from ACL SETUSER and can't be compared.
         guard let offered = replica.offered, let required = master.required else { return "unknown" }
         if offered == required { return "works" }
         // During a rotation the user has further passwords, which requirepass does not show.

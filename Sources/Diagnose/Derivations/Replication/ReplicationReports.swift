@@ -1,7 +1,7 @@
 import ClusterModel
 package import GRDB
 
-/// What each node says in INFO replication.
+/// What each node reports in INFO replication.
 package struct ReplicationReports {
     let byNode: [String: ReplicationInfo]
     /// The names of nodes by their other addresses.

@@ -86,8 +86,8 @@ package enum TakeoverDerivation: Derivation {
         if let age, let allowed, age > allowed { return "too-old" }
         if votes < needed { return "no-majority" }
         // A master is marked as failed after a timeout or two, and votes are requested a second or two later.
-        if let lost = row.number("gone_ms"), let timeout = row.number("timeout_ms"),
-            lost > timeout.times(2).plus(3_000)
+        if let downtime = row.number("gone_ms"), let timeout = row.number("timeout_ms"),
+            downtime > timeout.times(2).plus(3_000)
         {
             return "no-election"
         }

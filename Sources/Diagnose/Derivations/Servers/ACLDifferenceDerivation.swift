@@ -95,7 +95,7 @@ package enum ACLDifferenceDerivation: Derivation {
 
     private static func sorted(_ text: String?) -> String {
         let patterns = Set((text ?? "").split(separator: " ").map(String.init))
-        // The server drops all other patterns beside one that matches everything.
+        // The server drops all other patterns if one matches everything.
         return patterns.first { ["~*", "&*"].contains($0) } ?? patterns.sorted().joined(separator: " ")
     }
 

@@ -35,7 +35,7 @@ package enum AnomalyDerivation: Derivation {
         """,
     ]
 
-    /// Redirections, health checks without a password and repeated XGROUP CREATE are routine, and old versions answer
+    /// Redirections, health checks without a password and repeated XGROUP CREATE are routine, and old versions reject
     /// some scan commands with ERR.
     private static let errors = [
         """

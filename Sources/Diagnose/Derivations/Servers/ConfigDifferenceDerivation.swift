@@ -32,13 +32,13 @@ package enum ConfigDifferenceDerivation: Derivation {
         let version: ServerVersion
         let isComplete: Bool
         /// Whether the file is older than the process, so its current contents were loaded.
-        let wasReadAsIs: Bool?
+        let isUnchangedSinceStart: Bool?
         /// Settings passed as container arguments; nil if a script starts the server and so may pass any.
         let arguments: [Substring]?
 
-        /// Whether the next start takes this setting from the file, or else the file was edited.
+        /// Whether the next start reads this setting from the file; with unknown arguments, whether the file changed.
         func isFromFile(_ difference: ConfigDifferenceFact) -> Bool {
-            arguments.map { !$0.contains(difference.name[...]) } ?? (difference.line != nil && wasReadAsIs == nil)
+            arguments.map { !$0.contains(difference.name[...]) } ?? (difference.line != nil && isUnchangedSinceStart == nil)
         }
 
         init?(_ row: Row) {
@@ -52,7 +52,7 @@ package enum ConfigDifferenceDerivation: Derivation {
             isComplete = row["complete"] == 1
             let uptime: Int? = row["uptime"]
             let age: Int? = row["age"]
-            wasReadAsIs = uptime.flatMap { uptime in age.flatMap { $0 > uptime.plus(1) ? true : nil } }
+            isUnchangedSinceStart = uptime.flatMap { uptime in age.flatMap { $0 > uptime.plus(1) ? true : nil } }
         }
     }
 
@@ -118,7 +118,7 @@ package enum ConfigDifferenceDerivation: Derivation {
                 file: written?.file ?? subject.origin,
                 line: written?.line,
                 secret: false,
-                lostOnRestart: subject.wasReadAsIs
+                lostOnRestart: subject.isUnchangedSinceStart
             )
         }.sorted { ($0.name, $0.running ?? "") < ($1.name, $1.running ?? "") }
     }
@@ -144,7 +144,7 @@ package enum ConfigDifferenceDerivation: Derivation {
                 file: row.text("file") ?? subject.origin,
                 line: row["line"],
                 secret: true,
-                lostOnRestart: subject.wasReadAsIs
+                lostOnRestart: subject.isUnchangedSinceStart
             )
         }
     }

@@ -4,7 +4,7 @@ package import GRDB
 
 /// Settings in which a node differs from most others of its flavour and version.
 ///
-/// Per-node settings (ports, addresses, folders, file names) are not compared, and neither are nodes of different
+/// Per-node settings (ports, addresses, directories, file names) are not compared, and neither are nodes of different
 /// versions, whose defaults differ, except for what the cluster must agree on. Outside of clusters a master is compared
 /// with its replicas only, and not with one that can never be promoted. A stopped node uses its config file, with
 /// defaults for anything unset.

@@ -2,7 +2,7 @@ import ClusterModel
 package import Facts
 package import GRDB
 
-/// Settings that the version of `rcdoctor upgrade --to` does not know: a server refuses to start with them.
+/// Settings that the target of `rcdoctor upgrade --to` does not support: a server refuses to start with them.
 ///
 /// Config file lines are definitive. If a node's file is unreadable, its reported settings are used, which may not come
 /// from the file.

@@ -13,7 +13,7 @@ struct SlotClaims {
     let claims: [Claim]
     /// Slots that more than one master claims for itself.
     let contested: SlotSet
-    /// All slots that somebody claims.
+    /// All slots that any master claims.
     let claimed: SlotSet
 
     init(_ views: Views) {

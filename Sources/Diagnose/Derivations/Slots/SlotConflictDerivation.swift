@@ -23,7 +23,7 @@ package enum SlotConflictDerivation: Derivation {
             for other in parties[..<index] {
                 let slots = party.slots.intersection(other.slots)
                 guard !slots.isEmpty else { continue }
-                // With equal epochs the smaller id loses, as in the servers' own rule for collisions.
+                // With equal epochs the smaller ID loses, as in the servers' own rule for collisions.
                 // A node that the others have removed loses regardless of its epoch.
                 let isLower =
                     removed.contains(party.claim.id) != removed.contains(other.claim.id)

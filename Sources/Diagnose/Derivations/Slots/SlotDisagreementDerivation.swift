@@ -19,7 +19,7 @@ package enum SlotDisagreementDerivation: Derivation {
                 record(
                     slots,
                     seen: consensus,
-                    by: attachedReplicas(consensus, views: views),
+                    by: agreeingObservers(consensus, views: views),
                     claims: claims,
                     into: &found
                 )
@@ -83,8 +83,8 @@ package enum SlotDisagreementDerivation: Derivation {
         }
     }
 
-    /// Observers that assign exactly these slots to this master, whatever else they think of it.
-    private static func attachedReplicas(_ said: Views.NodeView, views: Views) -> [String] {
+    /// Observers that assign exactly these slots to this master, even if their views differ otherwise.
+    private static func agreeingObservers(_ said: Views.NodeView, views: Views) -> [String] {
         let sameSlots = (views.disagreements[said.id] ?? []).filter { $0.nodeView.slots == said.slots }.map(\.observer)
         return views.agreeingObservers(about: said.id) + sameSlots
     }

@@ -44,7 +44,7 @@ package enum SequenceDerivation: Derivation {
         }
     }
 
-    /// Finds replicas that synced an empty dataset from a master with a different history, without being reassigned.
+    /// Finds replicas that synced an empty dataset with a different replication ID, without being reassigned.
     private static func emptyCopies(_ events: [TimelineFact]) -> [SequenceFact] {
         var isMoved = false
         var sync: TimelineFact?
@@ -71,7 +71,7 @@ package enum SequenceDerivation: Derivation {
         return SequenceFact("tilt-loop", events: recent).map { [$0] } ?? []
     }
 
-    /// Finds Sentinels whose peers have never answered a PING.
+    /// Finds Sentinels whose peers have never replied to a PING.
     ///
     /// Hellos are relayed by the servers while PINGs go directly, so such peers are all marked down equally long after
     /// their first hello.
@@ -89,7 +89,7 @@ package enum SequenceDerivation: Derivation {
         return SequenceFact("peers-unanswered", events: found).map { [$0] } ?? []
     }
 
-    /// A Sentinel that has moved to another machine keeps its id, too, but does not run on both at once.
+    /// A Sentinel that has moved to another host keeps its ID, too, but does not run on both at once.
     private static func sharedIDs(_ nodes: [[TimelineFact]]) -> [SequenceFact] {
         let starts = nodes.compactMap { $0.last { $0.is(.sentinelID) && $0.peer != nil } }
         return Dictionary(grouping: starts, by: \.peer).values.compactMap { starts in

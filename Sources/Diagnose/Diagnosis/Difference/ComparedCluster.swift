@@ -5,7 +5,7 @@ import GRDB
 /// The cluster state that is compared between two scans.
 package struct ComparedCluster: Sendable {
     package struct Member: Sendable {
-        /// What recognizes it in another scan: its id, or outside a cluster, where no id outlives a process, its address.
+        /// Identifies the member across scans: its node ID, or its address outside a cluster, where IDs don't persist.
         let identity: String
         package let node: String
         let role: String?
@@ -19,7 +19,7 @@ package struct ComparedCluster: Sendable {
         let version: String?
         let currentEpoch: Int?
         let clusterState: String?
-        /// Run id of its process.
+        /// Run ID of its process.
         let runID: String?
     }
 
@@ -34,7 +34,7 @@ package struct ComparedCluster: Sendable {
         var running: Self { Self(name: name, origin: "live") }
     }
 
-    /// By node id.
+    /// By node ID.
     package private(set) var members: [String: Member] = [:]
     package private(set) var nodes: [String: Node] = [:]
     var settings: [String: [Setting: String]] = [:]

@@ -92,7 +92,7 @@ package struct Difference: Sendable {
     private static func nodeChanges(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
         Set(before.nodes.keys).intersection(after.nodes.keys).sorted().flatMap { node -> [Change] in
             guard let old = before.nodes[node], let new = after.nodes[node] else { return [] }
-            // Values of a node that did not answer are unknown, not changed.
+            // Values of a node that did not respond are unknown, not changed.
             let reported = [
                 Change(.restart, node: node, from: old.runID, to: new.runID),
                 Change(.version, node: node, from: old.version, to: new.version),

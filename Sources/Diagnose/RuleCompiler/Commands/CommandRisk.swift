@@ -2,7 +2,7 @@ import ClusterModel
 import RuleFormat
 
 extension ServerCommand {
-    /// The risk of running it by hand; `argv` is the whole command.
+    /// The risk of running the command manually; `argv` is the complete command.
     func risk(_ argv: [String]) -> Risk {
         if Self.destructive.contains(name) { return .destructive }
         if name == "CONFIG SET", argv.count > 2, Self.disruptiveDirectives.contains(argv[2].lowercased()) {
@@ -37,7 +37,7 @@ extension ServerCommand {
         "SCRIPT KILL", "SHUTDOWN", "SLAVEOF", "SYNC",
     ]
 
-    /// Directives whose change drops connections or locks somebody out.
+    /// Directives whose change drops connections or locks clients out.
     private static let disruptiveDirectives: Set<String> = [
         "bind", "cluster-port", "maxclients", "port", "protected-mode", "requirepass", "tls-port",
     ]

@@ -74,7 +74,7 @@ extension GeneratedStore {
         """,
     ]
 
-    /// Rows of the machine tables, with four nodes per machine.
+    /// Rows of the host tables, with four nodes per host.
     static let hostTables = [
         """
         INSERT INTO host (machine, nodes, kernel, cpus, memory_bytes, memory_available_bytes, swap_bytes,

@@ -1,7 +1,7 @@
 package import Facts
 import GRDB
 
-/// A synthetic store for a large cluster: half masters, half replicas, four nodes per machine, realistic row counts and
+/// A synthetic store for a large cluster: half masters, half replicas, four nodes per host, realistic row counts and
 /// values in all tables, and a few faults.
 ///
 /// Written by SQLite itself from a list of nodes, since a thousand nodes have half a million rows.
@@ -29,7 +29,7 @@ package enum GeneratedStore {
         return store
     }
 
-    /// The first half are masters with equal shares of the slots, the second half their replicas; one in 50 is odd.
+    /// The first half are masters with equal shares of the slots, the second half their replicas; one in 50 deviates.
     private static func fillNodes(_ db: Database, nodes: Int) throws {
         let masters = max(1, nodes / 2)
         let insert = try db.makeStatement(

@@ -1,7 +1,7 @@
 extension SQLTokens {
     typealias Part = ArraySlice<Token>
 
-    /// The combinations of tables that a result row can come from; without a row in each table of one, there is none.
+    /// The combinations of tables that can produce a result row, provided that each table in the combination has rows.
     ///
     /// The analysis is conservative: it covers only inner joins, compound queries, and the subqueries and common table
     /// expressions that they read. A query that may return a row from nothing has an empty combination.

@@ -8,7 +8,7 @@ package struct Wording: Sendable, Hashable {
     package func text(in language: Language) -> String { language == .chinese ? chinese ?? english : english }
 }
 
-/// What an application shows, or a person complains of: one file in `rules/why/symptoms`.
+/// An application error or a user's complaint: one file in `rules/why/symptoms`.
 ///
 /// The format of this and the other files below `rules/why` is described in docs/why.md.
 package struct Symptom: Sendable {
@@ -42,7 +42,7 @@ package struct Symptom: Sendable {
     package let pingMilliseconds: Int?
     /// What is measured meanwhile.
     package let measures: Measurement?
-    /// Whole messages that must be recognized as this symptom.
+    /// Complete messages that must be recognized as this symptom.
     package let examples: [String]
     package let source: RuleSource
 }
@@ -64,27 +64,27 @@ package struct Candidate: Sendable {
     package let name: String
     package let title: Wording
     package let confirmedBy: [Proof]
-    /// Evidence that ranks it above other open candidates, without proving it.
+    /// Evidence that ranks the candidate above other open candidates, without proving it.
     package let suggestedBy: [Proof]
-    /// Facts that contradict it, whatever suggests it.
+    /// Facts that rule out the candidate, even if other evidence suggests it.
     package let ruledOutBy: [Proof]
-    /// Facts that rule it out unless something suggests it: they hold only for this moment, or only for this host.
+    /// Facts that hold only for this moment or host, so they rule out the candidate only if nothing suggests it.
     package let unlikelyIf: [Proof]
-    /// If the message names an address, only findings about that address confirm it.
+    /// If the message names an address, only findings about that address confirm the candidate.
     package let isAboutAddress: Bool
-    /// Whether a measurement shows it while it lasts; if one did not, it is the least likely.
+    /// Whether a measurement can detect this cause while it is active; if undetected, the cause ranks last.
     package let isMeasured: Bool
-    /// Findings about dead nodes of another role do not count.
+    /// Findings about unreachable nodes of another role do not count.
     package let aboutRole: Role?
     /// The only topology in which it can be the cause.
     package let topology: Topology?
-    /// How the user can confirm it or rule it out.
+    /// How the user can confirm or rule out the candidate.
     package let check: [AdviceStep]
-    /// What is left to check once running nodes have answered the commands in ``check``.
+    /// What is left to check once running nodes have replied to the commands in ``check``.
     package let remainingCheck: [AdviceStep]?
     /// The template for a one-sentence answer, filled from the row that confirms the candidate.
     package let summary: Wording?
-    /// What to do once it is confirmed without a finding.
+    /// What to do once the candidate is confirmed without a finding.
     package let fix: [AdviceStep]?
     /// The relevant keys of `ClientLibrary.options`.
     package let options: [String]

@@ -5,7 +5,7 @@ package import RuleFormat
 /// A dedicated connection to the facts, on which rules are prepared and run.
 ///
 /// It can't write, attach, load, recurse or read anything but fact tables, whatever the rule says: rules from an
-/// operator's folder are treated as hostile. Prepared statements must not outlive it.
+/// operator's directory are treated as hostile. Prepared statements must not outlive it.
 package final class RuleConnection {
     let handle: OpaquePointer
     let ruleGuard = RuleGuard()

@@ -9,7 +9,7 @@ final class RuleGuard {
     private(set) var reads: [String: Set<String>] = [:]
     /// The first operation that was denied.
     private(set) var refusal: String?
-    /// Why it was stopped while it ran.
+    /// Why the running query was interrupted.
     private(set) var stopReason: String?
     /// Nil until the first rule runs: reading the schema before that has no budget.
     private var deadline: ContinuousClock.Instant?
@@ -44,7 +44,7 @@ final class RuleGuard {
     /// Whether SQLite may continue.
     func shouldContinue() -> Bool {
         guard let deadline else { return true }
-        // A busy machine must not break a rule, so CPU time decides; the deadline only saves the system call.
+        // A busy host must not break a rule, so CPU time decides; the deadline only saves the system call.
         if ContinuousClock.now > deadline, ThreadClock.seconds - secondsBefore > budget.seconds {
             stopReason = "the query was stopped after \(budget.seconds) s"
         } else if sqlite3_memory_used() - memoryBefore > budget.memory {

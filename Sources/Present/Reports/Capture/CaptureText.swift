@@ -4,7 +4,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// The capture's part of the terminal report: its quality, who talked to whom, what took long, and cluster events.
+/// The capture's part of the terminal report: its quality, traffic by peer, slow commands, and cluster events.
 struct CaptureText {
     let overview: CaptureOverview
     let style: TerminalStyle
@@ -27,7 +27,7 @@ struct CaptureText {
         return parts
     }
 
-    /// Who talked to whom, and what was seen.
+    /// The tables that summarize the traffic.
     var tables: String {
         [peers, commands, slow, slots, keys, problems, migrations, timeline].filter { !$0.isEmpty }.map { "\n" + $0 }
             .joined()

@@ -59,7 +59,7 @@ struct CaptureTimeline {
         var summary = event.text("node")
         let kind = event.text("kind")
         if !event.text("subject").isEmpty {
-            // Slots come from the subject, everything else goes to it.
+            // Gained slots come from the subject; all other events are directed to the subject.
             let arrow = kind == "slots_gained" ? "from" : style.arrow
             summary += " \(arrow) \(event.text("subject"))"
         }

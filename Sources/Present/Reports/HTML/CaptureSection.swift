@@ -79,7 +79,7 @@ struct CaptureSection {
         Int(min(8, max(0, log10(max(1, microseconds ?? 1)))) * 25) + 25
     }
 
-    /// From the median to the longest, with the 99th percentile between; 1 µs on the left, 100 s on the right.
+    /// Plots the median, the 99th percentile and the maximum on a scale from 1 µs to 100 s.
     private static func plot(_ times: [Double?]) -> String {
         let (median, high, longest) = (xPosition(of: times[0]), xPosition(of: times[1]), xPosition(of: times[2]))
         return """

@@ -3,7 +3,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// The problems, worst first: each with its evidence, what it means, what to do, and what follows from it.
+/// The problems, worst first, each with its evidence, impact, remedy and consequences.
 struct FindingsSection {
     let report: Report
 

@@ -89,14 +89,14 @@ package struct HTMLReport {
     /// The cluster's key figures; empty if no node was queried.
     private var facts: String {
         let cluster = report.diagnosis.cluster
-        guard cluster.nodes > 0, !report.diagnosis.isOfPastedText else { return "" }
+        guard cluster.nodes > 0, !report.diagnosis.isFromPastedText else { return "" }
         var facts = [
             (language.localized("nodes examined"), portion(cluster.reachable, of: cluster.nodes)),
             (language.localized("masters"), "\(cluster.masters)"),
             (language.localized("replicas"), "\(cluster.replicas)"),
         ]
         if cluster.topology == .cluster {
-            // A node that says fail serves none of its slots.
+            // A node that reports cluster_state:fail serves none of its slots.
             let name =
                 cluster.nodesDown == 0
                 ? language.localized("slots served") : language.localized("slots covered")

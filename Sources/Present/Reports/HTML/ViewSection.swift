@@ -2,7 +2,7 @@ import Localization
 import RuleFormat
 import Rules
 
-/// Who sees whom, as a table with a label in every unhealthy cell.
+/// Each node's view of the other nodes, as a table with a label in every unhealthy cell.
 struct ViewSection {
     let matrix: ViewMatrix
     let labels: NodeLabels

@@ -19,9 +19,9 @@ package enum JSONText {
         return escapingUnsafeScalars(in: try encoder.encode(value)) + Data("\n".utf8)
     }
 
-    /// The encoder escapes what JSON demands; C1 controls, bidirectional overrides and the like are escaped here.
+    /// The encoder escapes what JSON requires; C1 controls, bidirectional overrides and the like are escaped here.
     ///
-    /// They can occur in strings only, where the escape means the same.
+    /// These characters occur only in strings, where escaping does not change the value.
     private static func escapingUnsafeScalars(in data: Data) -> Data {
         guard data.contains(where: { $0 >= 0x7F }) else { return data }
         let text = String(decoding: data, as: UTF8.self)

@@ -2,7 +2,7 @@ import Keyspace
 import Rules
 
 extension KeyReport {
-    /// The same with labels in place of node addresses, for the formats that people read.
+    /// The report with labels in place of node addresses, for the formats that people read.
     var withNodeLabels: KeyReport {
         let labels = NodeLabels(pods: pods)
         var report = self

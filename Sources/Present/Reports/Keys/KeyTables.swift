@@ -11,7 +11,7 @@ struct KeyTable {
         var cells: [String]
         /// What the row is about; escaped, and of any length.
         var label: String
-        /// Its part of the whole, 0 to 1, for a bar.
+        /// The row's share of the total, from 0 to 1, for a bar.
         var share: Double?
     }
 

@@ -8,7 +8,7 @@ package struct KeysPage {
     private struct Tile {
         let label: String
         let bytes: Int
-        /// Nil for the tile of all the rest.
+        /// Nil for the tile that combines all remaining keys.
         let group: KeySummary.Group<KeyName>?
     }
 

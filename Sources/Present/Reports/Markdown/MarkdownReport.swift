@@ -23,7 +23,7 @@ package struct MarkdownReport {
         let lines =
             inputs.read().map { "\(inputs.readTitle): \($0)" } + inputs.unknown.map { "\(inputs.unknownTitle): \($0)" }
         if !lines.isEmpty { blocks.append(lines.map { "- \(Markdown.escaped($0))" }.joined(separator: "\n")) }
-        if !diagnosis.isOfPastedText, diagnosis.cluster.nodes > 0 { blocks.append(summary) }
+        if !diagnosis.isFromPastedText, diagnosis.cluster.nodes > 0 { blocks.append(summary) }
         blocks += diagnosis.problems.flatMap(problem)
         blocks += notEvaluated
         if !diagnosis.missingOutputs.isEmpty {

@@ -86,7 +86,7 @@ extension NodeStatus {
             node.master = line.masterID.map(address)
             node.slots = line.isMyself ? line.slots : line.slots.subtracting(claimed)
             node.votes = votes[id] ?? Votes()
-            // During a reshard, the target of a slot may have answered before the handover and its source after it.
+            // During a reshard, the target of a slot may have responded before the handover and its source after it.
             for open in line.openSlots where open.direction == .importing && !claimed.contains(open.slot) {
                 if samples[open.peer] != nil, !node.isClusterDown { node.slots?.insert(open.slot) }
             }
@@ -94,7 +94,7 @@ extension NodeStatus {
         }
     }
 
-    /// Servers outside a cluster; the role of a server that did not answer is taken from the other servers.
+    /// Servers outside a cluster; the role of a server that did not respond is taken from the other servers.
     private static func servers(_ samples: [NodeSample], names: NodeNames) -> [NodeStatus] {
         var nodes = Dictionary(samples.map { ($0.name, NodeStatus($0)) }) { first, _ in first }
         for sample in samples {

@@ -17,7 +17,7 @@ struct NodeStatus: Sendable {
         case unknown
     }
 
-    /// How many of the other nodes know this node, mark it as failed, and suspect it.
+    /// How many other nodes know this node, mark it as FAIL, and mark it as PFAIL.
     struct Votes {
         var observers = 0
         var failed = 0
@@ -53,7 +53,7 @@ struct NodeStatus: Sendable {
 
     var slotCount: Int { slots?.count ?? 0 }
     var ownsSlots: Bool { role == .master && slots?.isEmpty == false }
-    /// Whether this is a dead master without slots; CLUSTER NODES does not say which slots it used to own.
+    /// Whether this is a failed master without slots; CLUSTER NODES does not show which slots it used to own.
     var wasReplaced: Bool { role == .master && hasFailed && slots?.isEmpty == true }
     var keys: Int? { memory == nil ? nil : info?.databases.values.reduce(0) { $0.plus(max(0, $1)) } }
     /// Used memory in bytes.
@@ -84,7 +84,7 @@ struct NodeStatus: Sendable {
         return connection == nil ? .notChecked : .up
     }
 
-    /// Sets the lag of a replica; it is unknown unless the link is up and the master has answered.
+    /// Sets the lag of a replica; it is unknown unless the link is up and the master has responded.
     mutating func measureLag(behind master: NodeStatus?) {
         (lag, isLagging) = (nil, false)
         guard info?["master_link_status"] == "up", let offset = figure("slave_repl_offset"),

@@ -68,13 +68,13 @@ package struct NodeTable: Sendable {
         }
     }
 
-    /// Each master followed by its replicas and the dead masters that it has replaced; other nodes stand alone.
+    /// Each master followed by its replicas and the failed masters that it has replaced; other nodes stand alone.
     var shards: [[Entry]] {
         let successor = probableSuccessor
         let parents = nodes.map { $0.wasReplaced ? $0.master ?? successor : $0.role == .replica ? $0.master : nil }
         let children = Dictionary(grouping: nodes.indices) { parents[$0] }
         var placed: Set<Int> = []
-        // The second pass finds replicas whose master is unknown, and replicas that follow each other.
+        // The second pass finds replicas whose master is unknown, and replicas that replicate from each other.
         return ((children[nil] ?? []) + nodes.indices).compactMap { root in
             var shard: [Entry] = []
             var pending = [(index: root, depth: 0)]

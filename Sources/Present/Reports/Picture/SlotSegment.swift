@@ -21,7 +21,7 @@ package struct SlotSegment: Sendable, Hashable {
         for (shard, owner) in owners.enumerated() {
             for slot in owner.slots ?? SlotSet() { kinds[slot] = .owned(shard: shard) }
         }
-        // While slots move between two nodes, their answers are from different moments.
+        // While slots move between two nodes, their replies are from different times.
         let conflicts = """
             SELECT c.slots, c.node, c.other FROM slot_conflict AS c
             WHERE NOT EXISTS (SELECT 1 FROM open_slot AS o WHERE o.node IN (c.node, c.other) AND o.peer IN (c.node, c.other))

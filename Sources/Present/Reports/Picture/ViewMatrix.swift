@@ -46,7 +46,7 @@ package struct ViewMatrix: Sendable {
         var grouped: [[Cell]: [String]] = [:]
         for observer in observers {
             let cells = shown.map { member -> Cell in
-                // A node that answers considers itself healthy.
+                // A node that responds considers itself healthy.
                 if member.address == observer { return .ok }
                 let id = member.id ?? ""
                 return disagreeing[Pair(observer: observer, id: id)] ?? consensus[id] ?? .unknown

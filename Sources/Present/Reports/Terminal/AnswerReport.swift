@@ -13,7 +13,7 @@ package struct AnswerReport {
     private var report: Report?
     private let style: TerminalStyle
     private let verbose: Bool
-    /// Further open candidates are only named.
+    /// Possible causes beyond this number are listed only by name.
     private static let maxOpen = 3
 
     package init(_ answer: Answer, report: Report?, style: TerminalStyle, verbose: Bool = false) {
@@ -32,7 +32,7 @@ package struct AnswerReport {
             + ruledOut + "\n" + footer
     }
 
-    /// The measured cause, or that the servers are not to blame; and what stands out.
+    /// The measured cause or a statement that the servers are not at fault, followed by notable observations.
     private var summary: String {
         var sentence = answer.causes(.confirmed).first?.summary
         if answer.causes(.confirmed).isEmpty, answer.complaint.symptom.measures == .load,
@@ -59,7 +59,7 @@ package struct AnswerReport {
     private var leadsWithObservations: Bool { answer.causes(.confirmed).isEmpty && urgent.isEmpty }
 
     private var observations: String {
-        // They would repeat a measured cause.
+        // The observations would repeat a measured cause.
         guard verbose || answer.causes.allSatisfy({ $0.summary == nil }) else { return "" }
         return answer.observations.map { entry(style.localized("observed"), text: $0) }.joined()
     }
@@ -148,7 +148,7 @@ package struct AnswerReport {
         var text = ""
         for cause in answer.causes(.confirmed) {
             let new = problems(of: cause).filter { shown.insert($0.rule.id).inserted }
-            // It is among the consequences of a cause above.
+            // Skip a cause that is already shown as a consequence of an earlier cause.
             if !cause.findings.isEmpty, new.isEmpty { continue }
             // Once a measurement has identified the cause, omit the less specific candidates.
             if !verbose, cause.summary == nil, answer.causes.first?.summary != nil,
@@ -271,7 +271,7 @@ package struct AnswerReport {
 
     private var labels: NodeLabels { report?.labels ?? NodeLabels() }
 
-    /// The address in the application's message is evidence, and stays.
+    /// The address in the application's message is evidence, so it is not replaced.
     private func advice(_ steps: [Instruction]) -> String {
         labels.excludingAddresses(in: [answer.complaint.address?.description ?? ""]).applied(to: steps).text
     }

@@ -13,7 +13,7 @@ package struct ProblemBlock {
     private let verbose: Bool
     /// The number of distinct findings of one rule that are listed; the rest are only counted.
     private static let shown = 6
-    /// The same for findings that differ only in nodes and numbers.
+    /// The limit for findings that differ only in nodes and numbers.
     fileprivate static let shownAlike = 3
     private static let shownIfVerbose = 100
 

@@ -35,12 +35,12 @@ package struct TerminalHead {
         )
     }
 
-    /// What was examined, and how much of it answered.
+    /// What was examined, and how many nodes responded.
     var subject: String { TerminalText.clean([targets, completeness].joined(separator: "   ")) }
 
     private var completeness: String {
         if let capture, report.isCapture { return capture.header.first ?? "" }
-        if report.diagnosis.isOfPastedText || isAboutFiles && files == 0 {
+        if report.diagnosis.isFromPastedText || isAboutFiles && files == 0 {
             return style.localized("no server was contacted")
         }
         // One file may serve many servers, and a compose file needs none.
@@ -104,14 +104,14 @@ package struct TerminalHead {
 
     private var summary: String {
         if let capture, report.isCapture { return capture.counts }
-        if isAboutFiles || report.diagnosis.isOfPastedText { return "" }
+        if isAboutFiles || report.diagnosis.isFromPastedText { return "" }
         // Nothing shows whether it is a cluster.
         if report.hasHosts, cluster.reachable + cluster.masters + cluster.replicas == 0 { return "" }
         let state = style.language.tally(style.localized("state"), parts: [cluster.state])
         if cluster.topology == .replication {
             return (capture?.counts ?? "") + "\n" + folded("  \(servers)   \(state)")
         }
-        // A node that says fail serves none of its slots.
+        // A node that reports cluster_state:fail serves none of its slots.
         let isServed = cluster.nodesDown == 0
         let served = isServed ? style.localized("served") : style.localized("covered")
         let note = style.localized("   (the nodes still report cluster_state:ok)")
@@ -140,7 +140,7 @@ package struct TerminalHead {
     /// The node table of a small cluster, unless errors need the space.
     private var nodes: String {
         let diagnosis = report.diagnosis
-        guard cluster.reachable > 0, cluster.nodes <= NodeTable.screenful, !diagnosis.isOfPastedText,
+        guard cluster.reachable > 0, cluster.nodes <= NodeTable.screenful, !diagnosis.isFromPastedText,
             diagnosis.problems.allSatisfy({ $0.worst < .error }), let table = report.nodeTable()
         else { return "" }
         var style = style

@@ -46,7 +46,7 @@ package struct TerminalReport {
             + paragraph(style.localized("Use -v to see all findings."))
     }
 
-    /// How many nodes without an answer are named.
+    /// The maximum number of unresponsive nodes to name.
     private static let maxSilent = 10
 
     private var capture: CaptureText? {
@@ -55,7 +55,7 @@ package struct TerminalReport {
 
     /// The latest log events of pasted text, where their order often explains the fault.
     private var logEvents: String {
-        guard report.diagnosis.isOfPastedText, !verbose, let facts = report.facts,
+        guard report.diagnosis.isFromPastedText, !verbose, let facts = report.facts,
             let recentEvents = withWarningOnFailure(
                 "the events of the logs can't be shown",
                 do: { try RecentLogEvents(facts, limit: 6) }
@@ -107,7 +107,7 @@ package struct TerminalReport {
         }.joined()
     }
 
-    /// What is muted or in the baseline: counted always, named with -v; and mutes that no longer hold.
+    /// Muted and baseline findings, which are counted (or named with -v), and mutes that no longer apply.
     private var mutedAndNotes: String {
         let diagnosis = report.diagnosis
         var text = ""
@@ -152,9 +152,9 @@ package struct TerminalReport {
         TerminalText.entry(label, text: text, indent: 2, column: 15, width: style.width)
     }
 
-    /// Machine rules with partial coverage, if more machines could be examined.
+    /// Host rules with partial coverage, if more hosts could be examined.
     private var unexaminedHosts: String {
-        // The machines of a cloud service are inaccessible.
+        // The hosts of a cloud service are inaccessible.
         guard report.diagnosis.cluster.service == nil else { return "" }
         let unexamined = report.diagnosis.outcomes.compactMap(\.hosts).filter { $0.seen < $0.all }
         guard let least = unexamined.min(by: { $0.seen < $1.seen }), !report.isCapture else { return "" }
@@ -162,7 +162,7 @@ package struct TerminalReport {
         let hosts = collection.filter { $0.collector == .host }
         let areAllSeen = !hosts.isEmpty && hosts.allSatisfy { $0.status == .ok }
         if report.hasHosts || areAllSeen || hosts.contains(where: { $0.status == .unreachable }) {
-            // --ssh would add nothing. Machines that refused are listed above; for the others, list what was missing.
+            // --ssh would add nothing. Hosts that refused are listed above; for the others, list what was missing.
             let missing = collection.filter { CollectorName.files.contains($0.collector) && $0.status == .notAsked }
             return entries(
                 notExamined,
@@ -213,7 +213,7 @@ package struct TerminalReport {
     private var why: String {
         guard report.mentionsWhy else { return "" }
         let message = style.localized("If the application still fails:")
-        let command = report.command("why \"ERROR MESSAGE\"" + (report.isOfContainers ? "" : " HOST:PORT"))
+        let command = report.command("why \"ERROR MESSAGE\"" + (report.isFromContainers ? "" : " HOST:PORT"))
         return "  \(message) \(TerminalText.clean(command))\n"
     }
 

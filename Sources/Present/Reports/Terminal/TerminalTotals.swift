@@ -4,7 +4,7 @@ import RuleFormat
 import Rules
 
 extension Report {
-    /// The problems by severity and what follows from them, as `1 critical problem   9 consequences`.
+    /// The problems by severity and their consequences, as `1 critical problem   9 consequences`.
     package func counts(_ style: TerminalStyle) -> String { TerminalTotals(report: self, style: style).verdict }
 }
 

@@ -6,8 +6,8 @@ import Platform
 import RuleFormat
 import Rules
 
-/// What -v adds: log events, rules that were not evaluated and why, rules that found nothing, and which nodes took
-/// long.
+/// What -v adds: log events, rules that were not evaluated and why, rules that found nothing, and which nodes were
+/// slow.
 struct VerboseDetails {
     let report: Report
     let style: TerminalStyle

@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// The new information in a message.
 package struct BusChanges: Sendable, Hashable {
-    /// A newer message of the sender came before it on another connection: its role and slots are stale.
+    /// Whether the message's role and slots are stale, because a newer message arrived on another connection.
     ///
     /// A replica's last vote requests often arrive after it has announced its promotion.
     package internal(set) var isStale = false
@@ -23,7 +23,7 @@ package struct BusClaimChange: Sendable, Hashable {
     /// Nil the first time it is seen.
     package let old: BusClaim?
     package let new: BusClaim
-    /// The previous owners of the slots that it took over.
+    /// The previous owners of the slots that the member now claims.
     package let previousOwners: [NodeID]
 
     package var gained: SlotSet { new.slots.subtracting(old?.slots ?? SlotSet()) }

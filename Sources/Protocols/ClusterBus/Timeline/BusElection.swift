@@ -12,11 +12,11 @@ package struct BusElection: Sendable, Hashable {
     }
 
     package let candidate: NodeID
-    /// The current epoch that it asked with, and the config epoch that it gets if it wins.
+    /// The current epoch of the vote request, which becomes the candidate's config epoch if it wins.
     package let epoch: UInt64
-    /// The master whose slots it wants.
+    /// The master that the candidate would replace.
     package let master: NodeID?
-    /// Whether the vote request proves a manual failover: it has FORCEACK, and does not say that the master failed.
+    /// Whether the vote request proves a manual failover: it has FORCEACK, and does not report that the master failed.
     ///
     /// In Valkey 9.1.0 the best-ranked replica also sets FORCEACK in an automatic election (valkey-io/valkey#2227).
     /// Its header then has MY_PRIMARY_FAIL. CLUSTER FAILOVER FORCE after the master has failed looks the same.
@@ -152,7 +152,7 @@ package struct BusElections: Sendable {
         news.decidedElections.append(index)
     }
 
-    /// Whether that node ran for the same master's slots.
+    /// Whether the node was a candidate to replace the same master.
     private func isRival(_ node: NodeID, of election: BusElection) -> Bool {
         all.contains { $0.candidate == node && $0.master == election.master }
     }

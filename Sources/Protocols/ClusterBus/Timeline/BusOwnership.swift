@@ -13,7 +13,7 @@ package struct BusClaim: Sendable, Hashable {
 
     /// Whether a message was sent before this claim and overtaken on the way: each connection has its own queue.
     ///
-    /// The current epoch of a node never falls, and slots are given and taken with higher config epochs only.
+    /// The current epoch of a node never decreases, and slots are reassigned with higher config epochs only.
     func supersedes(_ header: BusHeader, claimsSlots: Bool) -> Bool {
         if header.sender.currentEpoch < currentEpoch { return true }
         guard header.sender.configEpoch < configEpoch else { return false }
@@ -21,7 +21,7 @@ package struct BusClaim: Sendable, Hashable {
     }
 }
 
-/// Slots that changed hands.
+/// Slots that changed owner.
 package struct BusTransfer: Sendable, Hashable {
     package let at: BusMoment
     /// Who claims them now.
@@ -41,7 +41,7 @@ package struct BusCollision: Sendable, Hashable {
         case configEpoch(UInt64)
     }
 
-    /// The lower id of the two.
+    /// The lower ID of the two.
     package let first: NodeID
     package let second: NodeID
     package internal(set) var kind: Kind
@@ -70,7 +70,7 @@ package struct BusOwnership: Sendable {
 
     package subscript(_ id: NodeID) -> BusClaim? { claims[id] }
 
-    /// The ids of all nodes whose claims were seen.
+    /// The IDs of all nodes whose claims were seen.
     package var members: some Collection<NodeID> { claims.keys }
 
     /// The number of known masters that own slots, and can therefore vote.

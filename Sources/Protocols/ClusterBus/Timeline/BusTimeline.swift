@@ -2,7 +2,7 @@ package import ClusterModel
 
 /// Cluster history from the members' messages: elections, and slots and epochs over time.
 ///
-/// Feed it every message in the order of the capture. A message that says nothing new costs a hash of its slot map.
+/// Feed it every message in the order of the capture. A message without changes costs a hash of its slot map.
 package struct BusTimeline: Sendable {
     package private(set) var elections = BusElections()
     package private(set) var ownership = BusOwnership()

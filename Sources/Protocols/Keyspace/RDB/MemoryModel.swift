@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// Estimates in bytes what MEMORY USAGE would say on the server that wrote a file, if it has 64 bits and jemalloc.
+/// Estimates MEMORY USAGE, in bytes, on the server that wrote a file, assuming a 64-bit build with jemalloc.
 ///
 /// Source: `objectComputeSize` in `object.c` of Redis 7.4, and MEMORY USAGE of each type and encoding on Redis 6.2, 7.0,
 /// 7.2, 8.6, 8.8 and Valkey 9.1.
@@ -10,7 +10,7 @@ struct MemoryModel {
         case separate
         /// Redis 8.2 and later keep the name within the object.
         case redisEmbedded
-        /// So does Valkey 8.1 and later, whose hash tables have no entries.
+        /// Valkey 8.1 and later also embed the name, and allocate no hash table entries.
         case valkeyEmbedded
     }
 

@@ -1,4 +1,4 @@
-/// The beginning of an RDB file: its version, and what its writer noted about itself.
+/// The header of an RDB file: its version, and metadata about the server that wrote it.
 ///
 /// `REDIS0010`, or `VALKEY080` from Valkey 9.0 on, then auxiliary fields (opcode FA, 4.0 and 3.2 on) up to the first other
 /// opcode. Source: `rdbSaveInfoAuxFields` in `rdb.c`.
@@ -72,13 +72,13 @@ package struct RDBHeader: Sendable, Hashable {
     /// When the file was written, Unix time in seconds.
     package var created: Int? { fields["ctime"].flatMap { Int($0) } }
 
-    /// The replication id and offset of its data; nil if its writer had neither master nor replicas.
+    /// The replication ID and offset of its data; nil if its writer had neither master nor replicas.
     package var position: (id: String, offset: Int)? {
         guard let id = fields["repl-id"], let offset = fields["repl-offset"].flatMap({ Int($0) }) else { return nil }
         return (id, offset)
     }
 
-    /// Whether the end of a file is that of a whole RDB: the opcode FF and eight bytes of checksum (version 5 on).
+    /// Whether the end of a file is that of a complete RDB: the opcode FF and eight bytes of checksum (version 5 on).
     package static func isComplete(end: some BidirectionalCollection<UInt8>) -> Bool {
         // The file of a diskless sync may keep the 40 hex digits that ended the transfer.
         let hasMark = end.count >= 49 && end.suffix(40).allSatisfy { "0123456789abcdef".utf8.contains($0) }

@@ -47,7 +47,7 @@ struct RDBValueReader {
         case 20: (record.type, size) = (.set, try packed(.listpack, input: &input))
         case 21: (record.type, size) = (.stream, try stream(&input, version: 3))
         case 23, 25:
-            // The earliest expiry, then fields, values and their expiries.
+            // The earliest expiration time, then fields, values and their TTLs.
             if code == 25 { try input.skip(8) }
             (record.type, size) = (.hash, try packed(.listpack, input: &input, entriesPerElement: 3))
         case 26: (record.type, size) = (.stream, try stream(&input, version: 4))
@@ -126,7 +126,7 @@ struct RDBValueReader {
         return (bytes, count)
     }
 
-    /// With field expiry Redis writes a TTL before each field, and Valkey a time after each value.
+    /// With field TTLs, Redis writes a TTL before each field, and Valkey a time after each value.
     private func hash(_ input: inout RDBInput, code: UInt8) throws(RDBError) -> Size {
         if code == 24 { try input.skip(8) }
         let count = try input.count()
@@ -172,7 +172,7 @@ struct RDBValueReader {
         }
         bytes += model.stream(lastNode: last)
         let length = try input.count()
-        // The last id; since version 2 also the first one, the largest deleted one and the number of entries ever added.
+        // The last ID; since version 2 also the first ID, the largest deleted ID and the entries-added count.
         try input.skipNumbers(version >= 2 ? 7 : 2)
         for _ in 0..<(try input.count()) { bytes += try consumerGroup(&input, version: version) }
         if version >= 4 { bytes += try producers(&input) }
@@ -184,7 +184,7 @@ struct RDBValueReader {
         try input.skipNumbers(version >= 2 ? 3 : 2)
         var lastTime: Int?
         for _ in 0..<(try input.count()) {
-            // An id of two numbers, the time of delivery, the number of deliveries.
+            // An ID of two numbers, the time of delivery, the number of deliveries.
             let time = try input.int64()
             try input.skip(16)
             _ = try input.number()
@@ -196,12 +196,12 @@ struct RDBValueReader {
             try input.skip(version >= 3 ? 16 : 8)
             try input.skip(16 * (try input.count()))
         }
-        // The ids that were released with XNACK.
+        // The IDs that were released with XNACK.
         if version >= 5 { try input.skip(16 * (try input.count())) }
         return bytes
     }
 
-    /// The state of idempotent XADD: two settings, the recent ids of each producer, two counters.
+    /// The state of idempotent XADD: two settings, the recent IDs of each producer, two counters.
     private func producers(_ input: inout RDBInput) throws(RDBError) -> Int {
         var bytes = 0
         try input.skipNumbers(2)

@@ -2,11 +2,11 @@ import ClusterModel
 
 /// Groups key names by patterns that it finds itself, such as `sess:*` and `user:*:cart`, in bounded memory.
 ///
-/// Names form a tree of segments. A segment becomes `*` if it looks like an id, or if it is one of many small siblings.
+/// Names form a tree of segments. A segment becomes `*` if it looks like an ID, or if it is one of many small siblings.
 /// Each key belongs to exactly one pattern, so the patterns add up to the total.
 package struct KeyPatterns: Sendable {
     private static let maxDepth = 8
-    /// With more siblings than this, a segment that few keys have is taken for an id.
+    /// With more siblings than this, a segment that few keys have is taken for an ID.
     private static let siblingLimit = 20
 
     /// The root is the first entry, and a parent comes before its children.

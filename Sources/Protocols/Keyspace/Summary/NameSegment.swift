@@ -1,7 +1,7 @@
-/// One part of a key name, with `*` in place of what looks like an id: `4711:` gives `*:`, `job_17_log` gives `job_*_log`.
+/// One part of a key name, with likely IDs replaced by `*`: `4711:` gives `*:`, `job_17_log` gives `job_*_log`.
 struct NameSegment: Sendable {
     private static let star = UInt8(ascii: "*")
-    /// Longer words are ids.
+    /// Longer words are IDs.
     private static let maxWord = 48
 
     /// Room for a word, a star and a separator.
@@ -37,7 +37,7 @@ struct NameSegment: Sendable {
     /// Reads the segment that begins at `start`, and returns where the next one begins.
     mutating func read(_ name: UnsafeRawBufferPointer, from start: Int) -> Int {
         var (end, first, last, lowest) = (start, Int.max, -1, UInt8.max)
-        // Without branches on digits, which are unpredictable in an id.
+        // Without branches on digits, which are unpredictable in an ID.
         for byte in UnsafeRawBufferPointer(rebasing: name[start...]) {
             if Self.isSeparator(byte) { break }
             let mask = (Int(byte &- 0x30) &- 10) &>> 63

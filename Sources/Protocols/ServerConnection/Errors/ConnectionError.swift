@@ -1,32 +1,32 @@
 package import RESP
 
-/// Why a server could not be asked, precisely enough to tell dead, frozen, busy and unreachable apart.
+/// Why a server could not be queried, precisely enough to tell dead, frozen, busy and unreachable apart.
 package struct ConnectionError: Error, Sendable {
     package enum Kind: Hashable, Sendable {
         /// Nothing listens there.
         case refused
-        /// No answer to the connection attempt: host down, packets dropped, or frozen with a full accept queue.
+        /// No reply to the connection attempt: host down, packets dropped, or frozen with a full accept queue.
         case connectTimedOut
         case hostUnreachable
         /// No tunnel could be opened through Kubernetes or Docker; the value says why.
         case noTunnel(String)
         /// The name has no address (of the family asked for).
         case unresolvable(host: String)
-        /// The resolver did not answer, so no packet was sent to the server.
+        /// The resolver did not respond, so no packet was sent to the server.
         case lookupTimedOut(host: String)
         case tls(TLSError)
-        /// Connected, but no answer to the TLS handshake: frozen, or a plain port that waits for a command.
+        /// Connected, but no reply to the TLS handshake: frozen, or a plain port that waits for a command.
         case handshakeTimedOut
         case closedByPeer
         /// Connected, but replies are missing: frozen, or busy with something long.
         case replyTimedOut
-        /// The answer is not RESP; the offset counts bytes since the connection began.
+        /// The reply is not RESP; the offset counts bytes since the connection began.
         case protocolViolation(offset: Int, what: String)
         /// Too many bytes for one batch, or too much unsolicited data.
         case tooMuchData
         /// The permission does not allow the command; nothing was sent.
         case wouldWrite(command: String)
-        /// This machine's limit, not the server's.
+        /// This host's limit, not the server's.
         case tooManyFileDescriptors
         /// The task was cancelled.
         case cancelled

@@ -37,7 +37,7 @@ package struct TLSContext: Sendable {
         } catch {
             throw .other("a certificate or key is not in PEM format")
         }
-        let checksHost = options.checksHost(hasPrivateAuthority: options.namesAuthority || defaults.authority != nil)
+        let checksHost = options.checksHost(hasPrivateAuthority: options.hasCustomCA || defaults.authority != nil)
         configuration.certificateVerification =
             options.skipsVerification ? .none : checksHost ? .fullVerification : .noHostnameVerification
         if let path = options.authorityFile {

@@ -10,7 +10,7 @@ package enum TLSError: Error, Hashable, Sendable {
     case unknownAuthority(issuer: String)
     /// The certificate is issued for other names.
     case wrongHost(expected: String, names: [String])
-    /// The answer to the handshake was not TLS.
+    /// The reply to the handshake was not TLS.
     case notTLS
     /// The server requires a client certificate (`tls-auth-clients yes`, which is the default) and got none.
     case clientCertificateRequired

@@ -43,8 +43,8 @@ package struct TLSOptions: Hashable, Sendable {
         self.hostCheck = hostCheck
     }
 
-    /// Whether the operator has said whom to trust.
-    package var namesAuthority: Bool { authorityFile != nil || authorityDirectory != nil || skipsVerification }
+    /// Whether the operator has specified a CA.
+    package var hasCustomCA: Bool { authorityFile != nil || authorityDirectory != nil || skipsVerification }
 
     func checksHost(hasPrivateAuthority: Bool) -> Bool {
         switch hostCheck {

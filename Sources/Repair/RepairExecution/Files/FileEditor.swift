@@ -44,7 +44,7 @@ enum FileEditor {
         let text = String(decoding: lines[line - 1], as: UTF8.self)
         let start = text.prefix { $0 == " " || $0 == "\t" }
         let name = text.dropFirst(start.count).prefix { !$0.isWhitespace }
-        // An interrupted repair may have renamed it already.
+        // An interrupted repair may have renamed the directive already.
         if name.lowercased() == to.lowercased() { return old }
         guard name.lowercased() == from.lowercased() else { return nil }
         lines[line - 1] = Array((start + to + text.dropFirst(start.count + name.count)).utf8)

@@ -40,7 +40,7 @@ package struct FileUndo: Sendable {
 
     private func restoreBackup(_ restore: FileRestore) -> String? {
         if access(restore.backup, F_OK) != 0, errno == ENOENT {
-            // Interrupted before the backup was written: then the file was not touched either.
+            // A repair that was interrupted before it wrote the backup has not changed the file.
             return restore.stamp == nil ? nil : "the backup \(restore.backup) is missing"
         }
         if let stamp = restore.stamp, FileRestore.stamp(of: restore.file) != stamp {

@@ -38,7 +38,7 @@ struct NodesConfRebuild {
             }
             .joined(separator: " ")
         }
-        // As if it had voted in the last epoch, so that it never votes twice.
+        // Record a vote in the current epoch, so that the node can't vote twice.
         return (nodes + ["vars currentEpoch \(epoch) lastVoteEpoch \(epoch)"]).joined(separator: "\n") + "\n"
     }
 }

@@ -53,7 +53,7 @@ extension RepairConnections {
     }
 
     /// Copies the data files of a stopped node into a directory next to them.
-    func save(_ copy: DataCopy, as name: String, executable: String?) async throws(RepairError) -> SavedCopy {
+    func save(_ copy: DataCopy, as name: String, executable: String?) async throws(RepairError) -> SavedBackup {
         let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
         let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
         guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
@@ -70,7 +70,7 @@ extension RepairConnections {
         let bytes = copy.bytes ?? 0
         let command = ShellCommand.save(files.map(\.path), bytes: bytes, prefix: prefix, config: config)
         let directory = try await shell(at: copy.node).run(command)
-        return SavedCopy(
+        return SavedBackup(
             node: copy.node,
             path: directory,
             bytes: bytes,
@@ -80,7 +80,7 @@ extension RepairConnections {
     }
 
     private func shell(at node: String) throws(RepairError) -> RepairShell {
-        guard let hosts = nodesHere.contains(node) ? .here : access.hosts else {
+        guard let hosts = nodesOnThisHost.contains(node) ? .here : access.hosts else {
             throw RepairError("this step needs access to the host of \(node). Add --ssh or --via COMMAND")
         }
         guard let endpoint = endpoints[node] ?? Endpoint(node) else {

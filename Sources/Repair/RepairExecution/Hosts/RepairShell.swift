@@ -3,14 +3,14 @@ import Foundation
 import HostAccess
 import RepairPlanning
 
-/// The shell through which a repair changes a host: this one, or that of a node.
+/// The shell through which a repair changes the local host or the host of a node.
 struct RepairShell: Sendable {
     var access = HostAccess.here
     var node = Endpoint(host: "localhost", port: 1)
     var routes = Routes()
 
     /// Runs calls in order; an exit status other than 0 is not an error.
-    func call(_ calls: [any ShellCall], within: Duration = .seconds(120)) async throws(RepairError) -> [ShellAnswer] {
+    func call(_ calls: [any ShellCall], within: Duration = .seconds(120)) async throws(RepairError) -> [ShellReply] {
         do {
             let functions = ShellCommand.functions
             return try await access.call(calls, functions: functions, at: node, routes: routes, within: within)
@@ -27,7 +27,7 @@ struct RepairShell: Sendable {
         return answer.lastLine
     }
 
-    /// The contents of a file; nil only if the host says that there is no such file.
+    /// The contents of a file; nil only if the host reports that there is no such file.
     func contents(ofOptional path: String) async throws(RepairError) -> Data? {
         let answer = try await call([ShellCommand.read(path)])[0]
         if answer.status == ShellCommand.missingFileStatus { return nil }
@@ -47,7 +47,7 @@ struct RepairShell: Sendable {
         if new != old { try await run(.replace(step.file, from: old, to: new, backup: backup)) }
     }
 
-    /// The contents that a step gives a file.
+    /// The contents of a file after the step is applied.
     func edited(_ old: Data, by step: FileStep) async throws(RepairError) -> Data {
         let source = if let path = step.source { try await contents(of: path) } else { Data() }
         do {
@@ -58,7 +58,7 @@ struct RepairShell: Sendable {
     }
 }
 
-extension ShellAnswer {
+extension ShellReply {
     fileprivate var lastLine: String {
         text.split(whereSeparator: \.isNewline).last.map(String.init) ?? "the command failed without output"
     }

@@ -28,7 +28,7 @@ struct ShellCommand: ShellCall {
         data.map { (0x61...0x7A).contains($0) ? String(UnicodeScalar($0)) : "\\" + String($0, radix: 8) }.joined()
     }
 
-    /// Puts a backup in the place of a file.
+    /// Replaces a file with its backup.
     static func restore(_ file: String, from backup: String) -> ShellCommand { ShellCommand("r_restore", file, backup) }
 
     static func start(_ server: ServerStart) -> ShellCommand {

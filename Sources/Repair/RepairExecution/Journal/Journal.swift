@@ -3,9 +3,9 @@ package import Foundation
 import Platform
 package import RepairPlanning
 
-/// The record of a repair: one JSON line for each event, on disk before the command goes out.
+/// The record of a repair: one JSON line for each event, synced to disk before the command is sent.
 ///
-/// Whatever kills the process, the file tells what was done and how to undo it.
+/// Even if the process is killed, the file records what was done and how to undo it.
 ///
 /// The format is JSON Lines, one ``JournalEntry`` each. A file that can't be created, written or parsed throws
 /// ``JournalError``.
@@ -53,12 +53,12 @@ package struct Journal: Sendable {
     /// Uniquely identifies this repair.
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
 
-    /// The name of the copy of a node's data that a step saves.
+    /// The name of the backup that a step saves for a node.
     func copyName(step: Int, node: String) -> String {
         "\(name)-\(step)-" + String(node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
     }
 
-    /// An unused path at which a step can save the copy of a running node; an earlier copy is never overwritten.
+    /// An unused path for the backup of a running node, so that an earlier backup is never overwritten.
     func copyPath(step: Int, node: String) -> String {
         let state = URL(fileURLWithPath: path).deletingLastPathComponent().deletingLastPathComponent()
         let stem = state.appending(path: "copies/\(copyName(step: step, node: node))").path
@@ -66,7 +66,7 @@ package struct Journal: Sendable {
         return paths.first { access($0, F_OK) != 0 } ?? stem
     }
 
-    func entry(saved copy: SavedCopy) -> JournalEntry {
+    func entry(saved copy: SavedBackup) -> JournalEntry {
         var entry = entry(.saved)
         (entry.node, entry.detail) = (copy.node, copy.path)
         return entry
@@ -135,7 +135,7 @@ package struct Journal: Sendable {
             do {
                 return try JSONDecoder().decode(JournalEntry.self, from: line)
             } catch {
-                // The steps of 1.0.0 have another form. Undo does not need them, and resume refuses without them.
+                // Version 1.0.0 encoded steps differently. Only resume needs the steps; undo works without them.
                 if let start = try? JSONDecoder().decode(EventOnly.self, from: line), start.event == .planned {
                     return nil
                 }
@@ -143,7 +143,7 @@ package struct Journal: Sendable {
                 throw JournalError("\(path) line \(index + 1) is not a journal entry. Nothing was changed.")
             }
         }
-        // Treating it as a repair without steps would make `--undo` choose the repair before it.
+        // Treating this as a repair without steps would make `--undo` choose the previous repair.
         guard !entries.isEmpty else {
             throw JournalError("the journal \(path) has no entries. Delete it, or specify another journal.")
         }

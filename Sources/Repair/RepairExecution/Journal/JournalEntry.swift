@@ -24,7 +24,7 @@ package struct JournalEntry: Codable, Sendable {
         case dropped
         /// The step was undone.
         case undone
-        /// The copy of `node` was saved; `detail` says where.
+        /// The backup of `node` was saved; `detail` says where.
         case saved
         case finished
     }
@@ -58,7 +58,7 @@ package struct JournalEntry: Codable, Sendable {
     package var plan: RepairPlan?
     /// Only in the first line: targets of the repair, and the tool's version.
     package var targets: [String]?
-    /// Node ids at the time: another cluster may have the same addresses later.
+    /// The node IDs at the time of the repair, because another cluster may reuse the addresses.
     package var members: [String]?
     package var tool: String?
 

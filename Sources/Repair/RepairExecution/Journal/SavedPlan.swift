@@ -60,9 +60,9 @@ package struct SavedPlan: Codable, Sendable {
 
     /// Why the saved plan no longer matches the plan for the current facts; nil if it does.
     ///
-    /// A plan follows from the facts that it depends on: commands, guards and checks hold nodes, ids, slots and values,
-    /// so equal steps mean that none of these has changed. Whether one more finding would be repaired by the same step
-    /// does not matter.
+    /// The commands, guards and checks of a plan contain the nodes, IDs, slots and values that the plan depends on, so
+    /// equal steps mean that none of these has changed. An additional finding that the same step repairs does not count
+    /// as a change.
     package func mismatch(with today: RepairPlan) -> String? {
         let (before, after) = (plan.steps.map(Self.normalized), today.steps.map(Self.normalized))
         if before == after { return nil }

@@ -5,11 +5,11 @@ import RESP
 
 /// Keeps two rcdoctor processes, on any hosts, from operating on one cluster at the same time.
 ///
-/// The lock is the name of one connection to every node that answers (CLIENT SETNAME), and lasts as long as these
-/// connections: no key is written, it works in cluster mode, and it ends with its process. First all names are
-/// set as a claim, then every node is asked for the names of others (CLIENT LIST), so that of two processes at least
-/// one sees the other. A lock beats every claim, and an earlier claim beats a later one; a process that sees a later
-/// claim waits until it is withdrawn. A node that only one of the two can reach protects nothing.
+/// The lock is a connection name (CLIENT SETNAME) on every reachable node, so it writes no key, works in cluster mode,
+/// and is released when the process exits. A process first sets its names as a claim, then looks for other names
+/// (CLIENT LIST), so at least one of two processes sees the other. A lock beats every claim, and an earlier claim beats
+/// a later claim; the winner waits until the later claim is withdrawn. A node that only one of the two processes can
+/// reach provides no protection.
 package actor ClusterLock {
     private let connections: RepairConnections
     private let nodes: [String]
@@ -22,7 +22,7 @@ package actor ClusterLock {
         self.me = me
     }
 
-    /// Takes the lock on all nodes that answered the scan.
+    /// Takes the lock on all nodes that responded to the scan.
     ///
     /// - Throws: `JournalError` if another process holds the lock or a node refuses the CLIENT commands;
     ///   `RepairError` if a node can't be reached.
@@ -45,7 +45,7 @@ package actor ClusterLock {
         return lock
     }
 
-    /// Closes the connections, and with them the lock.
+    /// Closes the connections, which releases the lock.
     package func release() async {
         heartbeat?.cancel()
         heartbeat = nil
@@ -91,9 +91,9 @@ package actor ClusterLock {
         return all.joined().filter { $0.holder != me }
     }
 
-    /// Keeps a server from closing the connection as idle; each node has its own loop, so that a slow one delays no other.
+    /// Prevents an idle timeout; each node has its own loop, so that a slow node does not delay the others.
     private func keepAlive(_ node: String) async {
-        // SETNAME rather than PING: a connection that was lost and made again has no name.
+        // Use SETNAME rather than PING, because a reopened connection has no name.
         let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
         while (try? await Task.sleep(for: .milliseconds(500))) != nil {
             // A timeout closes the connection, so it must outlast a command that blocks the server.

@@ -14,7 +14,7 @@ actor LiveGate {
     private let connections: RepairConnections
     private var gate: Gate
     private let hosts: HostSample
-    /// When the nodes answered the scan; the times in `DataCopy` are relative to this instant.
+    /// When the nodes responded to the scan; the times in `DataCopy` are relative to this instant.
     private var scanTime: ContinuousClock.Instant
 
     init(connections: RepairConnections, examination: Examination) {
@@ -32,7 +32,7 @@ actor LiveGate {
 
     func evaluate(_ action: Action, on node: String) async -> Gate.Verdict {
         var verdict = Gate.Verdict()
-        // Nodes answer at different moments, so one that has just changed its role is asked again.
+        // Nodes reply at different times, so query again if a node has just changed its role.
         for attempt in 0..<2 {
             if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
             await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.lost ?? [] : []))
@@ -71,7 +71,7 @@ actor LiveGate {
 
     /// Reads the file that CONFIG REWRITE or ACL SAVE is about to replace, and compares it with the running server.
     ///
-    /// - Returns: false if the command is to be skipped: the file has pending edits, and the repair's changes too.
+    /// - Returns: false to skip the command, if the file has pending edits and already contains the repair's changes.
     /// - Throws: if the command is needed and would erase pending edits, or the file can no longer be read.
     func permitsRewrite(by action: Action, on node: String, planned: FileRewrite) async throws(RepairError) -> Bool {
         guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
@@ -142,7 +142,7 @@ actor LiveGate {
         let silent = nodes.filter { [.unknown, .none].contains(gate.copies[$0].place) }
         let known = Array(nodes).filter { connections.endpoints[$0] != nil }
         let answers = await known.concurrentMap { [connections] node in
-            // A node that did not answer the scan gets a short timeout, so that it doesn't delay every step.
+            // A node that did not respond to the scan gets a short timeout, so that it doesn't delay every step.
             let within: Duration = silent.contains(node) ? .milliseconds(300) : .seconds(5)
             return (node, try? await connections.sendAll(queries, to: node, lane: .gate, within: within))
         }

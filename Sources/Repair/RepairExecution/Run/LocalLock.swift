@@ -7,7 +7,7 @@ package struct LocalLock: ~Copyable {
 
     /// Takes the lock without waiting; it is held for the lifetime of the value.
     ///
-    /// - Parameter cluster: the ids of the members, in any order.
+    /// - Parameter cluster: the IDs of the members, in any order.
     /// - Throws: `JournalError` if another process holds the lock, or the lock file can't be written.
     package static func acquire(cluster: [String], in directory: URL) throws -> LocalLock {
         try StateDirectory.create(directory)

@@ -27,7 +27,7 @@ package struct LockHolder: Sendable, Hashable {
         (since, random, processID) < (other.since, other.random, other.processID)
     }
 
-    /// Reads the names out of an answer to CLIENT LIST.
+    /// Reads the names from a reply to CLIENT LIST.
     static func all(in clients: String) -> [(state: State, holder: LockHolder)] {
         clients.split(whereSeparator: \.isNewline).compactMap { line in
             guard let field = line.split(separator: " ").first(where: { $0.hasPrefix("name=rcdoctor-") }) else {

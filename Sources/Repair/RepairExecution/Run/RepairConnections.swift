@@ -19,8 +19,8 @@ extension ServerConnection: RepairConnection {}
 
 /// A repair's connections: authenticated and allowed to write.
 ///
-/// A node has lanes, each a separate connection, so that a long command holds up only its own lane. Replies are awaited
-/// even if the task is cancelled, so a step is never abandoned halfway.
+/// Each node has several connections (lanes), so that a long command blocks only its own lane. Replies are awaited even
+/// if the task is cancelled, so a step is never abandoned halfway.
 ///
 /// A connection that the server has closed is reopened. Only read-only commands are ever sent a second time.
 actor RepairConnections {
@@ -43,16 +43,16 @@ actor RepairConnections {
     let access: ClusterAccess
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [String: Endpoint]
-    /// Nodes of this host that are known by a loopback address: only they may be given one.
+    /// Local nodes that are known by a loopback address; only these nodes may be sent a loopback address.
     private let localNodes: Set<String>
-    /// Nodes whose files and processes are those of this host.
-    let nodesHere: Set<String>
+    /// Nodes whose files and processes are on this host.
+    let nodesOnThisHost: Set<String>
     private var vault: SecretVault
     /// Connections that are open or still connecting.
     private var connections: [ConnectionKey: Task<any RepairConnection, any Error>] = [:]
     private var lastReplies: [ConnectionKey: ContinuousClock.Instant] = [:]
     private let connect: Connector
-    /// The password that each node last accepted, or that this repair has given it since.
+    /// The password that each node last accepted, or that this repair has set since.
     private var passwords: [String: Secret] = [:]
     private var lastMove: SlotMove?
     private var evicting: [String: Bool] = [:]
@@ -63,16 +63,16 @@ actor RepairConnections {
         self.access = access
         endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
         localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
-        nodesHere = examination.hosts.localNodes
+        nodesOnThisHost = examination.hosts.localNodes
         vault = examination.vault
     }
 
-    /// For a server of this host that listens on this Unix socket alone.
+    /// Connects to a local server that listens only on this Unix socket.
     init(socket: String) {
         access = ClusterAccess()
         connect = Self.network
         endpoints = [socket: Routes.socket(socket)]
-        (localNodes, nodesHere, vault) = ([], [], SecretVault())
+        (localNodes, nodesOnThisHost, vault) = ([], [], SecretVault())
     }
 
     /// Replaces the known passwords, which a step may have changed.
@@ -99,7 +99,7 @@ actor RepairConnections {
         return ClusterNodes.parse(text)
     }
 
-    /// Notes a move of slots, and returns whether the one before it was between other nodes.
+    /// Records a slot migration, and returns whether the previous migration was between different nodes.
     func begin(_ move: SlotMove) -> Bool {
         defer { lastMove = move }
         return lastMove?.source.node != move.source.node || lastMove?.target.node != move.target.node
@@ -188,7 +188,7 @@ actor RepairConnections {
         }
     }
 
-    /// Keeps later connections from trying the old password, which would show up as a client that fails to authenticate.
+    /// Keeps later connections from trying the old password, which the server would log as an authentication failure.
     private func notePassword(setBy command: RESPCommand, at node: String) {
         guard command.argv.count == 4, (0..<3).map(command.keyword) == ["CONFIG", "SET", "REQUIREPASS"],
             let endpoint = endpoints[node], access.username == nil
@@ -203,7 +203,7 @@ actor RepairConnections {
         guard let endpoint = endpoints[node] else { return nil }
         var sources = Sources(seeds: [endpoint], access: access)
         if let password = passwords[node], !password.isEmpty { sources.access.nodePasswords[endpoint] = password }
-        sources.examinesHost = !nodesHere.isEmpty
+        sources.examinesHost = !nodesOnThisHost.isEmpty
         return sources
     }
 
@@ -220,7 +220,7 @@ actor RepairConnections {
         guard let error = error as? ConnectionError else {
             return error as? RepairError ?? RepairError("\(node): \(error)")
         }
-        // The usual hints, such as --tls or another port, don't apply to a node that has answered the scan.
+        // The usual hints, such as --tls or another port, don't apply to a node that has responded to the scan.
         return switch error.kind {
         case .closedByPeer where error.serverError == nil: RepairError("\(node) closed the connection")
         case .tooMuchData, .protocolViolation:
@@ -325,7 +325,7 @@ actor RepairConnections {
         return sums
     }
 
-    /// How many keys DBSIZE counts that no slot shows, in all databases together.
+    /// The number of keys that DBSIZE counts but CLUSTER COUNTKEYSINSLOT does not, across all databases.
     func hiddenKeyCount(at node: String, lane: Lane = .main) async throws(RepairError) -> Int {
         var sum = 0
         for database in try await databases(of: node, lane: lane) {
@@ -457,7 +457,7 @@ actor RepairConnections {
         return connection
     }
 
-    /// Tries each password that the node may have: the default user's may differ from requirepass, and a repair changes both.
+    /// Tries each possible password: the default user's may differ from requirepass, and a repair changes both.
     private func authenticate(
         _ connection: any RepairConnection,
         at node: String,
@@ -488,7 +488,7 @@ package struct RepairError: Error, CustomStringConvertible, Sendable {
     /// The causes that have a remedy of their own.
     enum Cause {
         case oversizedReply
-        /// Both sides of a slot have a key, and `--keep-both` can resolve that.
+        /// A key exists on both the source and the target, which `--keep-both` can resolve.
         case duplicateKeys
     }
 

@@ -15,13 +15,13 @@ import Synchronization
 package struct RepairOptions: Sendable {
     /// `--allow destructive`: deleted keys may come back even where the plan could not foresee it.
     package var allowsDestructive = false
-    /// `--keep-both`: if both sides of a move have a key, the copy that clients don't read is renamed.
+    /// `--keep-both`: if both sides of a migration have a key, the copy that clients don't read is renamed.
     package var keepsDuplicates = false
 
     package init() {}
 }
 
-/// Runs individual steps of a plan: guard, journal, run, check, and a look at the cluster's vital signs.
+/// Runs one step at a time: checks its guards, journals it, executes it, and verifies the cluster's health.
 package struct RepairExecutor: Sendable {
     /// Progress events.
     package enum Event: Sendable {
@@ -31,8 +31,8 @@ package struct RepairExecutor: Sendable {
         case dropped(number: Int, RepairStep)
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
-        case saved(number: Int, SavedCopy)
-        /// A move has stopped at keys that both sides have, and can be finished with this command-line option.
+        case saved(number: Int, SavedBackup)
+        /// A migration has stopped at duplicate keys, and can be finished with this command-line option.
         case needsOption(String)
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
@@ -60,7 +60,7 @@ package struct RepairExecutor: Sendable {
     private let journal: Journal
     private let hosts: HostSample
     private let cluster: ClusterIdentity
-    private let saved = SavedCopies()
+    private let saved = BackedUpDatasets()
     private let options: RepairOptions
 
     init(connections: RepairConnections, examination: Examination, journal: Journal, options: RepairOptions) {
@@ -76,7 +76,7 @@ package struct RepairExecutor: Sendable {
     /// Records the baseline of the vital signs; call it before the first step.
     func begin() async { await vitalSigns.recordBaseline() }
 
-    /// Switches to a newer scan, in which passwords and copies may have changed.
+    /// Switches to a newer scan, in which passwords and datasets may have changed.
     func use(_ examination: Examination) async {
         await connections.use(examination.vault)
         await gate.use(examination)
@@ -106,7 +106,7 @@ package struct RepairExecutor: Sendable {
 
     /// - Parameters:
     ///   - mayLose: whether the operator confirmed the step as destructive.
-    ///   - before: what the journal of an interrupted repair says about this step.
+    ///   - before: what the journal of an interrupted repair records about this step.
     func run(
         _ step: RepairStep,
         number: Int,
@@ -156,17 +156,17 @@ package struct RepairExecutor: Sendable {
     /// Whether the step has been executed already, so that only its checks are left.
     private func hasRun(_ step: RepairStep, before: JournalState.Step?) async -> Bool {
         switch step.action {
-        // A server gives up on these after a while, so they pass the gate and are sent again if they had no effect.
+        // These commands time out on the server, so they pass the gate and are sent again if they had no effect.
         case .meet, .failover: break
         default: if before == .unverified { return true }
         }
-        // Checks can't show that a move has ended, or that a file was rewritten.
+        // Checks can't show that a migration has ended, or that a file was rewritten.
         if before == .begun || before == .unverified, step.move == nil, !step.action.rewritesFile,
             await holds(step.checks + step.postconditions)
         {
             return true
         }
-        // A second failover would move the role on again.
+        // A second failover would change the master again.
         return step.action.replacesMaster ? await holds(step.postconditions) : false
     }
 
@@ -182,9 +182,9 @@ package struct RepairExecutor: Sendable {
     {
         var pause: WritePause?
         do throws(RepairError) {
-            // An interrupted move no longer meets its guards; it works out what is left itself.
+            // An interrupted migration no longer meets its guards, and determines the remaining work itself.
             if before == nil || step.move == nil { try await checkGuards(of: step) }
-            // Data is saved before the pause too, so that clients wait for a second copy only if they have written since.
+            // Back up before the pause too, so that clients wait for a second backup only if they have written since.
             let verdict = try await checkGate(step, number: number, mayLose: mayLose, during: nil, report: report)
             if let planned = verdict.pause { pause = await WritePause.begin(planned, connections: connections) }
             if let pause {
@@ -214,7 +214,7 @@ package struct RepairExecutor: Sendable {
         }
     }
 
-    /// Asks the gate, and saves the copies that the step endangers; throws if the step must not run.
+    /// Consults the gate, and backs up the datasets that the step endangers; throws if the step must not run.
     @discardableResult
     private func checkGate(
         _ step: RepairStep,
@@ -230,20 +230,20 @@ package struct RepairExecutor: Sendable {
             if mayRestoreDeletedKeys { report(.needsOption("--allow destructive")) }
             throw RepairError("the step is destructive, and you have not confirmed that risk. \(verdict.warning)")
         }
-        for copy in verdict.copiesToSave where !saved.contains(copy) {
+        for copy in verdict.datasetsToBackUp where !saved.contains(copy) {
             report(.saved(number: number, try await save(copy, number: number, during: pause)))
             saved.insert(copy)
         }
         return verdict
     }
 
-    private func save(_ copy: DataCopy, number: Int, during pause: WritePause?) async throws(RepairError) -> SavedCopy {
+    private func save(_ copy: DataCopy, number: Int, during pause: WritePause?) async throws(RepairError) -> SavedBackup {
         do throws(RepairError) {
-            let result: SavedCopy
+            let result: SavedBackup
             if copy.place == .memory {
-                let saver = CopySaver(
+                let saver = BackupWriter(
                     connections: connections,
-                    origin: CopyFile.Origin(node: copy.node, cluster: cluster),
+                    origin: BackupFile.Origin(node: copy.node, cluster: cluster),
                     pause: pause
                 )
                 result = try await saver.save(
@@ -258,7 +258,7 @@ package struct RepairExecutor: Sendable {
                     executable: hosts.stoppedServer(named: copy.node)?.executable
                 )
             }
-            // If the failure lasts, the next line of the journal ends the repair.
+            // If the failure persists, the next write to the journal stops the repair.
             withWarningOnFailure("the backup \(result.path) could not be recorded in the journal") {
                 try journal.append(journal.entry(saved: result))
             }
@@ -281,7 +281,7 @@ package struct RepairExecutor: Sendable {
                     mayHaveSideEffects: true
                 )
             }
-            // A sync that has begun proves the password, however long it takes.
+            // A sync that has started proves that the password works, however long the sync takes.
             let info = try? await connections.send(RESPCommand("INFO", "replication"), to: step.node).string
             let isProved = !step.isMeet && info.flatMap { ReplicationInfo(InfoText($0)) }?.isReceivingSync == true
             guard step.isUndoneIfCheckFails, !isProved, step.undo != nil, !Task.isCancelled else {
@@ -339,13 +339,13 @@ package struct RepairExecutor: Sendable {
             try journal.append(entry(.begin, step: step, number: number))
             let merged: Int
             do throws(RepairError) {
-                let mover = SlotMover(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates) {
+                let mover = SlotMigrator(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates) {
                     report(.progress(number: number, step, $0))
                 }
                 merged = try await mover.run()
             } catch {
                 if error.cause == .duplicateKeys { report(.needsOption("--keep-both")) }
-                // It stays begun in the journal: part of it may have been done.
+                // The journal keeps the step as begun, because it may have been partly executed.
                 return .failure(RepairError(error.description, mayHaveSideEffects: true))
             }
             try journal.append(entry(.done, step: step, number: number))
@@ -375,7 +375,7 @@ package struct RepairExecutor: Sendable {
         var reply: RESPValue
         do throws(RepairError) {
             reply = try await send(commands, of: step)
-            // A Sentinel promotes no replica whose last INFO is old, and asks for one only every ten seconds.
+            // A Sentinel does not promote a replica with stale INFO, and refreshes INFO only every ten seconds.
             let deadline = WaitClock.now + .seconds(15)
             while reply.error?.code == "NOGOODSLAVE", WaitClock.now < deadline, !Task.isCancelled {
                 await WaitClock.wait(for: .milliseconds(500))
@@ -386,7 +386,7 @@ package struct RepairExecutor: Sendable {
             // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(RepairError("\(error). The command may or may not have run", mayHaveSideEffects: true))
         }
-        // Two errors count as success: forgetting an unknown id, and starting a failover that is already running.
+        // Two errors count as success: forgetting an unknown ID, and starting a failover that is already running.
         if let error = reply.error, error.code != "INPROG",
             !(step.isForget && error.description.contains("Unknown node"))
         {
@@ -478,8 +478,8 @@ package struct RepairExecutor: Sendable {
     }
 }
 
-/// The copies that this round has saved, as they were then.
-private final class SavedCopies: Sendable {
+/// The datasets that this round has backed up, in their state at that time.
+private final class BackedUpDatasets: Sendable {
     private struct State: Hashable {
         let node: String
         let keys: Int?

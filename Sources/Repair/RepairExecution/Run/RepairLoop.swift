@@ -4,7 +4,7 @@ import Platform
 package import RepairPlanning
 import Synchronization
 
-/// A whole repair: the confirmed plan, then further rounds for what is left or has come up, in one journal.
+/// A complete repair with one journal: the confirmed plan, then further rounds for remaining or new findings.
 package struct RepairLoop: Sendable {
     /// One problem may hide another; new findings get their own plan.
     private static let maxRounds = 6

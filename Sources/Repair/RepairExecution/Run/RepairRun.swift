@@ -109,7 +109,7 @@ package struct RepairRun: Sendable {
                     }
                     step = fresh
                 }
-                // The owner of slots may be forgotten only by a plan that is still intact.
+                // Allow CLUSTER FORGET of a slot owner only while the rest of the plan is intact.
                 if !failed.isEmpty || dropsMeet { step.successor = nil }
                 if Task.isCancelled { return await stop() }
                 hasActed = true
@@ -152,10 +152,10 @@ package struct RepairRun: Sendable {
     /// Rescans until these findings are resolved or their time is up.
     ///
     /// - Returns: the last scan; nil if interrupted.
-    private func scan(until lost: [String: Int], within limit: Duration) async throws -> Examination? {
+    private func scan(until resolved: [String: Int], within limit: Duration) async throws -> Examination? {
         let deadline = WaitClock.now + limit
         while let view = try await scan() {
-            let isDone = !view.diagnosis.findings.contains { lost[$0.id] != nil }
+            let isDone = !view.diagnosis.findings.contains { resolved[$0.id] != nil }
             if isDone || WaitClock.now > deadline { return view }
             await WaitClock.wait(for: .milliseconds(300))
         }

@@ -9,7 +9,7 @@ package struct RepairUndo: Sendable {
     package let cluster: ClusterIdentity
     package let steps: [UndoStep]
     private let journal: Journal
-    /// By node, the entries that earlier runs have reverted, and that the node's file may follow.
+    /// The entries that earlier runs have reverted on each node, and that a rewrite of its file may change.
     private let reverted: [String: [String]]
 
     /// Reads what is left to undo.
@@ -144,7 +144,7 @@ package struct UndoStep: Sendable {
     /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.
     package var needsOldPassword: Bool { argv.needsPassword }
 
-    /// The vital signs that it worsens by bringing back what was repaired.
+    /// The vital signs that the undo worsens by reintroducing the fault.
     var expectedRegressions: Set<VitalSigns.Sign> {
         switch action {
         case .set, .setUser, .deleteUser, .deleteSlots, .openSlots: [.links, .slots]
@@ -192,7 +192,7 @@ package struct UndoStep: Sendable {
                 if verdict.mayLoseData { return "undoing this step is not safe. \(verdict.warning)" }
             }
             if case .move(let move) = action {
-                try await SlotMover(connections: connections, move: move, report: progress).run()
+                try await SlotMigrator(connections: connections, move: move, report: progress).run()
                 return nil
             }
             if case .onHost(let operation) = action {
@@ -203,7 +203,7 @@ package struct UndoStep: Sendable {
             for argv in action.commands { commands.append(try await connections.command(argv)) }
             for node in nodes {
                 let reply = try await connections.sendTransaction(commands, to: node)
-                // A step that was begun and perhaps never executed: a refusal then means that there is nothing to undo.
+                // If the step may never have run, an error reply means that there is nothing to undo.
                 guard isKnownToHaveRun, let error = reply.error, !error.text.contains("Unknown node"),
                     !error.text.contains("already unassigned")
                 else { continue }

@@ -6,8 +6,8 @@ import Synchronization
 
 /// Tests kill a debug build in the middle of a repair; a release build omits this.
 ///
-/// `RCDOCTOR_TEST_DIE_AFTER=n` ends it after the nth line of its journal, `RCDOCTOR_TEST_DIE_AFTER_COMMANDS=n` after
-/// the nth batch of commands that change something.
+/// `RCDOCTOR_TEST_DIE_AFTER=n` kills the process after the nth line of its journal,
+/// `RCDOCTOR_TEST_DIE_AFTER_COMMANDS=n` after the nth batch of commands that change something.
 enum TestKill {
     #if DEBUG
         private static let lines = Atomic<Int>(0)

@@ -24,17 +24,17 @@ struct VitalSigns: Sendable {
         var isServing = true
         /// Keys of all databases.
         var keys = 0
-        var losses = KeyLosses()
+        var losses = KeyRemovalCounters()
     }
 
-    /// Nodes that answered, by name.
+    /// Nodes that responded, by name.
     var nodes: [String: Node] = [:]
     /// Slots that are served to a client using this node's slot map.
     var served: [String: SlotSet] = [:]
     /// Members that this node knows.
     var known: [String: Set<NodeID>] = [:]
 
-    /// Keys in each slot that a step moves, at both of its masters together.
+    /// The number of keys in each migrating slot, on the source and the target combined.
     var slotKeys: [Int: Int] = [:]
 
     /// Describes what got worse; empty if nothing did.
@@ -66,9 +66,9 @@ struct VitalSigns: Sendable {
 
     /// Describes missing keys that neither expiry nor deletions by clients can account for.
     private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
-        func losses(at names: some Sequence<String>) -> KeyLosses {
-            names.reduce(KeyLosses()) { sum, name in
-                sum + (nodes[name]?.losses.since(before.nodes[name]?.losses ?? KeyLosses()) ?? KeyLosses())
+        func losses(at names: some Sequence<String>) -> KeyRemovalCounters {
+            names.reduce(KeyRemovalCounters()) { sum, name in
+                sum + (nodes[name]?.losses.since(before.nodes[name]?.losses ?? KeyRemovalCounters()) ?? KeyRemovalCounters())
             }
         }
         let missing = before.keys - keys - merged
@@ -88,7 +88,7 @@ struct VitalSigns: Sendable {
     }
 
     private func lostLinks(since before: VitalSigns) -> String? {
-        // A replica that was promoted has no link, and the master that it replaced has one, if it is up.
+        // A promoted replica loses its link, and its former master gains a link if it is running.
         let (old, new) = (before.linked.subtracting(nodes.filter { $1.isMaster }.keys), linked)
         guard new.count < old.count else { return nil }
         return Self.list(old.subtracting(new)).map { "\($0) is disconnected from its master" }
@@ -118,7 +118,7 @@ struct VitalSigns: Sendable {
 }
 
 extension RepairStep {
-    /// Vital signs that it necessarily worsens for a while.
+    /// Vital signs that the step necessarily worsens for a while.
     var expectedRegressions: Set<VitalSigns.Sign> {
         // The first takeover gives the survivors the majority that marks the other lost masters as failed.
         isRecovery || restoresNodes == true ? regressionsOfAction.union([.slots]) : regressionsOfAction
@@ -126,9 +126,9 @@ extension RepairStep {
 
     private var regressionsOfAction: Set<VitalSigns.Sign> {
         switch action {
-        // Forgetting an id that owns slots leaves them without an owner.
+        // Forgetting an ID that owns slots leaves them without an owner.
         case .forget: risk > .safe || successor != nil ? [.members, .slots] : [.members]
-        // Another copy becomes the master's; the gate has compared the two.
+        // The master's dataset is replaced; the gate has already compared the two datasets.
         case .failover(.force), .failover(.takeover), .replicaOf, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]
         case .erase: [.keys]

@@ -39,7 +39,7 @@ actor VitalSignsMonitor {
         last?.slotKeys = counts
     }
 
-    /// The keys of each moved slot on both masters together; empty if either of them can't count.
+    /// The key count of each migrating slot on both masters combined; empty if either count is unavailable.
     private func slotKeys(_ move: SlotMove?) async -> [Int: Int] {
         guard let move, move.kind == .slots else { return [:] }
         let slots = Array(move.slots)
@@ -118,7 +118,7 @@ actor VitalSignsMonitor {
         // A large full sync is slow, but will end in a working link.
         sign.linkIsUp = replication?.linkStatus == .up || replication?.isReceivingSync == true
         sign.keys = info.databases.values.reduce(0) { $0.plus($1) }
-        sign.losses = KeyLosses(info)
+        sign.losses = KeyRemovalCounters(info)
         return (node, sign, observes ? replies.last?.string.map { ClusterNodes.parse($0) } : nil)
     }
 

@@ -4,7 +4,7 @@ struct KeyBatch {
     /// Bytes in memory, as far as they are known.
     var bytes: Int
     var attempts = 0
-    /// How many times it has waited for its slots to be served.
+    /// How many times the batch has waited for its slots to be served.
     var waits = 0
 
     /// The MIGRATE timeout in milliseconds: five seconds plus about one per 2 MB, doubled with each retry.
@@ -51,7 +51,7 @@ struct KeyBatch {
     }
 }
 
-/// Keys of some slots, in the order of the slots, with the bytes of each; nil where the server can't tell.
+/// The keys of some slots in slot order, with their sizes in bytes; a size is nil if the server can't report it.
 struct KeySurvey: Sendable {
     var lists: [[[UInt8]]] = []
     var sizes: [[Int?]] = []

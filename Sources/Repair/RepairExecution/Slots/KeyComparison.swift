@@ -15,7 +15,7 @@ struct KeyComparison {
         case deleted
     }
 
-    /// The size at which pages aim, in bytes.
+    /// The target size of a page, in bytes.
     private static let pageBytes = 1 << 20
     private static let maxPageElements = 2_000
 
@@ -36,7 +36,7 @@ struct KeyComparison {
                 error.cause == .oversizedReply ? "a single value is larger than 16 MiB" : error.description
             )
         }
-        // A migrating node answers ASK for a key that it lacks.
+        // A migrating node replies with ASK for a key that it lacks.
         let exists = try? await replies(to: [command("EXISTS")], from: source).first
         return exists?.integer == 0 || exists?.error?.code == "ASK" ? .deleted : outcome
     }

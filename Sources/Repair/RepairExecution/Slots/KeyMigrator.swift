@@ -9,7 +9,7 @@ import RepairPlanning
 /// MIGRATE blocks the source while it runs, so the bounds limit how long a client may have to wait. Like MIGRATE, each
 /// migrator works on one database. Names of keys are user data and never appear in messages.
 struct KeyMigrator {
-    /// Keys asked for at once, for each slot.
+    /// The maximum number of keys to list per slot in one request.
     static let maxListedKeys = 1_000
     static let maxBatchKeys = 400
     static let maxBatchBytes = 256 << 10
@@ -41,7 +41,7 @@ struct KeyMigrator {
             // A survey from before the slots were opened may miss later writes, so each slot is listed again.
             let isEarly = known != nil
             known = nil
-            // Keys whose values differ on the two sides stay.
+            // Skip keys whose values differ between the source and the target.
             let lists = survey.lists.map { keys in keys.filter { migrated.conflicts[$0] == nil } }
             guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
                 throw RepairError(
@@ -133,7 +133,7 @@ struct KeyMigrator {
         return replies.map { $0.integer.map(Int.init) }
     }
 
-    /// Requires room for the source's whole dataset, the upper bound for keys that can't be measured.
+    /// Requires room for the source's complete dataset, the upper bound for keys that can't be measured.
     private func requireRoomForAll(lane: RepairConnections.Lane) async throws(RepairError) {
         let info = InfoText(
             try await connections.send(RESPCommand("INFO", "memory"), to: source, lane: lane).string ?? ""
@@ -261,7 +261,7 @@ struct KeyMigrator {
         let outcome = await comparison.run(bytes: batch.bytes)
         if Task.isCancelled { throw RepairError("interrupted") }
         if outcome == .deleted { return MigratedKeys() }
-        // Clients read the other node's copy for as long as it exists, so that one keeps the name.
+        // Clients read the key on the migrating node while it exists there, so rename it on the importing node.
         let importer = try await importingNode(of: HashSlot.of(key: key))
         guard outcome == .equal else {
             guard keepsDuplicates, let importer else { return MigratedKeys(conflicts: [key: outcome]) }
@@ -282,7 +282,7 @@ struct KeyMigrator {
         return MigratedKeys(merged: 1)
     }
 
-    /// The side of the move that does not claim the slot; nil if both do, since each may have clients then.
+    /// The node that does not claim the slot; nil if both nodes claim it, since both may then have clients.
     func importingNode(of slot: Int) async throws(RepairError) -> String? {
         for node in [target, source] where try await connections.view(of: node).myself?.slots.contains(slot) == false {
             return node
@@ -295,7 +295,7 @@ struct KeyMigrator {
         let slot = HashSlot.of(key: key)
         let tag = (0...).first { HashSlot.of(key: Array(String($0).utf8)) == slot } ?? 0
         let name = Array("{\(tag)}\(Self.duplicateMark):\(Int(Date.now.timeIntervalSince1970)):".utf8) + key
-        // An importing node answers RENAME with TRYAGAIN unless both keys exist.
+        // An importing node replies to RENAME with TRYAGAIN unless both keys exist.
         for command in [RESPCommand("SET", .bytes(name), "", "NX"), RESPCommand("RENAME", .bytes(key), .bytes(name))] {
             let reply = try await connections.sendAsking([command], to: node, database: database)[0]
             guard reply.isOK else {

@@ -2,14 +2,14 @@ import ClusterModel
 import RESP
 import RepairPlanning
 
-/// Keeps the target of a move from deleting the keys that it has just been given, on Redis 7.0.13 to 7.2.3.
+/// Keeps the target of a slot migration from deleting the migrated keys, on Redis 7.0.13 to 7.2.3.
 ///
 /// These versions mark a slot as unclaimed when a packet of its owner lacks it, as happens during any migration, and
 /// keep the mark when they take the slot themselves (redis/redis#12564). A late packet of the source then wins the slot
 /// back whatever its config epoch: the target deletes the keys, and nobody owns the slot.
 ///
-/// No command shows or clears the marks. They go when the target gets a packet from the source that differs from its
-/// view of the source. So the target is told a wrong owner for one slot, and gossip corrects that.
+/// No command shows or clears the marks. The target clears them when a packet from the source contradicts its view of
+/// the source. So rcdoctor sets a wrong owner for one slot on the target, and gossip corrects it.
 struct UnclaimedSlots {
     private static let timeout: Duration = .seconds(30)
 
@@ -24,7 +24,7 @@ struct UnclaimedSlots {
     /// If it is interrupted, the next pings correct the target's view.
     func clear() async throws(RepairError) {
         let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
-        guard let version = info.flatMap(ServerVersion.init(info:)), version.mayDropMovedSlot else { return }
+        guard let version = info.flatMap(ServerVersion.init(info:)), version.mayDropMigratedSlot else { return }
         let (from, to) = (try await connections.view(of: source), try await connections.view(of: target))
         let owned = (from.myself?.slots ?? SlotSet()).intersection(to[move.source.id]?.slots ?? SlotSet())
         let open = Set(to.myself?.openSlots.map(\.slot) ?? [])

@@ -16,7 +16,7 @@ struct AdviceFacts {
     let language: Language
     /// The addresses of all nodes, the seeds first.
     private(set) var nodes: [String] = []
-    /// The addresses of the nodes that answered.
+    /// The addresses of the nodes that responded.
     private(set) var running: [String] = []
     private var rows: [String: Row] = [:]
 
@@ -45,7 +45,7 @@ struct AdviceFacts {
     var isCluster: Bool { examination.diagnosis.cluster.topology == .cluster }
     var servers: [String] { running.filter { self[$0, "role"] != "sentinel" } }
 
-    /// A container that stands for the platform, if possible a running one; nil unless a platform was asked.
+    /// A representative container, preferably a running one; nil unless Kubernetes or Docker was queried.
     var anyContainer: ServerContainer? {
         let all = examination.hosts.allContainers
         return all.first { $0.state == .running } ?? all.first
@@ -64,7 +64,7 @@ struct AdviceFacts {
         node.flatMap { Endpoint($0) }.flatMap { Endpoint.isPlaceholder($0.host) ? nil : $0 }
     }
 
-    /// `valkey` or `redis`; a node that did not answer is taken to be like the others.
+    /// `valkey` or `redis`; an unreachable node is assumed to match the others.
     func flavour(of node: String?) -> String {
         self[node, "flavour"] ?? self[running.first, "flavour"] == "valkey" ? "valkey" : "redis"
     }
@@ -100,7 +100,7 @@ struct AdviceFacts {
 
     private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"
 
-    /// The file name of a systemd template does not tell the name of its instance, so templates are left out.
+    /// The file name of a systemd template does not contain the name of its instance, so templates are left out.
     private static let query = """
         SELECT n.node, n.host, n.state, n.origin, n.role, n.flavour, n.bus_port, n.known_nodes, n.auth_required,
             n.service, m.master, m.fail_votes, s.start_folder, coalesce(n.id, m.id) AS id, coalesce(p.pid, i.pid) AS pid,

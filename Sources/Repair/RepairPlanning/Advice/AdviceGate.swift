@@ -10,7 +10,7 @@ import RESP
 import RuleFormat
 import ServerConnection
 
-/// Judges the actions of advice with the gate, and has them rendered.
+/// Checks the actions of advice with the gate, and renders them.
 struct AdviceGate {
     /// Assumes that the promotions in earlier advice have been executed.
     var gate: Gate
@@ -34,7 +34,7 @@ struct AdviceGate {
     private mutating func render(_ instruction: Instruction, followsDanger: Bool) -> Instruction {
         var result = instruction
         let verdicts = instruction.actions.flatMap(verdicts)
-        // Nobody saves a copy for a command that is run manually, so even a presumably safe sync counts.
+        // No backup is saved before a manual command, so even a presumably safe sync counts as a risk.
         let dangers = verdicts.compactMap(\.self).filter { $0.mayLoseData || !$0.endangered.isEmpty }
         if followsDanger, !instruction.actions.allSatisfy(\.changesNothing) {
             result.risk = .destructive
@@ -69,7 +69,7 @@ struct AdviceGate {
         return result
     }
 
-    /// Adds CONFIG REWRITE after settings, and leaves out each rewrite that would fail, not last, or erase an edit.
+    /// Adds CONFIG REWRITE after settings, unless the rewrite would fail, not survive a restart, or erase an edit.
     private mutating func persisting(_ actions: [Instruction.Action], notes: inout [String]) -> [Instruction.Action] {
         var actions = actions
         if let last = actions.lastIndex(where: { $0.kind == .set }), facts.examination.kind != .files {
@@ -107,12 +107,12 @@ struct AdviceGate {
         )
     }
 
-    /// Warns about copies that survive only because a firewall, a route or a password keeps them from syncing.
+    /// Warns about datasets that survive only because a firewall, a route or a password keeps them from syncing.
     ///
     /// Advice may remove that obstacle in prose, without a command that the gate could evaluate.
     private func warnings(_ finding: Finding?) -> [String] {
         guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
-        let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedCopies(near: $0) }
+        let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedDatasets(near: $0) }
         return Set(near.map(\.node)).sorted().compactMap { node in
             let copy = gate.copies[node]
             guard let master = copy.master.map({ gate.copies[$0] }),
@@ -178,7 +178,7 @@ struct AdviceGate {
         case .shutDown where facts.container(of: node) != nil && !verdict.mayLoseData:
             return gate.evaluateRestart(of: node, keepsFiles: true)
         case .assignSlot(let slot, let owner):
-            verdict.refusal = verdict.refusal ?? gate.lossByMoving { $0.id == owner && !$0.slots.contains(slot) }
+            verdict.refusal = verdict.refusal ?? gate.migrationLossReason { $0.id == owner && !$0.slots.contains(slot) }
         default: break
         }
         return verdict
@@ -221,7 +221,7 @@ struct AdviceGate {
         if argv[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
             verdict.refusal = "\(node) has hidden keys in slots that it does not own, and redis-cli would miss them."
         }
-        verdict.refusal = verdict.refusal ?? gate.lossByMoving()
+        verdict.refusal = verdict.refusal ?? gate.migrationLossReason()
         return verdict
     }
 }

@@ -114,7 +114,7 @@ package struct ConfigEdits: Sendable {
                 + language.localized(" Edit the file manually so that these entries match the running server: \(own).")
     }
 
-    /// Tells the operator of the differences that a permitted action overwrites; nil if none can be an edit.
+    /// Describes the differences that a permitted action overwrites; nil if none of them can be a manual edit.
     func note(on action: Action, at node: String) -> String? {
         let edits = possibleEdits(of: node, for: action)
         return edits.first.map {
@@ -134,7 +134,7 @@ package struct ConfigEdits: Sendable {
         }.joined(separator: ", ")
     }
 
-    /// A file that is older than its server was loaded as it is.
+    /// A file that was last modified before its server started has no pending edits.
     private static let configFiles = """
         SELECT r.node, coalesce(f.age_seconds <= n.uptime_seconds + 1, 1) AS may_be_edited FROM runs_from AS r
         JOIN config_file AS f ON f.file = r.origin AND f.node = r.node AND f.readable JOIN node AS n ON n.node = r.node
@@ -180,7 +180,7 @@ package struct FileRewrite: Sendable, Hashable, Codable {
     package var changes: [String] = []
     /// The entries that the running server had and the file lacked when the plan was made.
     var adds: [String] = []
-    /// Whether the file could be read then; if not, the plan has warned that pending edits are lost.
+    /// Whether the file was readable during planning; if not, the plan warns that pending edits will be lost.
     package var wasRead = false
 
     /// Permits no change.
@@ -190,11 +190,11 @@ package struct FileRewrite: Sendable, Hashable, Codable {
 extension Action {
     fileprivate static let defaultUserEntries = ["user default password", "user default state"]
 
-    /// Whether it replaces the config file or the ACL file with the running configuration.
+    /// Whether the action replaces the config file or the ACL file with the running configuration.
     package var rewritesFile: Bool { self == .rewriteConfig || self == .saveUsers }
 
-    /// The entries of these files that it changes in the running server: a setting (`maxmemory`), the existence of a user
-    /// (`user app`), or an aspect of `acl_difference` (`user app password`).
+    /// The entries of the config or ACL file that the action changes in the running server: a setting (`maxmemory`),
+    /// the existence of a user (`user app`), or an aspect of `acl_difference` (`user app password`).
     package var changedEntries: [String] {
         switch self {
         case .set("requirepass", _): ["requirepass"] + Self.defaultUserEntries

@@ -6,7 +6,7 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// What a person has agreed to: some actions, in the state in which they were shown.
+/// The actions that the operator has confirmed, and the state of the cluster at that time.
 package struct Consent {
     package let shown: Examination
     private let actions: [(action: Action, node: String)]

@@ -7,7 +7,7 @@ import Nodes
 package import RuleFormat
 import Rules
 
-/// The safety check that predicts what an action does to each copy of the data, and computes its risk from that.
+/// The safety check that predicts what an action does to each dataset, and computes its risk from that.
 ///
 /// Every step passes it when it is planned, and again right before it runs; so do undo and advice.
 package struct Gate: Sendable {
@@ -26,26 +26,26 @@ package struct Gate: Sendable {
     /// The risk of an action, and the data that it may lose.
     package struct Verdict: Sendable {
         package var risk = Risk.safe
-        /// Copies that it may overwrite and that no other copy provably holds: they are saved first.
+        /// Datasets to back up first: the action may overwrite them, and no other node is known to have their data.
         package var endangered: [DataCopy] = []
-        /// Copies that it overwrites with one that shares their replication ID, but whose contents could not be
-        /// compared.
+        /// Datasets that the action overwrites from a node with the same replication ID, but whose contents could not
+        /// be compared.
         var unverified: [DataCopy] = []
-        /// What each side holds, a sentence for each copy.
+        /// One sentence for each dataset that describes its contents.
         package var reasons: [String] = []
         /// Why the action must not run, even with confirmation.
         package var refusal: String?
-        /// Set if it replaces a running master, which must take no writes meanwhile.
+        /// Set if the action replaces a running master, which must not accept writes in the meantime.
         package var pause: Pause?
 
         package var mayLoseData: Bool { risk == .destructive || refusal != nil }
 
-        /// Why it may lose data.
+        /// Why the action may lose data.
         package var warning: String { refusal ?? reasons.joined(separator: " ") }
-        /// The copies that are saved before it runs.
-        package var copiesToSave: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
+        /// The datasets that are backed up before the action runs.
+        package var datasetsToBackUp: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
 
-        /// Records what becomes of a copy that is replaced by another.
+        /// Records the effect of overwriting one dataset with another.
         mutating func overwrite(
             _ copy: DataCopy,
             with other: DataCopy,
@@ -89,7 +89,7 @@ package struct Gate: Sendable {
     private var isRecovery: Bool { lost != nil }
     /// The replication credentials at the time of the scan; nil in a cluster.
     private var logins: ReplicationLogins?
-    /// Nodes whose credentials the actions so far have changed: those that they send, and those that they accept.
+    /// The nodes on which earlier actions have changed the outgoing or the accepted credentials.
     private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
     /// The local ends of tunnels, which servers can't use to reach each other.
     private var tunnels: Set<Endpoint> = []
@@ -252,7 +252,7 @@ package struct Gate: Sendable {
         return verdict
     }
 
-    /// Evaluates advice to start a server whose files can't be read: its running replicas copy whatever it loads.
+    /// Evaluates advice to start a server whose files can't be read: its running replicas sync whatever it loads.
     func evaluateStart(of node: String) -> Verdict {
         var verdict = Verdict()
         for follower in copies.attachedReplicas(of: node) where follower.place == .memory && !follower.isEmpty {
@@ -264,7 +264,7 @@ package struct Gate: Sendable {
 
     /// Evaluates advice to restart a server, assuming that it is back before any replica can be promoted.
     ///
-    /// - Parameter keepsFiles: false for a container that is replaced and has its data directory on no volume.
+    /// - Parameter keepsFiles: false for a replaced container whose data directory is not on a volume.
     func evaluateRestart(of node: String, keepsFiles: Bool) -> Verdict {
         var verdict = Verdict()
         let copy = copies[node]
@@ -286,7 +286,7 @@ package struct Gate: Sendable {
         return verdict
     }
 
-    /// Why advice must not promote this replica, in view of its whole shard.
+    /// Why advice must not promote this replica, given the other nodes of its shard.
     func objection(toPromoting node: String) -> String? {
         // A server that two groups of Sentinels claim has to leave one of them.
         let groups = Set(copies.sentinels.filter { $0.members.contains(node) }.map(\.group))
@@ -309,7 +309,7 @@ package struct Gate: Sendable {
             ? nil : language.localized("Promote \(best.node) instead, because it may have newer data than \(node).")
     }
 
-    /// Adds a refusal if an endangered copy can't be saved because its node serves no keys.
+    /// Adds a refusal if an endangered dataset can't be saved because its node serves no keys.
     private func refusingUnsaved(_ verdict: Verdict) -> Verdict {
         guard verdict.refusal == nil,
             let copy = verdict.endangered.first(where: { !$0.isEmpty && nodes[$0.node]?.servesNoKeys == true })
@@ -360,7 +360,7 @@ package struct Gate: Sendable {
 
     private mutating func changeRoles(to winner: String) {
         guard let old = copies[winner].master else { return }
-        // A master that hands over to a linked replica is linked to it in turn.
+        // After a failover to a connected replica, the old master is a connected replica too.
         let isLinked = copies[winner].process?.linkIsUp == true
         copies[old].process?.linkIsUp = isLinked
         for node in [old] + copies.attachedReplicas(of: old).map(\.node) { copies[node].master = winner }
@@ -371,10 +371,10 @@ package struct Gate: Sendable {
 
     // MARK: - Full syncs
 
-    /// The copies that survive only because they are disconnected from their master.
+    /// The datasets that survive only because they are disconnected from their master.
     ///
     /// - Parameter node: the node at which a change may reconnect them; a Sentinel may reconnect any of them.
-    func disconnectedCopies(near node: String, asMaster: Bool = true) -> [DataCopy] {
+    func disconnectedDatasets(near node: String, asMaster: Bool = true) -> [DataCopy] {
         let near =
             copies.contains(node) ? [copies[node]] + (asMaster ? copies.attachedReplicas(of: node) : []) : copies.all
         return near.filter { $0.master != nil && $0.process?.linkIsUp != true && $0.process?.isSyncing != true }
@@ -386,7 +386,7 @@ package struct Gate: Sendable {
         onlyRunning: Bool = false,
         into verdict: inout Verdict
     ) {
-        for copy in disconnectedCopies(near: node, asMaster: asMaster) {
+        for copy in disconnectedDatasets(near: node, asMaster: asMaster) {
             guard let master = copy.master.map({ copies[$0] }) else { continue }
             // Neither MEET nor a Sentinel affects a node that is down.
             let needsBoth = onlyRunning || !copies.contains(node)
@@ -405,7 +405,7 @@ package struct Gate: Sendable {
         }
     }
 
-    /// A master that hands over with FAILOVER and can't authenticate to its successor waits forever, and neither takes
+    /// If the old master can't authenticate to its successor, FAILOVER waits forever, and neither server accepts
     /// writes.
     private func refusedLogin(of node: String, at master: String) -> String? {
         guard logins?.isRefused(node, by: master) == true, !newLogins.sent.contains(node),
@@ -423,7 +423,7 @@ package struct Gate: Sendable {
     private func evaluateTakeover(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
         verdict.refusal = nodes[node]?.evictionAsMaster(node)
         guard let master = copies[node].master else { return }
-        // A server that has come back under another id is not a member, and follows nobody.
+        // A server that has returned with a new node ID is not a member, and will not become a replica.
         let isForeignNode = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
         if !isCoordinated, !isForeignNode {
             evaluateSync(copies[master], from: copies[node], into: &verdict)
@@ -463,17 +463,17 @@ package struct Gate: Sendable {
         let stored = copies[node]
         var loaded = stored
         if [.rdb, .aof].contains(stored.place), (stored.place == .aof) != (server.appendonly ?? stored.files.readsAOF) {
-            // It reads the other kind of file, and soon overwrites this one.
+            // The server loads the other file type (RDB or AOF), and soon overwrites the file with the data.
             loaded.erase()
             if stored.master == nil { verdict.overwrite(stored, with: loaded, containment: .lacking, in: language) }
         }
         if let master = stored.master.map({ copies[$0] }) {
-            // While its master is stopped too, it keeps its own data; the sync is evaluated when the master starts.
+            // A replica keeps its data while its master is stopped; the sync is evaluated when the master starts.
             let isStopped = [.rdb, .aof, .none].contains(master.place)
             if !isStopped || loaded.place != stored.place { evaluateSync(stored, from: master, into: &verdict) }
         }
         for follower in copies.attachedReplicas(of: node) { evaluateSync(follower, from: loaded, into: &verdict) }
-        // A flush is part of the history like any write, and files don't show how many keys they hold.
+        // A flush keeps the replication ID like any other write, and files don't show how many keys they hold.
         var behind = copies.attachedReplicas(of: node).filter { $0.place == .memory && $0.position != stored.position }
         if stored.master != nil, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
         evaluateSyncAfterFlush(stored, into: &verdict)
@@ -489,7 +489,7 @@ package struct Gate: Sendable {
         verdict.overwrite(stored, with: master, containment: master.isEmpty ? .lacking : .presumed, in: language)
     }
 
-    /// - Parameter isErased: its files are replaced, too.
+    /// - Parameter isErased: whether the node's files are replaced, too.
     private func evaluateStop(of node: String, isErased: Bool = false, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         let copy = copies[node]
@@ -539,7 +539,7 @@ package struct Gate: Sendable {
     }
 
     /// Why a master may delete the keys of a slot that it gets without the protection of `UnclaimedSlots`.
-    func lossByMoving(to isTarget: (NodeLimits) -> Bool = { _ in true }) -> String? {
+    func migrationLossReason(to isTarget: (NodeLimits) -> Bool = { _ in true }) -> String? {
         guard masters.contains(where: { $0.limits.keys > 0 }) else { return nil }
         for (name, target) in masters where isTarget(target) {
             // Measured on Valkey 9.1.0 with redis-cli 8.8.0; valkey-cli 9.1.0 moves all databases.
@@ -551,7 +551,7 @@ package struct Gate: Sendable {
                     """
                 )
             }
-            guard let version = target.version, version.mayDropMovedSlot else { continue }
+            guard let version = target.version, version.mayDropMigratedSlot else { continue }
             return language.localized(
                 """
                 \(name) runs \(version), which can delete the keys of a newly imported slot (redis/redis#12564). \
@@ -562,7 +562,7 @@ package struct Gate: Sendable {
         return nil
     }
 
-    /// Why joining a lone node may merge two clusters: a former cluster that still lists it follows its gossip.
+    /// Why adding a lone node may merge two clusters: a former cluster that still lists the node accepts its gossip.
     func lossByJoining(_ node: String, to member: String) -> String? {
         guard let lone = nodes[node], let id = lone.id, lone.hasBeenMember, !lone.knowsOthers,
             let memberID = nodes[member]?.id, !nodes.values.contains(where: { $0.knows(memberID) && $0.knows(id) })
@@ -576,21 +576,21 @@ package struct Gate: Sendable {
         )
     }
 
-    /// A replica that learns that its master has lost a slot deletes its own keys of it, even with its link down.
+    /// A replica deletes its keys in a slot on learning that its master has lost the slot, even with its link down.
     private func evaluateClaim(_ slots: SlotSet, for owner: String, into verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {
-            for replica in disconnectedCopies(near: name) { evaluateSync(replica, from: copies[name], into: &verdict) }
+            for replica in disconnectedDatasets(near: name) { evaluateSync(replica, from: copies[name], into: &verdict) }
         }
     }
 
     private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
-        // A node that knows nobody learns of no new owner.
+        // An isolated node does not learn of the new owner.
         for (name, other) in masters where name != owner && other.knowsOthers {
             let claimed = other.slots.intersection(slots)
             if let keys = other.keys(in: claimed), keys > 0 {
                 return "\(name) would delete \(Self.keys(keys)) if slots \(claimed) were reassigned."
             }
-            // Hidden keys of the new owner show again; those of others stay hidden, and a restart deletes them.
+            // Hidden keys reappear on the new owner; on other nodes they stay hidden until a restart deletes them.
             if other.mayHideKeys(in: slots), nodes[owner]?.hiddenKeys ?? 0 == 0 {
                 return Self.hiddenKeysMessage(other, name: name)
             }
@@ -642,7 +642,7 @@ package struct Gate: Sendable {
         } else if !from.slots.isEmpty, from.slots.subtracting(to.slots).isEmpty {
             origin = "\(source) has been replaced by \(target) as the master of its shard"
         } else if let process = copies[source].process, [.rdb, .aof].contains(process.loaded), !process.hasImported,
-            process.isUnwritten
+            process.hasNoWrites
         {
             origin = "\(source) loaded these keys from a file that may be outdated"
         } else {
@@ -672,7 +672,7 @@ package struct Gate: Sendable {
 }
 
 extension DataCopy {
-    /// What it holds, in a few words.
+    /// A short description of the dataset.
     var summary: String { summary(.english) }
 
     func summary(_ language: Language, isBrief: Bool = false) -> String {

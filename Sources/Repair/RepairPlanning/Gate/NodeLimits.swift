@@ -1,7 +1,7 @@
 package import ClusterModel
 import Rules
 
-/// What the gate knows of a running node besides its copy: memory, data format, slots, and keys by slot.
+/// What the gate knows of a running node besides its dataset: memory, data format, slots, and keys by slot.
 package struct NodeLimits: Sendable {
     package private(set) var id: NodeID?
     private(set) var masterID: NodeID?
@@ -14,9 +14,9 @@ package struct NodeLimits: Sendable {
     package var counts: [Int: Int] = [:]
     /// The number of keys that DBSIZE counts but CLUSTER COUNTKEYSINSLOT does not.
     package var hiddenKeys = 0
-    /// It has been in a cluster under its present id: it knows an epoch, and other nodes have sent it messages.
+    /// Whether the node has been in a cluster with its current ID: it has an epoch and has received bus messages.
     ///
-    /// A soft reset keeps both id and epoch; a hard one, or the loss of nodes.conf, keeps neither.
+    /// A soft reset keeps the node ID and the epoch; a hard reset or the loss of nodes.conf discards both.
     private(set) var hasBeenMember = false
     private var view: ClusterNodes?
     private var importing = SlotSet()
@@ -38,7 +38,7 @@ package struct NodeLimits: Sendable {
     package mutating func update(_ info: InfoText, view: ClusterNodes?) {
         version = ServerVersion(info: info)
         isMaster = info["role"] == "master"
-        hasDeletedKeys = KeyLosses(info).hasRemovals
+        hasDeletedKeys = KeyRemovalCounters(info).hasRemovals
         keys = info.databases.values.reduce(0) { $0.plus($1) }
         hasKeysOutsideDatabase0 = info.databases.keys.contains { $0 != 0 }
         used = (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
@@ -53,7 +53,7 @@ package struct NodeLimits: Sendable {
         importing = SlotSet(own.openSlots.filter { $0.direction == .importing }.map { $0.slot...$0.slot })
     }
 
-    /// A cluster replica serves only the slots of its master; for all others it answers MOVED, also to DUMP.
+    /// A cluster replica serves only the slots of its master; for all others it returns MOVED, even for DUMP.
     var servesNoKeys: Bool {
         guard let masterID, let view else { return false }
         return !view.nodes.contains { $0.id == masterID && !$0.slots.isEmpty }
@@ -105,7 +105,7 @@ package struct NodeLimits: Sendable {
             + "its maxmemory first."
     }
 
-    /// Why it might evict keys if it is given slots of another node; any one slot may hold nearly all of its data.
+    /// Why the node might evict keys if it imports slots; one slot may hold nearly all of the source's data.
     func eviction(byKeysOf other: NodeLimits, name: String) -> String? {
         evicts && other.keys > 0 ? memoryShortage(for: other.dataset, name: name) : nil
     }

@@ -8,7 +8,7 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Plans handovers: a running master gives its role to a fully synced replica, and no acknowledged write is lost.
+/// Plans coordinated failovers to fully synced replicas, which lose no acknowledged write.
 struct HandoverPlanner {
     /// The functions of rules/dependencies.yaml whose failure on a replica would affect clients after its promotion.
     private static let neededByMasters: Set = ["commands", "disk", "address", "bus", "saved_passwords"]
@@ -33,7 +33,7 @@ struct HandoverPlanner {
         (self.rule, self.finding) = (rule, finding)
     }
 
-    /// The steps after which none of the nodes is a master; successors are chosen on the hosts with the fewest masters.
+    /// The steps that demote these nodes, preferring successors on the hosts with the fewest masters.
     func drain(_ nodes: [String]) throws(PlanningError) -> [RepairStep] {
         let masters = state.masters.compactMap(examination.member)
         var load = Dictionary(grouping: masters, by: examination.host).mapValues(\.count)
@@ -89,7 +89,7 @@ struct HandoverPlanner {
         state.copies.attachedReplicas(of: master.name).map(\.node)
     }
 
-    /// What a replica still has to wait for after a restart: its sync, and being noticed by the nodes that would elect it.
+    /// What a restarted replica is still waiting for: its sync, or discovery by the nodes that would elect it.
     func delay(of replica: String) -> String? {
         if let obstacle = state.syncObstacle(of: replica) { return obstacle }
         let master = state.copies[replica].master

@@ -22,9 +22,9 @@ struct MasterPlacement {
         }
     }
 
-    /// The shortest chain of moves that ends on a host with at least two masters less; new hosts by shard index.
+    /// The shortest chain of moves that ends on a host with at least two fewer masters; new hosts by shard index.
     ///
-    /// A single move may not be enough: if each host has the replicas of its neighbour, all roles must move on by one.
+    /// One failover may not be enough: if each host has its neighbour's replicas, every master must shift by one host.
     private func movesToUnload(for start: String, shardsByHost: [String: [Int]]) -> [Int: String]? {
         let limit = shardsByHost[start, default: []].count - 2
         var queue: ArraySlice<(host: String, moves: [Int: String])> = [(start, [:])]

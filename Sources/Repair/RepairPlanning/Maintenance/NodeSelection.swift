@@ -84,7 +84,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         return known
     }
 
-    /// A target that neither answers nor is known to another node is left out, as it may be mistyped.
+    /// A target that neither responds nor is known to another node is left out, as it may be mistyped.
     private static let knownNames = """
         SELECT node, name FROM (
           SELECT node, node AS name FROM node UNION SELECT node, address FROM alias

@@ -14,7 +14,7 @@ import RuleFormat
 struct RestartCheck {
     /// Prefixes of the settings that decide whether other nodes accept a node's connections.
     private static let linkSettings = ["masteruser", "tls-replication", "tls-cluster", "protected-mode"]
-    /// Prefixes of the settings that decide where a node listens, and where it finds its identity, data and master.
+    /// Prefixes of the settings that decide where a node listens, and where it finds its node ID, data and master.
     private static let locationSettings = [
         "port", "tls-port", "bind", "cluster-port", "cluster-announce-", "replica-announce-", "cluster-enabled",
         "cluster-config-file", "dir", "databases", "cluster-databases", "replicaof",
@@ -140,7 +140,7 @@ struct RestartCheck {
 
     private static let roleCommands = "'replicaof', 'slaveof', 'failover'"
 
-    /// A replica whose role has never changed gets it from its command line.
+    /// A replica whose role has never changed gets that role from its command line.
     private static let withoutRole = """
         SELECT node FROM node WHERE role = 'replica' AND cluster_enabled = 0
         INTERSECT SELECT node FROM command_stat WHERE command IN ('config|resetstat', \(roleCommands))

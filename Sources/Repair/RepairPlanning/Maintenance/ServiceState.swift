@@ -27,7 +27,7 @@ struct ServiceState {
     let masters: [String]
     /// By the address of the replica.
     let links: [String: Link]
-    /// For each replica that has one, an enabled ACL user of its master that it lacks or defines differently.
+    /// For each replica, an enabled ACL user of its master that is missing or different on the replica, if any.
     let differingUsers: [String: String]
     private let slotCount: Int
     private let suspectedMasters: [String]
@@ -122,7 +122,7 @@ struct ServiceState {
         examination.member(node)?.config?["save"]?.text == "" && copies[node].process?.writesAOF == false
     }
 
-    /// Why a node could not be examined; nil if the node has answered.
+    /// Why a node could not be examined; nil if the node has responded.
     func failure(of node: String) -> String? {
         guard examination.member(node) == nil else { return nil }
         if isStopped(node) { return language.localized("\(node) is not running.") }
@@ -137,7 +137,7 @@ struct ServiceState {
         guard let master = examination.member(copy.master), let link = links[replica], copy.process?.linkIsUp == true,
             let own = copy.position, let latest = copies[master.name].position, own.id == latest.id
         else { return language.localized("The replica \(replica) has not synced with its master.") }
-        // The two servers answer at different moments, so one second of the master's output is tolerated.
+        // The two servers reply at different moments, so one second of the master's output is tolerated.
         let kilobytesPerSecond = master.info?["instantaneous_output_kbps"].flatMap { Double($0) } ?? 0
         let behind = max(0, latest.offset.minus(own.offset))
         // What the replica has received and not applied needs no such tolerance.

@@ -45,7 +45,7 @@ package struct StopCheck {
         if !isSafe, next == nil, needsRepair { next = RepairPlanner.plan(examination).next }
     }
 
-    /// No master with slots may stop, which also keeps the majority of the masters.
+    /// Refusing to stop any master with slots also preserves the majority of masters.
     private mutating func checkMasters() {
         let masters = state.masters.filter(selection.nodes.contains)
         guard !masters.isEmpty else { return }

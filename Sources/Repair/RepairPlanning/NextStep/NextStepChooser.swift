@@ -12,20 +12,20 @@ struct NextStepChooser {
     let plan: RepairPlan
     let recovery: Recovery
     let requests: [OperatorRequests.Request]
-    /// The options of each choice, by the id of its finding.
+    /// The options of each choice, by the ID of its finding.
     let choices: [String: [RepairOption]]
 
     private var examination: Examination { recovery.examination }
     private var language: Language { examination.language }
 
-    /// Service comes before redundancy, and whatever loses no data comes before what may.
+    /// Prefers restoring service to restoring redundancy, and safe steps to steps that may lose data.
     var step: NextStep? {
         let problems = examination.diagnosis.problems
         let errors = problems.filter { $0.worst >= .error }.flatMap { $0.findings + $0.consequences }
         let requested = Set(requests.flatMap(\.step.findings))
         let causes = errors.filter { $0.causedBy == nil && !requested.contains($0.id) }
         var safe = plan.withoutDestructive(examination)
-        // Saving a copy again changes nothing.
+        // Saving a backup again changes nothing.
         safe.steps.removeAll { $0.action == .saveCopy }
         let candidates: [() -> NextStep?] = [
             { errors.first(where: \.rule.stopsRepairs).map(manualStep) },
@@ -130,7 +130,7 @@ extension NextStep {
 extension Examination {
     /// A finding that only a person can repair, with its advice.
     ///
-    /// - Parameter advice: replaces that of its rule; it must have passed the gate.
+    /// - Parameter advice: replaces the rule's advice, and must have passed the gate.
     func manualStep(for finding: Finding, advice: [RepairPlan.Advice]? = nil) -> NextStep {
         let message = finding.message.hasSuffix(".") ? String(finding.message.dropLast()) : finding.message
         let texts = (advice ?? RepairPlanner.advice([finding.id], in: self).advice).map(\.text)
@@ -141,7 +141,7 @@ extension Examination {
         return step
     }
 
-    /// What to do about the first part of a full recovery that is missing; nil if nothing is.
+    /// Advice for the first unmet condition of a full recovery; nil if all conditions are met.
     ///
     /// The goal is that all members run and belong to the cluster, all slots are served and closed, and all replicas are
     /// synced. It is checked without the rules, except that a node with a muted finding is left out.

@@ -11,7 +11,7 @@ import RuleFormat
 struct OperatorRequests {
     struct Request {
         var step: NextStep
-        /// Whether it concerns a shard that is down.
+        /// Whether the request concerns a shard that is down.
         var endsOutage: Bool
     }
 
@@ -35,9 +35,9 @@ struct OperatorRequests {
         }
         self.down = down
         pending = recovery.absent.filter { member in
-            // A master that the plan replaces must not be started before that.
+            // A master that the plan replaces must not be started before the promotion.
             if recovery.outages.contains(where: { $0.master == member }) { return down.contains(member) }
-            // A server that can be started only waits for another member of its shard.
+            // If rcdoctor can start the server, it is merely waiting for another member of the shard.
             return !member.isGhost && recovery.start(member.name).isEmpty
         }
     }
@@ -62,7 +62,7 @@ struct OperatorRequests {
             }
         }
         if !remote.isEmpty { requests.insert(request(useShell(for: remote), for: remote), at: 0) }
-        // The lost members are named alone if that is enough: the others only need to be started.
+        // Name only the lost members if that is enough, because the others just need to be started.
         if !lost.isEmpty, let offer = LostNodes.offer(for: lost, in: examination) {
             requests.append(request(bringBack(lost, or: offer), for: lost))
             lost = []
@@ -151,10 +151,10 @@ struct OperatorRequests {
             return step
         }
         if obstacle.rule.breaks.contains("startup") {
-            // Such a finding ends with its cause, unlike one that comes from the log.
+            // This finding clears once its cause is removed, unlike a finding from the log.
             plan = RepairPlan()
         } else {
-            // Its advice ends with starting the server manually.
+            // The rule's advice ends with starting the server manually.
             step.text = examination.manualStep(for: obstacle, advice: []).text
         }
         step.text += "\n" + language.localized("After fixing the cause, start \(member.name):")

@@ -34,7 +34,7 @@ extension Action {
         }
     }
 
-    /// Whether it gives the role or the slots of a master to another node.
+    /// Whether the action transfers a master's role or slots to another node.
     package var replacesMaster: Bool {
         switch self {
         case .failover, .promote, .sentinelFailover, .addSlots, .addSlotRange, .bumpEpoch: true

@@ -71,7 +71,7 @@ package enum Action: Sendable, Hashable {
     case shutDown([CommandWord])
     case move(SlotMove)
     case onHost(HostOperation)
-    /// Saves the node's copy of the data, and changes nothing.
+    /// Backs up the node's dataset, and changes nothing.
     case saveCopy
     /// Any other command: it may do anything.
     case unknown([CommandWord])
@@ -134,7 +134,7 @@ package enum Action: Sendable, Hashable {
         }
     }
 
-    /// The address to which it makes its node connect.
+    /// The address that the action makes its node connect to.
     var address: Endpoint? {
         switch self {
         case .replicaOf(let address), .switchOver(let address), .meet(let address, _),
@@ -204,7 +204,7 @@ package enum Action: Sendable, Hashable {
             case "SHUTDOWN": .shutDown(argv)
             case "SAVE-COPY": .saveCopy
             case "CLUSTER FLUSHSLOT", "DEBUG": .erase(argv)
-            // It deletes only what the target has confirmed.
+            // MIGRATE deletes only what the target has confirmed.
             case "MIGRATE": nil
             default: ServerCommand.find(texts)?.writes == true ? .erase(argv) : nil
             }
@@ -221,7 +221,7 @@ package enum Action: Sendable, Hashable {
     }
 }
 
-/// In plans and journals a command is the list of its words, and other work an object.
+/// Plans and journals encode a command as an array of arguments, and any other action as an object.
 extension Action: Codable {
     private struct Work: Codable {
         var move: SlotMove?

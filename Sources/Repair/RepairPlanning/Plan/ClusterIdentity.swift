@@ -2,10 +2,10 @@ import ClusterModel
 package import Examination
 import Nodes
 
-/// The nodes that a plan, a journal or a saved copy was made for: others may have the same addresses later.
+/// The nodes that a plan, a journal or a backup was made for: others may have the same addresses later.
 package struct ClusterIdentity: Sendable, Hashable, Codable {
     package let targets: [String]
-    /// Node ids; outside of a cluster run ids, and replication ids, which outlast the restart of one server.
+    /// The node IDs or, outside of a cluster, the run IDs and the replication IDs, which survive a single restart.
     package let members: [String]
 
     package init(targets: [String], members: [String]) {

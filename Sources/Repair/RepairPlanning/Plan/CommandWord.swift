@@ -7,7 +7,7 @@ package enum CommandWord: Sendable, Hashable, Codable {
     case text(String)
     /// The password called `name` of a node, shown as `<shown>`.
     case secret(node: String, name: String, shown: String)
-    /// The same with a prefix, as ACL SETUSER takes it: `>password` adds it, `<password` removes it.
+    /// A password with a prefix, as ACL SETUSER takes it: `>password` adds it, `<password` removes it.
     case marked(String, node: String, name: String, shown: String)
     /// All rules of an ACL user as a node lists them, hashes of passwords included: read when the step runs.
     case aclRules(node: String, user: String)
@@ -50,7 +50,7 @@ extension [CommandWord] {
 
     package var shown: String { map(\.shown).joined(separator: " ") }
 
-    /// The whole command, or nil if one of its passwords is unknown.
+    /// The complete command, or nil if one of its passwords is unknown.
     package func command(_ vault: SecretVault) -> RESPCommand? {
         var arguments = compactMap { $0.argument(vault) }
         guard arguments.count == count, case .text(let name)? = first else { return nil }

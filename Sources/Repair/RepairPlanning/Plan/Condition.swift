@@ -13,15 +13,15 @@ package struct Condition: Sendable, Hashable, Codable {
         case linkUp
         /// The link is up, and the replica reaches the current offset of this master within a second.
         case caughtUp(with: String)
-        /// The master lists no replica at this port as syncing; it may still do so when the replica has its link up.
+        /// The master no longer lists the replica at this port as syncing; the replica's link may be up earlier.
         case syncEnded(port: Int)
-        /// The node says role:master.
+        /// The node reports role:master.
         case isMaster
-        /// The Sentinel has the master of this group at this port.
+        /// The Sentinel monitors the master of this group at this port.
         case watches(group: String, port: Int)
         /// The Sentinel has replaced the master of this group that was at this address.
         case replaced(group: String, master: String)
-        /// The same, and it has also pointed the replicas at the new master.
+        /// Like `replaced`, and the Sentinel has also reconfigured the replicas.
         case failoverEnded(group: String, master: String)
         /// Number of keys the node holds in these slots, in all databases.
         case keysInSlot(SlotSet, Int)
@@ -31,23 +31,23 @@ package struct Condition: Sendable, Hashable, Codable {
         case slotClosed(SlotSet)
         /// The node's own line has all these slots open.
         case slotOpen(SlotSet)
-        /// In this node's view the slots belong to the node with this id; nil: to nobody.
+        /// In this node's view, the node with this ID owns the slots; nil means that they are unassigned.
         case slotsBelong(SlotSet, to: NodeID?)
-        /// The node knows all these ids and is connected to them.
+        /// The node knows all these IDs and is connected to them.
         case knows([NodeID])
-        /// In this node's view `replica` follows `master`.
+        /// In this node's view `replica` replicates from `master`.
         case listsAsReplica(replica: NodeID, master: NodeID)
         /// The node's own config epoch.
         case ownEpoch(Int)
-        /// The node does not list this id.
+        /// The node does not list this ID.
         case forgotten(NodeID)
-        /// In this node's view that node is a master.
+        /// In this node's view the node with this ID is a master.
         case listsAsMaster(NodeID)
-        /// The node answers PING.
+        /// The node responds to PING.
         case answers
         /// The node accepts this user with this password.
         case acceptsLogin(user: String, password: CommandWord)
-        /// The node says cluster_state:ok and has all slots assigned.
+        /// The node reports cluster_state:ok and has all slots assigned.
         case stateOK
 
         /// Saved plans and journals keep the names of version 1.1.
@@ -120,7 +120,7 @@ extension Condition {
         }
     }
 
-    /// Whether the answer meets the condition.
+    /// Whether the reply meets the condition.
     package func holds(_ reply: RESPValue, vault: SecretVault) -> Bool {
         switch kind {
         case .config(let name, let values):

@@ -41,5 +41,5 @@ package struct FileStep: Sendable, Hashable, Codable {
 
 extension RepairStep {
     /// The edit that it makes to a file.
-    package var edit: FileStep? { if case .edit(let edit, _)? = host { edit } else { nil } }
+    package var edit: FileStep? { if case .edit(let edit, _)? = hostOperation { edit } else { nil } }
 }

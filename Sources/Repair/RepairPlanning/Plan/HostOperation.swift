@@ -10,7 +10,7 @@ package enum HostOperation: Sendable, Hashable, Codable {
     case start(ServerStart)
     case stop(ServerStart)
 
-    /// The same work with a backup name.
+    /// The same operation with a backup name.
     package func withBackup(suffix name: String) -> HostOperation {
         guard case .edit(let step, _) = self else { return self }
         return .edit(step, backup: "\(step.file).before-\(name)")
@@ -42,7 +42,7 @@ package enum HostOperation: Sendable, Hashable, Codable {
 package struct ServerStart: Sendable, Hashable, Codable {
     package var unit: String?
     package var executable: String
-    /// The version that it last ran: an older binary may not read its files, and a newer one is an upgrade.
+    /// The version that last ran: an older binary may not read the files, and a newer binary would be an upgrade.
     package var version: String?
     var config: String
     /// The working directory.
@@ -52,7 +52,7 @@ package struct ServerStart: Sendable, Hashable, Codable {
     /// The path of its log, which is read if the server exits at startup.
     package var log: String?
 
-    /// Overrides the config file, so that it loads the kind of file that holds its data.
+    /// Overrides the config file, so that the server loads the kind of file that holds its data.
     var appendonly: Bool?
     var isSentinel: Bool?
 

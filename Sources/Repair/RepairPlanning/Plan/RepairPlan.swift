@@ -32,7 +32,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     /// The nodes that the operator declared permanently lost with `--gone`.
     package struct DeclaredLoss: Sendable, Hashable, Codable {
         package let names: [String]
-        /// Those of their addresses at which nothing answers.
+        /// The addresses of the lost nodes at which no server responds.
         package let addresses: [String]
         /// The replicas that were chosen with `--promote`.
         package var promoted: [String]?
@@ -54,7 +54,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     package var isEmpty: Bool { steps.isEmpty && advice.isEmpty && next == nil }
-    /// Whether it holds nothing but choices.
+    /// Whether the plan contains only optional repairs.
     package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
     package var risk: Risk { steps.map(\.risk).max() ?? .safe }
 
@@ -75,7 +75,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         command(for: targets, options: ["--apply"] + options + (risk == .destructive ? ["--allow destructive"] : []))
     }
 
-    /// The part that concerns each finding, by its id, as reports show it.
+    /// The part that concerns each finding, by its ID, as reports show it.
     package func summaries(of findings: [Finding]) -> [String: FixSummary] {
         var own: [String: [RepairStep]] = [:]
         for step in steps {
@@ -102,7 +102,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
 }
 
 extension RepairPlan {
-    /// Consecutive steps that repair the same finding, or findings of one rule by safe steps, with their numbers.
+    /// Groups consecutive numbered steps that repair the same finding, or that are safe and belong to one rule.
     ///
     /// - Parameter count: how many steps earlier rounds of the same repair had.
     package func groups(after count: Int = 0) -> [[(number: Int, step: RepairStep)]] {
@@ -118,7 +118,7 @@ extension RepairPlan {
         return groups
     }
 
-    /// Leaves out the findings that need a destructive step; the gate is asked again, as later steps may rely on those.
+    /// Omits the findings that need a destructive step, and rechecks the later steps, which may have depended on it.
     ///
     /// - Parameter isCandidate: limits this to some of the destructive steps.
     package func withoutDestructive(_ examination: Examination, where isCandidate: (RepairStep) -> Bool = { _ in true })
@@ -144,8 +144,8 @@ extension RepairPlan {
         return plan.steps.contains { step in !tried.contains { $0.isSameWork(as: step) } } ? plan : nil
     }
 
-    /// Gives each step the risk that the gate computes, unless it has a higher one; a finding with a step that the gate
-    /// refuses gets the reason in place of its steps.
+    /// Raises the risk of each step to the risk that the gate computes; if the gate refuses a step, the reason replaces
+    /// all steps of that finding.
     mutating func assessRisks(with first: Gate) {
         var gate = first
         var assessed = steps
@@ -161,7 +161,7 @@ extension RepairPlan {
             }
             assessed[index].risk = max(step.risk, verdict.risk)
             let reasons = verdict.reasons.filter { reportedReasons.insert($0).inserted }
-            let saves = verdict.copiesToSave.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
+            let saves = verdict.datasetsToBackUp.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
             assessed[index].copies = reasons.isEmpty ? nil : reasons.joined(separator: " ")
             assessed[index].saves = saves.isEmpty ? nil : saves
             assessed[index].pause = verdict.pause
@@ -177,9 +177,9 @@ extension RepairPlan {
     ///
     /// A replica swap is all or nothing: half of it would leave a master without a replica.
     package func obsoleteSteps(in group: [(number: Int, step: RepairStep)]) -> Set<Int> {
-        let lost = group.filter { step(like: $0.step) == nil }
+        let obsolete = group.filter { step(like: $0.step) == nil }
         let moving = group.filter(\.step.isReplicate)
-        let isBroken = moving.contains { one in lost.contains { $0.number == one.number } }
-        return Set((lost + (isBroken ? moving : [])).map(\.number))
+        let isBroken = moving.contains { one in obsolete.contains { $0.number == one.number } }
+        return Set((obsolete + (isBroken ? moving : [])).map(\.number))
     }
 }

@@ -12,7 +12,7 @@ import Rules
 
 /// Turns the findings of an examination into a plan.
 ///
-/// Causes come first; a step that two findings ask for appears once. Choices become advice that shows the command to
+/// Causes come first; a step that two findings require appears once. Choices become advice that shows the command to
 /// select each option.
 ///
 /// Planning sends nothing and never throws: a procedure that may not act gives advice instead of steps.
@@ -81,7 +81,7 @@ package struct RepairPlanner: Sendable {
         plan.steps = restoring.steps + plan.steps
         plan.advice += restoring.advice
         if let danger = examination.diagnosis.findings.first(where: { $0.rule.stopsRepairs && !$0.isMuted }) {
-            // Any change of roles or owners now may drop the only copy of what the losing side had.
+            // Changing roles or slot owners now may destroy data that exists only on the losing side.
             plan.steps = []
             plan.advice.removeAll { $0.isChoice == true }
             let message = examination.language.localized(
@@ -227,8 +227,8 @@ package struct RepairPlanner: Sendable {
         plan.steps.removeAll { managed.contains($0.node) }
     }
 
-    /// A node follows only one master: the first finding that needs it gets it, and the others are re-examined
-    /// afterwards.
+    /// A replica has only one master, so the first finding that needs the replica wins, and the other findings are
+    /// re-examined afterwards.
     private static func resolveReplicaConflicts(_ plan: inout RepairPlan, in examination: Examination) {
         var taken: [String: RepairStep] = [:]
         var waiting: [String: String] = [:]
@@ -272,7 +272,7 @@ package struct RepairPlanner: Sendable {
                 // A rule leaves the node empty where its command would not help. Limits are deliberate, so none is
                 // removed.
                 if step.node.isEmpty || step.liftsLimit { return ProcedureResult() }
-                // Rerunning it persists the restored settings; on its own it has no undo.
+                // Rerunning CONFIG REWRITE persists the restored settings; on its own it has no undo.
                 if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
                     (step.undo, step.undoLast) = (nil, false)
                 }
@@ -298,10 +298,10 @@ package struct RepairPlanner: Sendable {
             }
             let title = finding.rule.language.localized("promote \(step.node) even though it has \(setting)")
             result.options.insert(RepairOption(title: title, steps: result.steps), at: 0)
-            // A master that runs may overwrite it before the user has chosen.
+            // A running master may overwrite the replica's data before the user has chosen.
             let copy = examination.copies[step.node]
             let isAtRisk = !copy.isEmpty && examination.member(copy.master) != nil
-            result.steps = isAtRisk ? [PromoteBestCopy.save(step.node, for: finding)] : []
+            result.steps = isAtRisk ? [PromoteNewestReplica.save(step.node, for: finding)] : []
             break
         }
         if finding.rule.fixKind == .choice || changesAccess, !result.steps.isEmpty {
@@ -323,7 +323,7 @@ package struct RepairPlanner: Sendable {
         var result: [RepairStep?] = []
         // Step indexes per node, in order: a cluster-wide fault can have a step for each of a thousand nodes.
         var indicesByNode: [String: [Int]] = [:]
-        // The same by node and command: one node can have a step for each of a thousand ghost nodes.
+        // Step indexes by node and command: one node can have a step for each of a thousand ghost nodes.
         var indicesByCommand: [[CommandWord]: [Int]] = [:]
         func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node)] + step.run }
         func append(_ step: RepairStep) {
@@ -364,7 +364,7 @@ package struct RepairPlanner: Sendable {
                 let save = steps.last(where: { origin.isSave($0.action) })
             else { continue }
             plan.steps.removeAll { $0.node == node && origin.isEphemeral($0.action) }
-            // After a change of the Secret, the next start brings the right passwords by itself.
+            // Once the Secret is updated, the server gets the correct passwords at its next start.
             let lasting = steps.filter { !examination.hosts.hasChangedSecret || !$0.action.changesPassword }
             if lasting.count < steps.count, lasting.allSatisfy({ $0.action == .rewriteConfig }) { continue }
             for step in origin.advice(toPersist: lasting.map(\.action))
@@ -513,7 +513,7 @@ extension ProcedureResult {
 }
 
 extension Examination {
-    /// The replication link that a step makes; after a failover the old master follows the new one.
+    /// The replication link that a step creates; after a failover, the old master replicates from the new master.
     fileprivate func newLink(after step: RepairStep) -> (replica: NodeSample, master: NodeSample)? {
         guard let node = member(step.node) else { return nil }
         switch step.action {

@@ -10,20 +10,20 @@ package struct RepairStep: Sendable, Hashable, Codable {
         package let master: String
         /// The replicas that the Sentinel may promote, each with the address that the Sentinel has for it.
         package let successors: [String: String]
-        /// How long they may take to catch up; a pause of down-after-milliseconds would make the master seem down.
+        /// The time allowed for catching up; a pause of down-after-milliseconds would make the master appear down.
         package let catchUpMilliseconds: Int
     }
 
     package var rule: String
-    /// Ids of the findings that it repairs.
+    /// IDs of the findings that the step repairs.
     package var findings: [String]
     package var title: String
     package var node: String
     package var action: Action
     package var risk: Risk
-    /// Actions that run right before it, in one transaction with it.
+    /// Actions that run right before `action`, in the same transaction.
     ///
-    /// The gate evaluates only `action`, so it must supersede whatever these do to the data.
+    /// The gate evaluates only `action`, which must therefore supersede their effects on the data.
     package var first: [Action]?
     package var guards: [Condition] = []
     package var checks: [Condition] = []
@@ -42,11 +42,11 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// CONFIG REWRITE is undone by running it once more, after all other steps were undone.
     package var undoLast = false
     package var undoGuards: [Condition] = []
-    /// Done only if the step before it was refused.
+    /// Whether the step runs only if the previous step was rejected.
     package var isAlternative: Bool?
     /// A description of what the step loses or disrupts, shown with the plan.
     package var loses: String?
-    /// The gate's description of the copies that the step endangers, except those that an earlier step describes.
+    /// The gate's description of the datasets that the step endangers, except those that an earlier step describes.
     package var copies: String?
     /// The nodes whose data is saved before this step, except those that an earlier step saves.
     package var saves: [String]?
@@ -54,9 +54,9 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var pause: Gate.Pause?
     /// For CONFIG REWRITE and ACL SAVE: what the step may change in the file.
     package var rewrite: FileRewrite?
-    /// For CLUSTER FORGET of an id that owns slots: the node that has these slots, and that a later step meets.
+    /// For CLUSTER FORGET of a slot owner: the node that now claims those slots, and that a later step adds with MEET.
     package var successor: String?
-    /// Whether ``Recovery`` planned it; such steps depend on their order, and run without a rescan in between.
+    /// Whether ``Recovery`` planned the step; such steps depend on their order, and run without a rescan in between.
     package var restoresNodes: Bool?
     /// Set if a SENTINEL FAILOVER replaces a working master.
     package var handover: Handover?
@@ -85,7 +85,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
         self.risk = risk
     }
 
-    /// A move of slots or keys.
+    /// Creates a step that migrates slots or keys.
     ///
     /// Slots can be moved back; keys moved to their slot's owner stay there.
     package init(rule: String, findings: [String], title: String, move: SlotMove) {
@@ -126,10 +126,10 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// An unreachable address from MEET would keep spreading by gossip, and a wrong masterauth breaks replication.
     package var isUndoneIfCheckFails: Bool { isMeet || setting == "masterauth" }
 
-    /// The name of the setting that it changes.
+    /// The name of the setting that the step changes.
     var setting: String? { if case .set(let name, _) = action { name } else { nil } }
 
-    /// Whether it is part of the plan of `--gone`.
+    /// Whether the step is part of the plan of `--gone`.
     package var isRecovery: Bool { rule == Recovery.label }
 
     /// Whether an option such as `--gone` or `--drain` has requested the step, so that it has no finding.
@@ -137,12 +137,12 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     var isReplicate: Bool { if case .replicate = action { true } else { false } }
 
-    /// Whether it decides who owns slots, who is master, or who belongs to the cluster.
+    /// Whether the step changes who owns slots, who is master, or who belongs to the cluster.
     var changesTopology: Bool {
         if case .erase = action { true } else { action.effects.contains(.roles) }
     }
 
-    /// Whether it removes a memory or buffer limit entirely.
+    /// Whether the step removes a memory or buffer limit entirely.
     var liftsLimit: Bool {
         guard case .set(let name, .text(let value)) = action else { return false }
         let old: String? = if case .set(_, .text(let text))? = undo { text } else { nil }
@@ -163,12 +163,12 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     package var isForget: Bool { if case .forget = action { true } else { false } }
 
-    /// The same work on the same node, whatever the reasons for it.
+    /// Whether both steps run the same action on the same node, regardless of their findings.
     package func isSameWork(as other: RepairStep) -> Bool {
         node == other.node && action == other.action
     }
 
-    /// Whether it changes a setting again that was set for another reason.
+    /// Whether the step overwrites a setting that an earlier step changed for another reason.
     package func undoes(_ earlier: RepairStep) -> Bool {
         rule != earlier.rule && node == earlier.node && action != earlier.action && setting != nil
             && setting == earlier.setting
@@ -209,7 +209,7 @@ extension [RepairStep] {
 
     /// The same steps as one batch: all run first, and their checks wait for gossip together.
     ///
-    /// Each keeps the checks on its own node, by which a resumed repair tells whether it has run.
+    /// Each step keeps the checks on its own node, so that a resumed repair can detect whether the step has run.
     func checkedTogether() -> [RepairStep] {
         guard var last else { return [] }
         last.checks += dropLast().flatMap { step in step.checks.filter { $0.node != step.node } }

@@ -1,7 +1,7 @@
 /// What the user named with `--only RULE[=VALUE]`: the findings of one rule, their choices included.
 package struct Selection: Sendable, Hashable, Codable, CustomStringConvertible {
     package let rule: String
-    /// Which of the options; nil for the first one of each finding.
+    /// The selected option; nil for the first option of each finding.
     package let value: String?
 
     package init(rule: String, value: String? = nil) {
@@ -9,7 +9,7 @@ package struct Selection: Sendable, Hashable, Codable, CustomStringConvertible {
         self.value = value
     }
 
-    /// - Parameter resolve: gives the id of the rule that a name stands for.
+    /// - Parameter resolve: gives the ID of the rule that a name stands for.
     package init(parsing text: String, resolve: (String) throws -> String) rethrows {
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
         self.init(rule: try resolve(parts[0]), value: parts.dropFirst().first)

@@ -7,7 +7,7 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Where a server in a container takes its settings from at its next start; a change lasts only if it is made there.
+/// Where a server in a container reads its settings at startup; a change persists only if it is made there.
 struct SettingOrigin {
     private let container: ServerContainer
     /// The file that the server has read; nil if there is none.
@@ -22,7 +22,7 @@ struct SettingOrigin {
         self.init(of: container, server: examination.member(node), language: examination.language)
     }
 
-    /// - Parameter server: the replies of its server; nil if that did not answer.
+    /// - Parameter server: the replies of the container's server; nil if the server did not respond.
     init(of container: ServerContainer, server: NodeSample?, language: Language) {
         func path(_ text: String?) -> String? { text?.isEmpty == false ? text : nil }
         let directory = path(server?.config?["dir"]?.text)
@@ -35,8 +35,8 @@ struct SettingOrigin {
 
     private var mount: ContainerStart.Mount? { file.flatMap(container.start.mount) }
 
-    /// Whether the server can replace a file, and a new container may find what it has written.
-    private func canLast(_ path: String?) -> Bool {
+    /// Whether the server can rewrite a file, and the result may survive the replacement of the container.
+    private func canPersist(_ path: String?) -> Bool {
         guard let path else { return false }
         return container.start.mount(of: path)?.isLasting == true && container.writer(of: path)?.isCertain != true
     }
@@ -48,10 +48,10 @@ struct SettingOrigin {
 
     /// Whether an action does nothing but write a file that a new container will not find.
     func isEphemeral(_ action: Action) -> Bool {
-        action == .rewriteConfig && !canLast(file) || action == .saveUsers && !canLast(usersFile)
+        action == .rewriteConfig && !canPersist(file) || action == .saveUsers && !canPersist(usersFile)
     }
 
-    /// The note that replaces a futile action in advice.
+    /// The note that replaces an ephemeral action in advice.
     func reminder(for action: Action) -> String {
         let place = source(of: action == .saveUsers ? usersFile : file)
         return language.localized("Also make this change in \(place), or a restart will undo it.")
@@ -75,9 +75,9 @@ struct SettingOrigin {
     }
 
     /// What has to be edited to change a line of the config file.
-    var configSource: String { canLast(file) && container.manager == nil ? file ?? owner : source(of: file) }
+    var configSource: String { canPersist(file) && container.manager == nil ? file ?? owner : source(of: file) }
 
-    /// Says where else the change that advice makes belongs.
+    /// Notes on where else the operator must make the change.
     func notes(on action: Action) -> [String] {
         let fileNote = (action == .saveUsers ? usersFile : file).flatMap(fileNote) ?? managerNote
         return [isSave(action) ? fileNote : nil, action.changesPassword ? passwordNote : nil].compactMap(\.self)
@@ -118,9 +118,9 @@ struct SettingOrigin {
                 if case .set(let name, let value) = $0 { (name: name, value: value) } else { nil }
             }
             change = advice(toPersistSettings: settings)
-            // Roles and users have no patch, and are lost at a restart all the same.
+            // No patch covers roles and users, although a restart reverts them too.
             if settings.isEmpty || settings.count + actions.count(where: isSave) < actions.count {
-                texts.append(writerNote(on: file) != nil || canLast(file) ? file.flatMap(fileNote) : warning)
+                texts.append(writerNote(on: file) != nil || canPersist(file) ? file.flatMap(fileNote) : warning)
             }
         } else if !actions.contains(.saveUsers) {
             texts.append(file.flatMap(fileNote))
@@ -137,15 +137,15 @@ struct SettingOrigin {
         return container.manager ?? mount?.source.map { "\($0.kind) \($0.name)" } ?? hostPath ?? owner
     }
 
-    /// Nil for a file whose changes last.
+    /// Nil if changes to the file persist.
     private func fileNote(on path: String) -> String? {
         let (writer, place) = (writerNote(on: path), source(of: path))
-        guard writer != nil || !canLast(path) else { return nil }
+        guard writer != nil || !canPersist(path) else { return nil }
         return (writer ?? "") + language.localized("To persist a change to \(path), make it in \(place).")
     }
 
     private func writerNote(on path: String?) -> String? {
-        guard let path, let writer = container.writer(of: path), writer.isCertain || canLast(path) else { return nil }
+        guard let path, let writer = container.writer(of: path), writer.isCertain || canPersist(path) else { return nil }
         let name =
             writer.isInitContainer ? language.localized("An init container") : language.localized("The start script")
         return writer.isCertain
@@ -167,7 +167,7 @@ struct SettingOrigin {
     private func advice(toPersistSettings settings: [(name: String, value: CommandWord)]) -> Instruction? {
         let given = container.start.settingNames
         let writer = writerNote(on: file)
-        let open = settings.filter { !canLast(file) || writer != nil || given?.contains($0.name) != false }
+        let open = settings.filter { !canPersist(file) || writer != nil || given?.contains($0.name) != false }
         guard !open.isEmpty else { return nil }
         let isArgument = open.contains { given?.contains($0.name) == true }
         // A password belongs in a Secret, which only arguments can refer to.
@@ -195,7 +195,7 @@ struct SettingOrigin {
             }
         let names = open.map(\.name).joined(separator: ", ")
         let lead =
-            canLast(file) && !isArgument
+            canPersist(file) && !isArgument
             ? language.localized("A restart may undo the change to \(names). ")
             : language.localized("A restart undoes the change to \(names). ")
         change.text = lead + (writer ?? "") + change.text
@@ -256,7 +256,7 @@ struct SettingOrigin {
             let line = "# " + settings.map { "--\($0.name) \(shown($0.value))" }.joined(separator: " ")
             return Instruction(language.localized("Set these server arguments in \(owner):"), commands: [line])
         }
-        // Of two arguments for one setting, the later one counts.
+        // If two arguments set the same setting, the later one wins.
         let path = "/spec/template/spec/containers/\(container.position)/\(list)/-"
         let operations = arguments.compactMap(\.self).map {
             #"{"op":"add","path":"\#(path)","value":\#($0.debugDescription)}"#
@@ -271,7 +271,7 @@ struct SettingOrigin {
 }
 
 extension Action {
-    /// Whether it changes the password of the default user, or the one that a replica or a Sentinel sends.
+    /// Whether the action changes the password of the default user, or the one that a replica or a Sentinel sends.
     var changesPassword: Bool {
         switch self {
         case .set(let name, _): ["requirepass", "masterauth"].contains(name)

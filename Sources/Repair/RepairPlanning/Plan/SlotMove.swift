@@ -10,7 +10,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
     }
 
     /// A master, with the address at which the other master reaches it.
-    package struct Party: Sendable, Hashable, Codable {
+    package struct MigrationPeer: Sendable, Hashable, Codable {
         package var node: String
         package var id: NodeID
         package var host: String
@@ -26,12 +26,12 @@ package struct SlotMove: Sendable, Hashable, Codable {
 
     package var kind: Kind
     package var slots: SlotSet
-    package var source: Party
-    package var target: Party
-    /// Other masters, which are told the new owner directly so that they need not wait for gossip.
+    package var source: MigrationPeer
+    package var target: MigrationPeer
+    /// Other masters, which are sent the new owner directly so that they need not wait for gossip.
     package var others: [String] = []
 
-    package init(_ kind: Kind, slots: SlotSet, source: Party, target: Party, others: [String] = []) {
+    package init(_ kind: Kind, slots: SlotSet, source: MigrationPeer, target: MigrationPeer, others: [String] = []) {
         self.kind = kind
         self.slots = slots
         self.source = source
@@ -42,7 +42,7 @@ package struct SlotMove: Sendable, Hashable, Codable {
     /// The same slots in the other direction.
     package var reversed: SlotMove { SlotMove(kind, slots: slots, source: target, target: source, others: others) }
 
-    /// The pseudo-command that represents the move in plans and journals.
+    /// The pseudo-command that represents the migration in plans and journals.
     package var argv: [CommandWord] {
         .plain("MOVE", kind == .slots ? "SLOTS" : "KEYS-OF-SLOTS", slots.description, "TO", target.node)
     }

@@ -13,15 +13,15 @@ extension Examination {
         name.flatMap { nodeIndices[$0] }.map { sample.nodes[$0] }
     }
 
-    /// Names of all nodes that gave a view of the cluster.
+    /// Names of all nodes that reported a view of the cluster.
     var namesWithClusterView: [String] { sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name) }
 
-    /// The nodes that answered and know at least one other node.
+    /// The nodes that responded and know at least one other node.
     var clusterMembers: [NodeSample] {
         sample.nodes.filter { $0.state == .answered && ($0.nodes?.nodes.count ?? 0) > 1 }
     }
 
-    /// Servers that may become each other's master: the cluster's members, or else all that answered except Sentinels.
+    /// Servers that may become each other's master: the cluster's members, or else all that responded except Sentinels.
     package var servers: [NodeSample] {
         clusterMembers.isEmpty ? sample.nodes.filter { $0.state == .answered && !$0.isSentinel } : clusterMembers
     }
@@ -29,9 +29,9 @@ extension Examination {
     /// The cluster members that report themselves as masters, with or without slots; empty outside of a cluster.
     package var masters: [NodeSample] { clusterMembers.filter { $0.nodes?.myself?.isMaster == true } }
 
-    /// Masters that the others know and that gave no view of their own: ownership is never decided from a partial view.
+    /// Known masters that did not report their own view; slot ownership is never decided from a partial view.
     ///
-    /// One that failed and was replaced owns nothing, and follows its successor when it comes back.
+    /// A failed master that was replaced owns no slots, and returns as a replica of its successor.
     var unseenMasters: [String] {
         let seen = Set(sample.nodes.compactMap(\.id))
         let claimed = claimedSlots
@@ -47,7 +47,7 @@ extension Examination {
         return missing.sorted()
     }
 
-    /// Why slots and keys must not be moved now; nil if every master can be asked.
+    /// Why slots and keys must not be moved now; nil if every master can be queried.
     var partialViewReason: String? {
         let unseen = unseenMasters
         guard !unseen.isEmpty else { return nil }
@@ -79,7 +79,7 @@ extension Examination {
         }
     }
 
-    /// The servers that refuse rcdoctor's password, or require one.
+    /// The servers that reject rcdoctor's password, or require one.
     var lockedNodes: [NodeSample] { sample.nodes.filter { $0.state == .wrongPassword || $0.state == .noPassword } }
 
     /// The address at which `other` can reach `node`.
@@ -96,7 +96,7 @@ extension Examination {
         let used = node.id.flatMap { id in
             clusterMembers.lazy.compactMap { $0.nodes?[id] }.first { line in
                 guard line.isResponsive, !line.isMyself, let address = line.endpoint else { return false }
-                // It may be on a network that only the nodes reach; then their pings are answered.
+                // The address may be reachable only by the nodes, in which case no ping is pending.
                 return !dead.contains(address.description)
                     || line.pingSent == 0 && address == node.nodes?.myself?.endpoint
             }?.endpoint
@@ -105,12 +105,12 @@ extension Examination {
         return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
     }
 
-    /// One side of a move, at the address under which the other side knows it.
-    func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.Party? {
+    /// The source or target of a slot migration, at the address that its peer has for it.
+    func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.MigrationPeer? {
         guard let id = node.id else { return nil }
         let advertised = other.nodes?[id]?.endpoint ?? node.internalEndpoints.first ?? node.endpoint
         let address = node.address(advertised, for: .cluster, from: other)
-        return SlotMove.Party(node: node.name, id: id, host: address.host, port: address.port)
+        return SlotMove.MigrationPeer(node: node.name, id: id, host: address.host, port: address.port)
     }
 
     func move(_ kind: SlotMove.Kind, slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {
@@ -128,7 +128,7 @@ extension Examination {
         return step
     }
 
-    /// A master that claims slots which this one claims, too.
+    /// Another master that claims some of this node's slots.
     func rival(of node: NodeSample) -> (node: NodeSample, slots: SlotSet)? {
         guard let own = node.nodes?.myself?.slots, !own.isEmpty else { return nil }
         for other in masters where other.name != node.name {
@@ -143,7 +143,7 @@ extension Examination {
         hidesKeys(node, of: slot) ? nil : slotKeys[node]?[slot]
     }
 
-    /// Whether a node has keys that no slot shows, and would not show those of this slot.
+    /// Whether a node has hidden keys, which may be in this slot.
     func hidesKeys(_ node: String, of slot: Int) -> Bool {
         guard sample.censuses.contains(where: { $0.node == node && $0.hiddenKeys ?? 0 > 0 }),
             let own = member(node)?.nodes?.myself
@@ -151,7 +151,7 @@ extension Examination {
         return !own.slots.contains(slot) && !own.openSlots.contains { $0.slot == slot && $0.direction == .importing }
     }
 
-    /// The node with this id or, after a failover, the master that it follows now.
+    /// The node with this ID or, after a failover, the master that it replicates from now.
     func master(of id: NodeID) -> NodeSample? {
         let node = member(sample.name(of: id))
         return node?.nodes?.myself?.masterID.map { member(sample.name(of: $0)) } ?? node
@@ -194,7 +194,7 @@ extension Examination {
         return .milliseconds(timeout) * 2 + .seconds(6)
     }
 
-    /// Names of the replicas whose link is down, and whose credentials these steps change, on them or on their master.
+    /// The disconnected replicas for which these steps change the credentials, on the replica or on its master.
     package func replicas(reconnectingAfter steps: [RepairStep]) -> [String] {
         servers.filter { $0.info?["master_link_status"] == "down" }.map(\.name).filter { replica in
             steps.contains { step in
@@ -207,7 +207,7 @@ extension Examination {
         }
     }
 
-    /// Whether most masters with slots have answered, and can vote.
+    /// Whether most masters with slots have responded, and can vote.
     var hasMajority: Bool {
         let claimed = claimedSlots
         // A node that imports a slot may still list a master that has been replaced.

@@ -7,7 +7,7 @@ import Rules
 
 /// A repair whose steps depend on one another or on several nodes.
 ///
-/// It only plans; the executor runs.
+/// A procedure only plans steps; the executor runs them.
 protocol Procedure: Sendable {
     static var name: String { get }
     static var stage: RepairStage { get }
@@ -43,22 +43,22 @@ extension Procedure {
 
 /// The order of repairs, regardless of finding: each stage builds on those before.
 enum RepairStage: Int, CaseIterable, Comparable {
-    /// Nodes that are busy or paused answer again.
+    /// Nodes that are busy or paused respond again.
     case answers
     /// Settings, passwords and users: nodes can talk to each other.
     case settings
     /// Who belongs to the cluster.
     case members
-    /// Who is master, and who follows whom.
+    /// Roles and replication links.
     case roles
-    /// Who owns which slot; keys move only to an owner that is settled.
+    /// Slot ownership, which must be settled before keys are migrated.
     case owners
     case keys
     /// Replicas and slots are balanced.
     case layout
     /// Thresholds that the repaired cluster must meet.
     case thresholds
-    /// Node ids that no server has are forgotten.
+    /// Stale node IDs are removed.
     case cleanup
 
     static func < (left: RepairStage, right: RepairStage) -> Bool { left.rawValue < right.rawValue }
@@ -89,28 +89,28 @@ extension Finding {
 
 /// One way to settle a choice.
 struct RepairOption {
-    /// What selects it in `--only RULE=VALUE`; without a value the first option is taken.
+    /// What selects the option in `--only RULE=VALUE`; without a value the first option is taken.
     var value: String?
-    /// What it does, as an imperative; nil for the title of the rule's fix.
+    /// What the option does, as an imperative; nil for the title of the rule's fix.
     var title: String?
     var steps: [RepairStep]
-    /// Options of rcdoctor that supply what it needs; it has no steps until they are given.
+    /// The command-line arguments that this option requires; without them it has no steps.
     var arguments: [String] = []
 }
 
 /// The procedures by the names that rule files use.
 package enum Procedures {
     private static let all: [any Procedure] = [
-        AlignPasswords(), FormCluster(), AddUncoveredSlots(), CloseOpenSlot(), ReclaimSlots(), FinishMove(),
+        AlignPasswords(), FormCluster(), AddUncoveredSlots(), CloseOpenSlot(), ReclaimSlots(), FinishMigration(),
         MigrateStrayKeys(),
-        ShareSlots(), UseEmptyMaster(), AddReplica(), FollowOwner(), ForgetNode(), MeetNode(), MeetAgain(),
+        RebalanceSlots(), UseEmptyMaster(), AddReplica(), ReattachReplica(), ForgetNode(), MeetNode(), MeetAgain(),
         AnnounceBusPort(),
         ResetClones(),
-        SettleOwners(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), KeepRunning(),
-        KeepUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), SaveLikeOthers(), RaiseNodeTimeout(),
-        LowerMinReplicas(), TellSentinels(),
-        CloseOrphanedSlot(), SwapReplicas(), FailoverElsewhere(), CorrectFile(), CopyAgain(),
-        PromoteBestCopy(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(), DivideSlots(),
+        ResolveSlotOwnership(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), PersistRuntimeConfig(),
+        PersistUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), EnablePersistence(), RaiseNodeTimeout(),
+        LowerMinReplicas(), SetSentinelPassword(),
+        CloseOrphanedSlot(), SwapReplicas(), SpreadMasters(), CorrectFile(), ForceFullSync(),
+        PromoteNewestReplica(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(), DivideSlots(),
     ]
 
     /// The names by which a rule leaves its absent members to ``Recovery``; the last two are those of version 1.1.

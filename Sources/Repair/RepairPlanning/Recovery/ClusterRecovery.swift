@@ -82,7 +82,7 @@ struct ClusterRecovery {
         }
     }
 
-    /// Names the members that were neither examined nor declared lost, if they may serve clients or hold the only copy.
+    /// Names the members that were neither examined nor declared lost, if they may serve clients or hold unique data.
     private var partialView: String? {
         let unexamined = recovery.members.filter { member in
             !recovery.lost.contains(member) && member.line.map { examination.sample.name(of: $0.id) == nil } == true
@@ -166,8 +166,8 @@ struct ClusterRecovery {
 
     /// Continues a migration with the successor of its source, so that clients reach the keys that had already moved.
     ///
-    /// A node ignores gossip about a slot that it imports, so it answers CLUSTERDOWN while the old owner is down. CLUSTER
-    /// FORGET of that owner would close the slot, and hide its keys. Seen on Redis 7.2.11 and 8.8.0.
+    /// A node ignores gossip about a slot that it imports, so it returns CLUSTERDOWN while the old owner is down.
+    /// CLUSTER FORGET of that owner would close the slot, and hide its keys. Seen on Redis 7.2.11 and 8.8.0.
     private func reopen(_ slots: SlotSet, from owner: Member, to importer: NodeSample) -> [RepairStep] {
         guard !slots.isEmpty, let source = owner.line?.id, let target = importer.id else { return [] }
         let actions: [(String, Action)] =
@@ -186,7 +186,7 @@ struct ClusterRecovery {
 
     // MARK: - Lost nodes
 
-    /// Reassigns the slots that have no copy, restores replicas, and forgets the lost nodes.
+    /// Reassigns the slots whose data is lost, restores replicas, and forgets the lost nodes.
     ///
     /// - Parameter started: the servers that earlier steps start.
     private func replaceLostNodes(started: [String]) -> [RepairStep] {
@@ -263,7 +263,7 @@ struct ClusterRecovery {
         var replicas = 0
     }
 
-    /// Steps that give a lost master's slots to a new node.
+    /// Steps that assign a lost master's slots to a new node.
     ///
     /// The config epoch comes first, because it can be set only while the node knows no others.
     private func replace(_ master: Member, by node: NodeSample, epoch: Int, members: [NodeSample])
@@ -375,7 +375,7 @@ extension NodeSample {
         SlotSet(slots: (nodes?.myself?.openSlots ?? []).filter { $0.direction == .importing }.map(\.slot))
     }
 
-    /// The check that gossip has told this node of a new owner; that does not work for the slots that it imports.
+    /// Checks that this node has learned of the new owner; a node ignores gossip about slots that it imports.
     func sees(_ slots: SlotSet, at owner: NodeID?) -> Condition {
         Condition(name, kind: .slotsBelong(slots.subtracting(importedSlots), to: owner))
     }

@@ -83,7 +83,7 @@ struct Voters {
     /// Running masters that have no working bus link with the replica.
     let blocked: [String]
 
-    /// - Parameter replica: nil for one that has yet to be started.
+    /// - Parameter replica: nil for a replica that has yet to be started.
     init(for replica: NodeSample?, replacing master: NodeID, among members: [Member], in examination: Examination) {
         func isBroken(from node: NodeSample?, to id: NodeID?) -> Bool {
             id.flatMap { node?.pendingPing(to: $0) } ?? 0 > Self.maxPingMilliseconds
@@ -96,7 +96,7 @@ struct Voters {
         let unreached = running.filter {
             isBroken(from: replica, to: $0.line?.id) || isBroken(from: examination.member($0.name), to: replica?.id)
         }
-        // A master that has only just died is not yet known to be absent.
+        // A master that has only just crashed is not yet known to be absent.
         blocked = unreached.filter { $0.signOfLife != nil }.map(\.name)
         areEnough = (running.count - unreached.count) * 2 > owners.count
     }

@@ -13,10 +13,10 @@ package struct PlanningError: Error, CustomStringConvertible {
 
 /// Checks the operator's declaration that nodes are permanently lost, and plans the recovery without them.
 ///
-/// A dead host can't be told from a network partition, so rcdoctor never makes that decision itself.
+/// A dead host can't be distinguished from a network partition, so rcdoctor never decides that itself.
 enum LostNodes {
     /// - Parameters:
-    ///   - names: addresses, or node ids of at least eight digits.
+    ///   - names: addresses, or node IDs of at least eight digits.
     ///   - chosen: addresses of the replicas that are to be promoted.
     static func plan(lost names: [String], promoting chosen: [String] = [], in examination: Examination)
         throws(PlanningError)
@@ -107,7 +107,7 @@ enum LostNodes {
         return RepairPlanner.gated(plan, in: examination)
     }
 
-    /// The command that gives up these members, and its caveats; nil if it would be refused, or would do nothing.
+    /// The command that declares these members lost, and its caveats; nil if it would be refused, or would do nothing.
     static func offer(for members: [Member], in examination: Examination) -> NextStep? {
         guard !members.isEmpty, var plan = try? draft(lost: members.map(\.name), promoting: [], in: examination),
             !plan.steps.isEmpty

@@ -11,17 +11,17 @@ struct Member: Equatable {
     var line: ClusterNode?
     /// Nil if the cluster no longer has an address for it.
     var address: String?
-    /// Nil if it replies, or if only rcdoctor can't reach it.
+    /// Nil if the member responds, or is unreachable only for rcdoctor.
     var absence: Absence?
-    /// Why it can't be declared lost, as a sentence.
+    /// Why the member can't be declared lost, as a sentence.
     var signOfLife: String?
-    /// The slots that it owns; for an absent member, without those that a running master has taken over.
+    /// The member's slots; for an absent member, excludes the slots that a running master now owns.
     var slots = SlotSet()
 
-    /// Its address, or its id if that address is lost or belongs to another server.
+    /// Its address, or its ID if that address is lost or belongs to another server.
     var name: String { (absence == .replaced ? nil : address) ?? line?.id.short ?? "" }
     var host: String { address.flatMap { Endpoint($0)?.host } ?? "" }
-    /// Whether only its id is left.
+    /// Whether only its ID is left.
     var isGhost: Bool { absence == .replaced || absence == .addressLost }
 
     func matches(name: String) -> Bool { name == address || name.count >= 8 && line?.id.text.hasPrefix(name) == true }
@@ -82,7 +82,7 @@ struct Member: Equatable {
 }
 
 extension NodeSample {
-    /// Whether it has recently heard from a server outside of a cluster.
+    /// Whether this node has recently heard from a server outside of a cluster.
     ///
     /// The link status is not enough: a link to a dead host stays up for a minute.
     fileprivate func hears(_ other: Endpoint) -> Bool {

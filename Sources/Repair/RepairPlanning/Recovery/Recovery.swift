@@ -38,7 +38,7 @@ struct Recovery {
     let lost: [Member]
     /// The replicas that the operator wants promoted.
     let chosen: [String]
-    /// The other members that don't answer, except those whose findings are muted or not selected.
+    /// The other members that don't respond, except those whose findings are muted or not selected.
     private(set) var absent: [Member] = []
     /// The masters of the shards that are down.
     private(set) var outages: [(master: Member, remedy: Remedy)] = []
@@ -102,7 +102,7 @@ struct Recovery {
         return rest.filter { !isSentinel($0) } + rest.filter(isSentinel)
     }
 
-    /// The members that replicate a master, or will once they run, except those declared lost.
+    /// The members that replicate from a master, or will once they run, except those declared lost.
     func replicas(of master: Member) -> [Member] {
         members.filter { member in
             guard !lost.contains(member), !member.isGhost else { return false }
@@ -160,8 +160,8 @@ struct Recovery {
         }
         if hasNewest { return .startMaster }
         if let newest, newest.node != master.name {
-            let isAsNew = successor.map { $0.containment(of: newest) >= .presumed } ?? false
-            return promotion(of: isAsNew ? successor?.node ?? newest.node : newest.node, over: master)
+            let isAtLeastAsRecent = successor.map { $0.containment(of: newest) >= .presumed } ?? false
+            return promotion(of: isAtLeastAsRecent ? successor?.node ?? newest.node : newest.node, over: master)
         }
         guard let successor else { return canStart ? .startMaster : .hold }
         if canStart, !isCluster || files.containment(of: successor) > successor.containment(of: files) {
@@ -198,7 +198,7 @@ struct Recovery {
         if !unrestored.isEmpty, isCluster { for index in risky { outages[index].remedy = .hold } }
     }
 
-    /// Whether a member of the shard may have data that the operator can still bring back, or has to give up.
+    /// Whether a member of the shard may have data that the operator must either recover or declare lost.
     func hasUnreadData(_ master: Member) -> Bool {
         ([master] + replicas(of: master)).contains { member in
             guard copies[member.name].place == .unknown else { return false }
@@ -253,7 +253,7 @@ extension Finding {
 
     func isAbout(_ member: Member) -> Bool {
         guard let id = member.line?.id else { return nodes.contains(member.name) }
-        // Findings name a member without an address by its id.
+        // Findings name a member without an address by its ID.
         return nodes.contains { $0 == member.address || $0 == "node \(id.short)" }
             || [row["id"]?.text, row["old_id"]?.text].contains(id.text)
     }

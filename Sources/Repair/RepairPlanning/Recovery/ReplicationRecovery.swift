@@ -30,13 +30,13 @@ struct ReplicationRecovery {
             switch remedy {
             case .startMaster: plan.steps += recovery.start(master.name)
             case .promote(let replica) where examination.member(replica) == nil:
-                // The rest is planned in the next round, when its passwords and the Sentinels' view of it are known.
+                // Plan the rest next round, once the replica's passwords and its state in Sentinel are known.
                 plan.steps += recovery.start(replica)
                 isComplete = false
             case .promote where recovery.lost.contains(master): lost.append(master.name)
             case .promote(let replica):
                 guard let finding = recovery.findings(about: master).first else { continue }
-                let result = PromoteBestCopy.steps(
+                let result = PromoteNewestReplica.steps(
                     replica,
                     over: master.name,
                     starting: recovery.start(master.name),
@@ -74,7 +74,7 @@ struct ReplicationRecovery {
         )
     }
 
-    /// Points a started server at the Sentinels' master; they would do that seconds later, and discard its writes.
+    /// Attaches a started server to the current master before it accepts writes that the Sentinels would discard.
     private func rejoin(_ node: String) -> [RepairStep] {
         guard let master = examination.member(copies[node].master),
             copies.sentinels.contains(where: { $0.master == master.name })
@@ -149,7 +149,7 @@ struct ReplicationRecovery {
                 let isFailoverDisabled = informed != nil && copies[best.name].noFailoverSetting != nil
                 if isFailoverDisabled {
                     plan.steps.append(setPriority("1", of: best, title: "allow the Sentinels to promote this replica"))
-                    // While the master is down, they ask for INFO once a second.
+                    // While the master is down, the Sentinels request INFO once a second.
                     plan.steps[plan.steps.count - 1].settle = 3000
                 }
                 plan.steps += [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
@@ -216,7 +216,7 @@ struct ReplicationRecovery {
         }
     }
 
-    /// A running master that continues the replica's history: a person or a Sentinel has promoted it already.
+    /// A running master that has inherited the replica's replication ID, and so has already been promoted.
     private func successor(of replica: NodeSample) -> NodeSample? {
         examination.servers.first {
             !$0.isReplica
@@ -225,7 +225,7 @@ struct ReplicationRecovery {
         }
     }
 
-    /// Empty servers that were named as targets, and replicate with nobody.
+    /// Empty servers that were named as targets, and have neither a master nor replicas.
     private var newServers: [NodeSample] {
         examination.servers.filter {
             $0.isSeed && !$0.isReplica && copies[$0.name].isEmpty && $0.info?["connected_slaves"] == "0"
@@ -255,7 +255,7 @@ struct ReplicationRecovery {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
             let address = master.replicationEndpoint(from: node)
             var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
-            // It may have been cut off by a wrong password, which must not stop the recovery.
+            // A wrong password may have disconnected the replica, and must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
                 examination.logins?.isRefused(node.name, by: master.name) == true
             {

@@ -79,7 +79,7 @@ enum Startup {
                 """
             )
         }
-        // Only a cluster, or Sentinels that list it, turn a master that was replaced into a replica.
+        // A replaced master is demoted only by a cluster, or by Sentinels that list it.
         if examination.namesWithClusterView.isEmpty, server.isSentinel != true,
             !copies.sentinels.contains(where: { $0.members.contains(node) }), copies[node].master == nil,
             copies.attachedReplicas(of: node).isEmpty, let successor = copies.all.first(where: \.wasPromoted)
@@ -113,7 +113,7 @@ enum Startup {
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
     private static func missingSettings(of node: String, isSentinel: Bool, in examination: Examination) -> String? {
         if let seen = examination.hosts.stoppedServer(named: node)?.unsavedSettings { return seen }
-        // It may never have been scanned, but its peers tell whether it needs a password.
+        // The server may never have been scanned, but its peers show whether it needs a password.
         let peers =
             isSentinel
             ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)

@@ -44,7 +44,7 @@ package struct UpgradePlan: Sendable {
     private static func rollback(to old: [ServerVersion], from new: ServerVersion) -> Rollback {
         guard new.isKnown, let rdb = new.rdbVersion else { return .backupOnly }
         if old.allSatisfy({ $0.reads(rdb: rdb) ?? false }) { return .sameOrder }
-        // From Valkey 9.1 on a master sends RDB 11 to replicas that read no newer one, unless it syncs via disk.
+        // From Valkey 9.1 on a master sends RDB 11 to replicas that support nothing newer, unless it syncs via disk.
         let adapts = new.flavour == .valkey && new.number >= 90_100
         return adapts && old.allSatisfy { $0.reads(rdb: 11) ?? false } ? .byReplication : .backupOnly
     }

@@ -95,7 +95,7 @@ package struct UpgradePlanner {
 
     private mutating func addSteps() throws(PlanningError) {
         let left = servers.filter { !plan.target.isReached(by: $0.version) }
-        // The last of a chain goes first, so that no old replica syncs from a new one.
+        // Upgrade a chain from its end, so that no old replica syncs from an upgraded server.
         for server in left.filter({ $0.role == "replica" }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
             let followsNewer = master.map { plan.target.isReached(by: $0.version) } ?? false
@@ -230,7 +230,7 @@ package struct UpgradePlanner {
                     server.isLinked ? shell.isLinked(node) : shell.isReplica(node),
                     hasHistory(of: master, at: [master], field: "master_replid"),
                 ]
-            // Its link may be down for good: it can't load the snapshot of a newer master.
+            // The link may stay down, because the old version can't load the RDB file of a newer master.
             case .formerMaster:
                 [
                     shell.isReplica(node),
@@ -299,7 +299,7 @@ package struct UpgradePlanner {
 
     // MARK: - Handovers
 
-    /// The replicas that will be connected at the failover: those that are now, and those that the plan restarts first.
+    /// The replicas that will be connected at the failover, including those that the plan restarts first.
     private func replicas(of master: UpgradeServer) -> [UpgradeServer] {
         servers.filter { $0.master == master.node && ($0.isLinked || !plan.target.isReached(by: $0.version)) }
     }
@@ -360,7 +360,7 @@ package struct UpgradePlanner {
                     )
                 )
             }
-            // Sentinel changes its entry when it has told all replicas.
+            // Sentinel updates the master's address once it has reconfigured all replicas.
             let old = (addresses[master.node] ?? Endpoint(master.node)).map { "\($0.host).port.\($0.port).runid" } ?? ""
             done += watching.map {
                 let query =

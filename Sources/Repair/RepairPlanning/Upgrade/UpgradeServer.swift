@@ -2,7 +2,7 @@ import ClusterModel
 import Facts
 import GRDB
 
-/// What the order of restarts depends on, for one server that answered.
+/// What the order of restarts depends on, for one server that responded.
 struct UpgradeServer {
     let node: String
     let role: String
@@ -19,7 +19,7 @@ struct UpgradeServer {
     let runsInBackground: Bool
     /// The path made of `dir` and `dbfilename`; nil if the server does not report them.
     let rdbFile: String?
-    /// It has neither save points nor an AOF.
+    /// Whether the server has neither save points nor an AOF.
     let isVolatile: Bool
 
     static func read(_ db: Database) throws -> [UpgradeServer] {
@@ -54,7 +54,7 @@ struct UpgradeServer {
         configFile = row["config_file"]
         executable = row["executable"]
         let file = (row["unit"] as String?)?.split(separator: "/").last.map(String.init)
-        // A systemd template's file name does not tell the name of the instance.
+        // A systemd template's file name does not contain the name of the instance.
         unit = file.flatMap { $0.contains("@") ? nil : $0 }
         // A Sentinel reports none of its settings, and mostly has them in its file.
         runsInBackground = row["background"] as Bool? == true || role == "sentinel"

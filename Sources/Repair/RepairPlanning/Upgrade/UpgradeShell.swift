@@ -6,7 +6,7 @@ import ServerConnection
 
 /// Actions, checks and handovers as lines for a POSIX shell.
 ///
-/// Each step is a subshell that ends at its first failure, so it does not depend on `set -e`.
+/// Each step is a subshell that exits at its first failure, so it does not depend on `set -e`.
 struct UpgradeShell {
     /// A command, and what its failure means.
     struct Check {
@@ -28,7 +28,7 @@ struct UpgradeShell {
         if let endpoint = Endpoint(node), case .tcp(let outside) = connection.routes.address(of: endpoint) {
             target = "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
         }
-        // The prompt of --askpass would be lost in the pipes; the plan asks for REDISCLI_AUTH instead.
+        // The prompt of --askpass would be lost in the pipes; the plan requires REDISCLI_AUTH instead.
         return (["redis-cli"] + connection.options.filter { $0 != "--askpass" } + [target]).joined(separator: " ")
     }
 
@@ -111,11 +111,11 @@ struct UpgradeShell {
 
     /// A failover by Sentinel that loses no write.
     ///
-    /// After SENTINEL FAILOVER alone, the old master takes writes for about 11 s, and they are lost. So writes are paused,
-    /// the replicas catch up, and the old master follows the new one before the pause ends. That takes well under a second.
+    /// SENTINEL FAILOVER alone loses about 11 s of writes to the old master. So writes are paused, the replicas catch
+    /// up, and the old master becomes a replica before the pause ends. That takes well under a second.
     ///
-    /// If the Sentinel refuses, the pause ends at once and all begins again. If it may have agreed, only a promotion ends
-    /// the pause early.
+    /// If the Sentinel rejects the command, the pause ends at once and the script retries. If the failover may have
+    /// started, only a promotion ends the pause early.
     func sentinelHandover(from master: String, to replicas: [Endpoint], by sentinel: Copies.Sentinel) -> String {
         // A try takes about 20 ms, and the Sentinels' pings wait behind the pause.
         let tries = max(5, min(50, sentinel.downAfterMilliseconds / 100))

@@ -7,13 +7,13 @@ package struct UpgradeStep: Sendable, Hashable {
     /// The server's role in the upgrade, which determines its position in the order and the effect on clients.
     package enum Reason: Sendable, Hashable {
         case replica(of: String)
-        /// It serves no data.
+        /// The server serves no data.
         case withoutSlots
         /// This replica replaces its master.
         case takesOver(from: String)
-        /// One of its replicas replaces it, and clients must follow.
+        /// A replica of this master is promoted, and clients must switch to the new master.
         case replaced
-        /// It has been replaced as master.
+        /// The server has been demoted to a replica.
         case formerMaster
         /// No replica can be promoted, so clients must wait until it is back.
         case alone
@@ -26,7 +26,7 @@ package struct UpgradeStep: Sendable, Hashable {
     /// One shell command of several lines, for the host of the node; it fails without a change if the step is not safe
     /// now.
     package let run: String
-    /// A command that ends when the next step may begin, or fails with a message at its deadline.
+    /// A command that exits when the next step may begin, or fails with a message at its deadline.
     package let wait: String
     /// `run` and `wait` as one command.
     package let script: String

@@ -61,7 +61,7 @@ import Testing
     }
 
     @Test(
-        "what is not a line of a log has no head",
+        "a line that is not a log line has no header",
         arguments: [
             "", "x", ":", "7:", "7:M", "7:M 22", "7:M 22 Nov", "7:M 22 Nov 2026", "7:M 22 Nov 2026 21:28:36.404",
             "7:M 22 Nov 2026 21:28:36.404 ? x", "7:M 32 Nov 2026 21:28:36.404 * x", "7:M 22 Foo 2026 21:28:36.404 * x",

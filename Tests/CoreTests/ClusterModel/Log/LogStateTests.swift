@@ -1,7 +1,7 @@
 import ClusterModel
 import Testing
 
-/// The faults and warnings that stand at the end of a log.
+/// The faults and warnings that remain at the end of a log.
 @Suite struct LogStateTests {
     /// - Parameter lines: each with its level; they are a minute apart.
     private func log(_ lines: [String], times: Int = 1) -> LogSummary {
@@ -10,7 +10,7 @@ import Testing
     }
 
     @Test(
-        "what is begun three times and never ends is a fault, whatever the wording of the error",
+        "three attempts that never finish are a fault, whatever the wording of the error",
         arguments: [
             ("Connecting to MASTER 10.0.0.1:6379", "sync-failed", "Successful partial resynchronization"),
             ("Starting a failover election for epoch 7.", "election-expired", "Failover election won"),

@@ -15,7 +15,7 @@ import Testing
         }
     }
 
-    @Test("start, identity, roles, a manual failover and the cluster's state are reported", arguments: Samples.versions)
+    @Test("start, node ID, roles, a manual failover and the cluster's state are reported", arguments: Samples.versions)
     func life(version: String) throws {
         let log = LogSummary(try Samples.text("\(version)/server-log.txt"))
         #expect(log[.started] != nil && log[.ready] != nil, "\(log.events.map(\.kind))")
@@ -43,7 +43,7 @@ import Testing
         #expect(log.unparsed == 0 && log[.nodeFailing]?.subject != nil && log[.nodeRecovered]?.subject != nil)
     }
 
-    @Test("a server that ends at its start has a last word, one that has taken clients has none")
+    @Test("a server that exits at startup has a fatal message, and a server that accepted clients has none")
     func fatalError() {
         let start = "Redis is starting oO0OoO0OoO0Oo"
         let complaint = "Failed opening the new file: No such file or directory"
@@ -65,7 +65,7 @@ import Testing
         }
     }
 
-    @Test("who follows whom, by their words about the connection")
+    @Test("masters and replicas are identified from their connection messages")
     func partners() {
         let lines = [
             "Connecting to MASTER 10.0.0.2:7000", "Replica 10.0.0.4:7000 asks for synchronization",
@@ -193,7 +193,7 @@ import Testing
         #expect(log[.replicaBufferOverflow]?.text.contains("addr=1.2.3.4:5") == true)
     }
 
-    @Test("directives and refusals may stand in quotes; texts are short and printable")
+    @Test("directives and errors may be quoted; texts are short and printable")
     func texts() {
         let refused = LogSummary(Self.head("Error reply to PING from master: '-DENIED Redis is running'"))
         #expect(refused[.masterIsProtected]?.text == "Error reply to PING from master: '-DENIED Redis is running'")
@@ -217,7 +217,7 @@ import Testing
         #expect(LogSummary("").events.isEmpty)
     }
 
-    @Test("a crash report is one event, whatever stands in it")
+    @Test("a crash report is one event, whatever it contains")
     func crash() {
         let log = LogSummary(
             """

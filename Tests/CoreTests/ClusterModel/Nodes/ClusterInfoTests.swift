@@ -12,7 +12,7 @@ import Testing
         #expect(info.others["cluster_stats_messages_sent"] != nil && info.others["cluster_state"] == nil)
     }
 
-    @Test("what was not said is nil") func missing() {
+    @Test("missing fields are nil") func missing() {
         #expect(ClusterInfo.parse("ERR This instance has cluster support disabled") == ClusterInfo())
         #expect(ClusterInfo.parse("cluster_state:fail\r\ncluster_size:x\r\n").size == nil)
     }

@@ -30,7 +30,7 @@ import Testing
         #expect(views[2].myself?.flags.contains(.nofailover) == (version != "redis-3.0.7"))
     }
 
-    @Test("nodes that fail, between lines that are no nodes", arguments: Samples.troubled)
+    @Test("failing nodes, mixed with lines that are not nodes", arguments: Samples.troubled)
     func failing(version: String) throws {
         let pfail = ClusterNodes.parse(try Samples.text("\(version)/node-states/3-pfail.txt"))
         #expect(pfail.nodes.filter { $0.flags == [.master, .pfail] }.map(\.port) == [17202])
@@ -66,7 +66,7 @@ import Testing
         if text.contains("k=v") { #expect(node.extras == ["tls-port": "9", "k": "v=w"] && node.tlsPort == 9) }
     }
 
-    @Test("a bad line is named and costs no good line") func badLines() throws {
+    @Test("an invalid line is reported, and the valid lines are kept") func badLines() throws {
         let (a, b) = (try Samples.id("a"), try Samples.id("b"))
         let view = ClusterNodes.parse(
             """

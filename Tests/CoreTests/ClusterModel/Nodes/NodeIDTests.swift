@@ -18,7 +18,7 @@ import Testing
         #expect(NodeID(String(repeating: "0", count: 41)) == nil)
     }
 
-    @Test("orders as the texts do") func order() throws {
+    @Test("node IDs sort like their text") func order() throws {
         var generator = SeededGenerator(7)
         let texts = (0..<200).map { _ in
             String((0..<40).map { _ in "0123456789abcdef".randomElement(using: &generator) ?? "0" })

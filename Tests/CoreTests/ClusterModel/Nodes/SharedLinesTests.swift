@@ -19,7 +19,7 @@ import Testing
         #expect(times == [expected, expected])
     }
 
-    @Test("lines are told apart even if their ids begin alike, and grouped by the views that have them")
+    @Test("lines are distinguished even if their node IDs begin alike, and grouped by the views that have them")
     func grouping() {
         let lines = SharedLines()
         let texts = [("1", 7), ("2", 7), ("1", 7), ("1", 8)].map { digit, slot in
@@ -43,7 +43,7 @@ import Testing
 
     private let id = String(repeating: "ab", count: 20)
 
-    @Test("what is read with others' lines at hand is what is read without", arguments: Samples.versions)
+    @Test("parsing gives the same result with and without shared lines", arguments: Samples.versions)
     func same(version: String) throws {
         let text = try Samples.text("\(version)/cluster-nodes.txt")
         let lines = SharedLines()

@@ -64,7 +64,7 @@ import Testing
         #expect(try !rules("user r on #1 -@all +replconf +ping").canReplicate)
     }
 
-    @Test("selectors stay whole, and other lines are not users")
+    @Test("selectors stay intact, and other lines are not users")
     func selectors() throws {
         let user = try rules("user a on #1 ~a* -@all +get (%R~b* -@all +set) (~c* +@all)")
         #expect(user.selectors == ["(%R~b* -@all +set)", "(~c* +@all)"] && user.keys == ["~a*"])

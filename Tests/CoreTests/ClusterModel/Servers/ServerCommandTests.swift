@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct ServerCommandTests {
     @Test(
-        "words call a command, in letters of any case, with its subcommand if it has some",
+        "commands and subcommands are recognized in any letter case",
         arguments: [
             ("get key", "GET"), ("CLUSTER SETSLOT 1 STABLE", "CLUSTER SETSLOT"), ("cluster", "CLUSTER"),
             ("CLUSTER SETSLOTT", nil), ("GETT", nil), ("", nil),

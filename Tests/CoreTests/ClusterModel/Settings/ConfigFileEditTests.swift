@@ -3,8 +3,8 @@ import Testing
 
 @testable import ClusterModel
 
-/// Real config files of many shapes: rewritten by five servers, with CR LF, odd spacing, repeated lines, bytes that are no
-/// UTF-8.
+/// Real config files of many shapes: rewritten by five servers, with CR LF, odd spacing, repeated lines, bytes that are
+/// not UTF-8.
 @Suite struct ConfigFileEditTests {
     static let files = Samples.names(in: "config").map { "config/\($0)" }
 

@@ -13,7 +13,7 @@ import Testing
     }
 
     @Test(
-        "what stands in files alone, and both spellings, are known",
+        "file-only directives and both spellings are known",
         arguments: ["include", "loadmodule", "rename-command", "user", "slaveof", "primaryauth", "PORT"]
     )
     func fileOnly(name: String) { #expect(KnownDirectives.contains(name)) }

@@ -8,7 +8,7 @@ import Testing
     }
 
     @Test(
-        "lines at which a server stops",
+        "lines that prevent startup",
         arguments: [
             "maxmemory 12parsecs", "maxmemory 2 gb", "maxmemory -1", "repl-timeout 60s", "appendfsync every-sec",
             "appendonly maybe", "port 70000", "save 900", "client-output-buffer-limit replica 256mb 64mb",
@@ -21,7 +21,7 @@ import Testing
     func wrong(line: String) throws { #expect(try expectation(line) != nil) }
 
     @Test(
-        "lines that some version takes",
+        "lines that some version accepts",
         arguments: [
             "maxmemory 1GB", "maxmemory \"\"", "maxmemory-clients 5%", "appendonly \"YES\"", "save \"\"",
             "save 3600 1 300 100", "bind 127.0.0.1 -::1", "requirepass \"two words\"", "loglevel Notice",

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Files that call themselves snapshots; no server needed.
+/// Malicious snapshot files, which need no server.
 @Suite(.scheduled) struct HostileSnapshotTests {
     @Test("every file that is not a good snapshot ends with 66 and its name, at once")
     func refused() async throws {
@@ -52,7 +52,7 @@ import Testing
             let query = try await directory.doctor(["query", file, "SELECT 1"])
             #expect(query.exit == 66, "\(file): \(query.text)")
         }
-        // A link to a good one is as good.
+        // A link to a valid snapshot is accepted.
         let linked = try await directory.doctor(["scan", try link("good-link.rcd", to: good)])
         #expect(linked.exit == (try await directory.doctor(["scan", good])).exit, "\(linked.text)")
         #expect(linked.exit == 0)
@@ -105,7 +105,7 @@ import Testing
         #expect(run.exit == 66 && run.errors.contains(typed), "\(run.text)")
     }
 
-    /// Of config files: it needs no server.
+    /// A snapshot of config files, which needs no server.
     private func snapshot(in directory: TemporaryDirectory) async throws -> String {
         try FileManager.default.createDirectory(atPath: directory.file("7001"), withIntermediateDirectories: false)
         try directory.write("port 7001\ncluster-enabled yes\n", to: "7001/redis.conf")

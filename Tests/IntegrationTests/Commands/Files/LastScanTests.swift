@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// What a command means by the last scan, and what people meet in their first minutes.
+    /// How commands use the last scan, and what new users see.
     @Suite struct LastScanTests {
         @Test(
             "passwords that were set are the difference; a capture in between is not compared; mistakes are spelt right"
@@ -44,7 +44,7 @@ extension RealClusters {
             }
         }
 
-        @Test("where the node that is asked is down, others of the last scan are asked, for a repair too")
+        @Test("if the target is down, scan and fix query the other nodes of the last scan")
         func seedDown() async throws {
             try await TestCluster.with { cluster in
                 _ = try await cluster.scan(from: [cluster.names[0]])

@@ -4,7 +4,7 @@ import Testing
 
 /// Whatever is given to `scan` is recognized by its content, and proves no more than it shows.
 @Suite(.scheduled) struct PastedInputTests {
-    /// Runs a shell command in a new folder; `rcdoctor` is the built program, and `$F` the folder of fixtures.
+    /// Runs a shell command in a new directory; `rcdoctor` is the built binary, and `$F` the directory of fixtures.
     private func shell(_ command: String) async throws -> ProcessRun {
         let directory = try TemporaryDirectory("pastes")
         defer { directory.remove() }
@@ -52,7 +52,7 @@ import Testing
     }
 
     @Test(
-        "nothing understood is exit 66 with a hint",
+        "unrecognized input exits with 66 and a hint",
         arguments: [
             ("echo my cluster is broken | rcdoctor scan -", "contains no Redis or Valkey command output"),
             ("rcdoctor scan - < /dev/null", "is empty"),

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `rcdoctor pcap` as one calls it.
+/// The command line of `rcdoctor pcap`.
 @Suite(.scheduled) struct PcapTests {
     private func pcap(_ arguments: [String], in directory: TemporaryDirectory) async throws -> ProcessRun {
         try await directory.doctor(["pcap"] + arguments)
@@ -35,7 +35,7 @@ import Testing
         return path
     }
 
-    @Test("the page of a capture has its quality, a plot of latencies, the line of time and the events")
+    @Test("the page of a capture has its quality, a plot of latencies, the timeline and the events")
     func page() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
@@ -52,7 +52,7 @@ import Testing
         #expect(!page.contains("nodes responded") && page.utf8.count < 600_000)
     }
 
-    @Test("what it shows, saves and answers holds no password and no key", .tags(.quick))
+    @Test("reports, snapshots and query results contain no password and no key", .tags(.quick))
     func secrecy() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
@@ -94,7 +94,7 @@ import Testing
         #expect(later.findings.map(\.fix?.advice) == now.findings.map(\.fix?.advice))
     }
 
-    @Test("an interface that can't be listened on is named, and what belongs to one is refused without")
+    @Test("an unusable interface is reported, and live capture options require an interface")
     func interface() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
@@ -169,7 +169,7 @@ import Testing
         return try JSONDecoder().decode(All.self, from: Data(json.utf8)).capture
     }
 
-    @Test("names of keys only for who asks for them; a pseudonym where nobody may know")
+    @Test("key names are shown only on request, and as pseudonyms in anonymous output")
     func keys() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
@@ -200,7 +200,7 @@ import Testing
         ] {
             #expect(terminal.contains(line), "\(line) in \(terminal)")
         }
-        // A dead node is the cause; its neighbours on the same machine, which go on, do not make it half reachable.
+        // The stopped node is the cause. Running nodes on the same host do not make it partly reachable.
         let brief = try await pcap([file, "--brief"], in: directory).output.split(separator: "\n")
         #expect(brief.first?.contains("   983 frames   1 error  1 notice") == true, "\(brief)")
         #expect(brief.dropFirst().first?.hasPrefix("ERROR traffic/server-gone") == true, "\(brief)")
@@ -232,7 +232,7 @@ import Testing
         }
     }
 
-    @Test("packed files, several files, and standard input", .requires(.zstd))
+    @Test("compressed files, several files, and standard input", .requires(.zstd))
     func inputs() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }
@@ -254,7 +254,7 @@ import Testing
         #expect(piped.output.contains("\"commands\" : 6"), "\(piped.text)")
     }
 
-    @Test("what can't be read ends with 66 and clear words; a wrong filter with 64")
+    @Test("unreadable input exits with 66 and a clear error, and an invalid filter with 64")
     func refusals() async throws {
         let directory = try TemporaryDirectory("pcap")
         defer { directory.remove() }

@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite struct RunningFilesTests {
         private let password = "Only-in-memory-7"
 
-        @Test("what was set and never written, a lost nodes.conf, a takeover: found, named, gone once it is written")
+        @Test("unsaved settings, a lost nodes.conf and a takeover are reported until the files are written")
         func differences() async throws {
             let settings = ["logfile node.log", "loglevel notice", "maxmemory 512mb", "slave-priority 90"]
             try await TestCluster.with(settings: settings, examinesHost: true) { cluster in
@@ -58,7 +58,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a folder and a node in one call: copies find their nodes by id, a stopped node is told by its files")
+        @Test("with a directory and a node, copied files match by node ID, and files identify a stopped node")
         func together() async throws {
             try await TestCluster.with(
                 nodeTimeout: 2_000,
@@ -80,7 +80,7 @@ extension RealClusters {
                 let copies = cluster.directory.file("copies")
                 try FileManager.default.createDirectory(atPath: copies, withIntermediateDirectories: true)
                 for (index, member) in cluster.members.enumerated() {
-                    // Copied under other names, as from other machines, and with the port taken away.
+                    // Copied under other names, as from other hosts, and with the port taken away.
                     try FileManager.default.copyItem(atPath: member.path, toPath: "\(copies)/node\(index)")
                     try Data("cluster-enabled yes\nport 7000\nmaxmemory \(index)mb\n".utf8)
                         .write(to: URL(fileURLWithPath: "\(copies)/node\(index)/redis.conf"))
@@ -103,7 +103,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a node that is not there is refused, whatever folder is named beside it")
+        @Test("a node that is not there is refused, whatever directory is named beside it")
         func refused() async throws {
             try await FileClusterDirectory.with { cluster in
                 let empty = cluster.directory.file("empty")

@@ -41,7 +41,7 @@ extension RealClusters {
                     said.append(try await cluster.doctor(["fix"] + way.arguments, environment: way.environment).text)
                 }
 
-                // A folder where the config file should be makes its rewrite fail in the middle of the repair.
+                // A directory where the config file should be makes its rewrite fail in the middle of the repair.
                 let obstacle = cluster.members[5].configFile
                 try FileManager.default.moveItem(atPath: obstacle, toPath: obstacle + ".aside")
                 try FileManager.default.createDirectory(atPath: obstacle, withIntermediateDirectories: false)
@@ -87,7 +87,7 @@ extension RealClusters {
             ]
         }
 
-        /// What is kept is for the owner's eyes only.
+        /// Only the owner may read saved files.
         private func expectPrivate(_ cluster: TestCluster) throws {
             let kept = try files(below: cluster.stateDirectory)
             for suffix in [".rcd", ".journal", ".lock"] { #expect(kept.contains { $0.hasSuffix(suffix) }) }

@@ -79,7 +79,7 @@ extension RealClusters {
             }
         }
 
-        @Test("settings of the account and of the working folder are found by themselves, the nearer one wins")
+        @Test("settings of the user and of the working directory are found automatically, and the latter win")
         func found() async throws {
             let directory = try TemporaryDirectory("settings")
             defer { directory.remove() }

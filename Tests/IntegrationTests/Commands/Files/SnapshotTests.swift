@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// A scan that is saved is judged again without the cluster, and trusted in nothing.
+    /// A saved scan is untrusted input, and is diagnosed again without the cluster.
     @Suite struct SnapshotTests {
         private let password = "snapshot-pass"
 
@@ -57,7 +57,7 @@ extension RealClusters {
             }
         }
 
-        /// Under pseudonyms the findings are the same, and nothing tells whose cluster it is.
+        /// With pseudonyms the findings are the same, and nothing identifies the cluster.
         private func expectAnonymous(_ cluster: TestCluster, file: String, report: ScanReport) async throws {
             let hidden = cluster.directory.file("public.rcd")
             let run = try await cluster.doctor("scan", file, "--save", hidden, "--anonymize")
@@ -127,7 +127,7 @@ extension RealClusters {
             }
         }
 
-        @Test("diff tells what changed and what did not, by its exit code too")
+        @Test("diff shows whether anything changed, in its output and its exit code")
         func diff() async throws {
             try await TestCluster.with { cluster in
                 let files = (0..<3).map { cluster.directory.file("\($0).rcd") }

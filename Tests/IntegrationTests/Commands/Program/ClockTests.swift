@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A wall clock that jumps, played by a library that is loaded before the system's.
+/// A wall clock that jumps, simulated by a preloaded library.
 @Suite(.scheduled, .requires(.compiler)) struct ClockTests {
     @Test("a clock that jumps a day back and forth at every call changes neither verdict nor timeouts")
     func jumps() async throws {
@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    @Test("what was scanned last is the last, though the clock was a year ahead before")
+    @Test("the most recent scan is found even if the clock was a year ahead earlier")
     func order() async throws {
         try await with { directory, library in
             let script = ServerScript(port: 7_000)

@@ -52,7 +52,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a node that dies while it is asked is down, not unknown")
+        @Test("a node that crashes while it is queried is down, not unknown")
         func diesMeanwhile() async throws {
             try await TestCluster.with(nodes: 3) { cluster in
                 let victim = cluster.members[2]
@@ -93,7 +93,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a state folder that can't be written is a warning, and the scan is what counts")
+        @Test("an unwritable state directory is a warning and does not change the result")
         func state() async throws {
             try await TestCluster.withShared { cluster in
                 let scan = try await cluster.doctor(

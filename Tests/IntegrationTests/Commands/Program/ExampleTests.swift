@@ -46,13 +46,13 @@ extension RealClusters {
                 return help.matches(of: /\n  ([a-z]+)  +[A-Z]/).map { String($0.1) }.filter { $0 != "help" }
             }
 
-            /// The example with the addresses of this lab, and files in place of other machines' output.
+            /// The example with the addresses of this lab, and files in place of other hosts' output.
             func local(_ example: String) throws -> String {
                 let changes = [
                     ("127.0.0.1:9001-9006", "\(node)-\(ports[0])"), ("127.0.0.1:9001", node), ("10.0.0.11:7000", node),
                     ("HOST:PORT", node), ("10.0.0.12:7000", node), ("localhost", "localhost \(ports[0])"),
                     ("-h 10.0.0.11 -p 7000", "-h 127.0.0.1 -p \(ports[0])"),
-                    // An earlier example has made a folder the last thing that was shown.
+                    // An earlier example has made a directory the last thing that was shown.
                     ("fix --plan-out", "fix \(node) --plan-out"), ("fix --gone", "fix \(node) --gone"),
                     ("status orders", "status lab --clusters clusters.yaml"),
                     (":9093", ":1"), ("kubectl logs redis-0", "cat redis.log"),
@@ -166,7 +166,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a folder stands for the servers that run from it, and for no others")
+        @Test("a directory stands for the servers that run from it, and for no others")
         func directory() async throws {
             try await withSession { session in
                 let ports = session.ports.prefix(3)

@@ -3,11 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Standard output and disks that take nothing, folders that are not there: told in the system's words, and nothing else
-/// is lost.
+/// Failed writes and missing directories are reported with the system's message, and lose no other output.
 @Suite(.scheduled) struct OutputFaultTests {
     @Test(
-        "a full or closed standard output is an error, whatever the format; files that were asked for are whole",
+        "a full or closed standard output is an error in every format, and requested files are complete",
         arguments: ["> /dev/full", ">&-"]
     )
     func output(redirection: String) async throws {
@@ -53,7 +52,7 @@ import Testing
         }
     }
 
-    @Test("a reader who leaves early ends it as any other program, silently")
+    @Test("rcdoctor exits silently if the reader closes the pipe")
     func pipe() async throws {
         try await with { directory in
             for reader in ["true", "head -c 10"] {
@@ -73,7 +72,7 @@ import Testing
     }
 
     @Test(
-        "without HOME, with one that is a file, and in a folder that takes no files, a scan scans and a repair refuses"
+        "if HOME is unset, a file or unwritable, a scan works and a repair is refused"
     )
     func noState() async throws {
         try await with { directory in
@@ -107,7 +106,7 @@ import Testing
     )
     func fullDisk() async throws {
         try await with { directory in
-            // A file system of one page, filled; it is gone with the process.
+            // A full file system of one page, which disappears when the process exits.
             let full = """
                 mount -t tmpfs -o size=4k,mode=700 none "$2" || exit 99
                 head -c 8192 /dev/zero > "$2/fill" 2>/dev/null
@@ -150,7 +149,7 @@ import Testing
         try await body(directory)
     }
 
-    /// Runs the doctor, which is `$0` there, in a shell.
+    /// Runs a shell script in which `$0` is rcdoctor.
     private func shell(_ script: String, arguments: [String], in directory: TemporaryDirectory) async throws
         -> ProcessRun
     {

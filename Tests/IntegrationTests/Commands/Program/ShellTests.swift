@@ -22,7 +22,7 @@ import Testing
             let run = try await ProcessRun.start("bash", arguments: ["-c", script]).end()
             #expect(run.exit == 0 && run.errors == "", "\(run.text)")
             let lines = run.output.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }
-            // Or `rules` would be completed to a folder of that name.
+            // Or `rules` would be completed to a directory of that name.
             #expect(Int(lines.first ?? "") ?? 0 > 0, "\(run.text)")
             #expect(lines.count == 6 && lines[1].contains("-F _rcdoctor rcdoctor"), "\(run.text)")
             #expect(lines.dropFirst(2) == ["scan", "--format", "sarif", "slots/slot-uncovered"], "\(run.text)")
@@ -62,7 +62,7 @@ import Testing
         }
     }
 
-    @Test("the manual page says what help says, and its checkers have nothing to add", .requires(.man, .mandoc))
+    @Test("the manual page matches the help and passes its linters", .requires(.man, .mandoc))
     func manual() async throws {
         let directory = try TemporaryDirectory("manual")
         defer { directory.remove() }
@@ -83,7 +83,7 @@ import Testing
         #expect(man.exit == 0 && man.errors == "", "\(man.errors)")
     }
 
-    /// A folder with the shell's script, and with rcdoctor for what it asks while it completes.
+    /// A directory with the completion script and the rcdoctor binary that the script calls.
     private func withScript(_ shell: String, body: (TemporaryDirectory) async throws -> Void) async throws {
         let directory = try TemporaryDirectory(shell)
         defer { directory.remove() }

@@ -3,10 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// SIGTERM from a supervisor, SIGHUP from a terminal that is gone, at any moment: an end, and nothing damaged.
+/// SIGTERM or SIGHUP at any moment makes rcdoctor exit without damaging anything.
 @Suite(.scheduled) struct SignalTests {
     @Test(
-        "while a node keeps a scan waiting, each ends it at once with 130 and a report",
+        "each signal stops a waiting scan at once, with exit code 130 and a report",
         arguments: [SIGTERM, SIGHUP]
     )
     func scan(number: CInt) async throws {
@@ -18,7 +18,7 @@ import Testing
                     "scan", "\(healthy.endpoint)", "\(silent.endpoint)", "--timeout", "3600", "--format", "json",
                     "--no-host",
                 ])
-                // Until the one was asked, and the other has been asked all that it will be.
+                // Wait until one node has received a query and the other node has received all of its queries.
                 var asked = -1
                 while silent.commands.isEmpty || asked != healthy.commands.count || asked == 0 {
                     asked = healthy.commands.count
@@ -34,7 +34,7 @@ import Testing
         }
     }
 
-    @Test("before any node has answered the end is 130, too")
+    @Test("the exit code is also 130 before any node has responded")
     func early() async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in
             try await with { directory in
@@ -48,7 +48,7 @@ import Testing
         }
     }
 
-    @Test("a watch ends its hook, and the programs that the hook has started")
+    @Test("a watch stops its hook and the hook's child processes")
     func hook() async throws {
         try await TestServer.with(settings: ["min-replicas-to-write 1"]) { server in
             try await with { directory in
@@ -109,7 +109,7 @@ import Testing
     }
 
     @Test(
-        "at any moment of a scan that is saved, no snapshot is damaged and none is half written in the place of another"
+        "a signal at any moment of a scan leaves no damaged or partly written snapshot"
     )
     func anyMoment() async throws {
         try await with { directory in

@@ -17,7 +17,7 @@ extension RealClusters {
             }
         }
 
-        /// The commands of a page's `console` blocks; a loop goes on to its `done`.
+        /// The commands of a page's `console` blocks; a loop continues to its `done`.
         private static func steps(_ page: String) -> [Step] {
             var steps: [Step] = []
             for block in page.components(separatedBy: "```console\n").dropFirst() {
@@ -47,7 +47,7 @@ extension RealClusters {
             return nil
         }
 
-        @Test("the tutorial runs as printed, and both READMEs quote it truly", .tags(.long))
+        @Test("the tutorial runs as printed, and both READMEs quote it accurately", .tags(.long))
         func tutorial() async throws {
             let (home, directory) = (try TemporaryDirectory("home"), try TemporaryDirectory("tutorial"))
             let ports = try Ports.claim(6)

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 @Suite(.scheduled) struct VitalSignTests {
-    @Test("a step that takes slots from clients is stopped and undone, whatever asked for it")
+    @Test("a step that makes slots unavailable is stopped and undone, whichever rule requested it")
     func harm() async throws {
         try await TestCluster.with(nodes: 3) { cluster in
             let (owner, _) = try cluster.ownerAndOther(of: 5)

@@ -54,7 +54,8 @@ extension RealClusters {
         }
 
         private func agree(scanned: [String], watched: Set<String>) -> Bool {
-            // If no node answers, a watch says so beside the reason, and looks at more former members than a scan does.
+            // If no node responds, a watch says so beside the reason, and looks at more former members than a scan
+            // does.
             !scanned.isEmpty
                 && (watched.contains(Self.silence) ? watched.isSuperset(of: scanned) : watched == Set(scanned))
         }
@@ -66,7 +67,7 @@ extension RealClusters {
             [69, 77].contains(scan.exit) ? [Self.silence] : try ScanReport(scan).problems.map(\.rule)
         }
 
-        /// The rules of the problems that a watch has reported, and neither closed nor explained by another since.
+        /// The rules of the problems that a watch has reported and that are still open root causes.
         private func open(in output: String) -> Set<String> {
             var open: [String: String] = [:]
             for line in output.split(separator: "\n") {

@@ -186,7 +186,7 @@ import Watch
             var rounds = try WatchRounds(of: server)
             for _ in 1...3 {
                 let uptime = try rounds.uptime()
-                // Each question takes a new connection, and a server that gets twenty a second is not quiet.
+                // Each query opens a connection, and a server with twenty new connections per second is not quiet.
                 while try rounds.uptime() <= uptime + 5 { try await Task.sleep(for: .milliseconds(500)) }
                 try await rounds.run(until: "one round") { _ in true }
             }

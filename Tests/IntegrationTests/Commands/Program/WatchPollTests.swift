@@ -52,7 +52,7 @@ import Watch
         }
     }
 
-    @Test("a broken link, and what a Sentinel is told")
+    @Test("a broken link, and commands sent to a Sentinel")
     func replication() async throws {
         try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 1)) { group in
             let (sentinel, password) = (group.sentinels[0], TestCluster.daemonPassword)
@@ -114,7 +114,7 @@ import Watch
         }
     }
 
-    @Test("evictions, redirections and a lasting error leave rounds to polls, whose metrics are current")
+    @Test("evictions, redirections and a persistent error need only polls, whose metrics are current")
     func steady() async throws {
         let settings = ["maxmemory 6mb", "maxmemory-policy allkeys-lru"]
         try await TestCluster.with(nodeTimeout: 3000, settings: settings) { cluster in

@@ -3,13 +3,13 @@ import TestSupport
 import Testing
 
 extension RealClusters {
-    /// A watch over a real cluster, from the first scan to its end.
+    /// A watch of a real cluster, from the first scan until it exits.
     struct WatchTests {
-        @Test("a fault comes and goes as one line each, with its cause; it is served, remembered, and survives kill -9")
+        @Test("the start and end of a fault are one line each, with the cause, and are served and survive kill -9")
         func life() async throws {
             try await TestCluster.with { cluster in
                 let port = try Ports.claim()
-                // The packets must reach back to before the kill, however late a busy machine notices it.
+                // The packets must reach back to before the kill, however late a busy host notices it.
                 let canCapture = geteuid() == 0
                 let call =
                     ["watch", cluster.names[0], "--every", "1s", "--no-host", "--listen", "127.0.0.1:\(port)"]
@@ -40,7 +40,7 @@ extension RealClusters {
                     has("closed", rule: fault, in: watch)
                 }
 
-                // The end of the whole cluster, with the packets that led to it.
+                // The failure of the entire cluster, with the preceding packets.
                 for member in cluster.members { member.kill() }
                 try await wait(for: "the silence to be told", atMost: .seconds(60)) {
                     has("opened", rule: "watch/no-answer", in: watch)

@@ -35,7 +35,7 @@ package struct BusPacketBuilder {
     package var extensions: [[UInt8]] = []
     /// What follows the header of types without gossip.
     package var payload: [UInt8] = []
-    /// Lies, where they are set.
+    /// False values that override the correct ones.
     package var length: Int?
     package var gossipCount: Int?
     package var extensionCount: Int?
@@ -63,7 +63,7 @@ package struct BusPacketBuilder {
         big(UInt32(channel.utf8.count)) + big(UInt32(message.utf8.count)) + Array(channel.utf8) + Array(message.utf8)
     }
 
-    /// The whole packet.
+    /// The complete packet.
     package var bytes: [UInt8] {
         let body = gossip.flatMap(entry) + extensions.joined() + payload
         var header: [UInt8] = isLight ? [UInt8](repeating: 0, count: 16) : fullHeader

@@ -58,7 +58,7 @@ package struct CaptureBuilder {
         }
     }
 
-    /// The whole file in the classic format.
+    /// The complete file in the classic format.
     package func pcap(nanoseconds: Bool = false, bigEndian: Bool = false, snapLength: Int = 262_144) -> [UInt8] {
         func word(_ value: Int) -> [UInt8] { Self.word(value, bigEndian: bigEndian) }
         var file = word(nanoseconds ? 0xA1B2_3C4D : 0xA1B2_C3D4)
@@ -73,7 +73,7 @@ package struct CaptureBuilder {
         return file
     }
 
-    /// The whole file as pcapng, one interface for each link type given; `frames` name them.
+    /// The complete file as pcapng, one interface for each link type given; `frames` name them.
     package func pcapng(
         links: [Link]? = nil,
         bigEndian: Bool = false,

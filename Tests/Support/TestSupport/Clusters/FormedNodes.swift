@@ -1,6 +1,6 @@
 import Glibc
 
-/// What the nodes of a cluster remember in their `nodes.conf`, so that servers which are started with it are formed.
+/// The `nodes.conf` files with which servers start as a formed cluster.
 ///
 /// The layout is that of `rcdoctor fix`: masters first, then their replicas in turn.
 struct FormedNodes {

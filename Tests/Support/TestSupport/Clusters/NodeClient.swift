@@ -69,7 +69,7 @@ package struct NodeClient: ~Copyable {
                 continue
             }
             let count = recv(descriptor, &chunk, chunk.count, 0)
-            // With a timeout it is not restarted, not even after the SIGCHLD of another test's program.
+            // A call with a timeout is not restarted, even after the SIGCHLD of another test's process.
             if count < 0, errno == EINTR { continue }
             guard count > 0 else { throw TestError("\(peer) does not answer \(commands[replies.count])") }
             parser.append(chunk[..<count])

@@ -1,7 +1,7 @@
 import Foundation
 import Synchronization
 
-/// A client with a loopback address of its own, which sends commands until it is stopped or its server ends.
+/// A client with a loopback address of its own, which sends commands until it is stopped or its server exits.
 package final class RepeatingClient: Sendable {
     private let isStopped = Atomic(false)
 

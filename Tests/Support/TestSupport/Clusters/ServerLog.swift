@@ -2,12 +2,12 @@ import Foundation
 import Synchronization
 import Testing
 
-/// The end of what a server logs; from a pipe, so that no scan of its machine finds a log file.
+/// The end of what a server logs; from a pipe, so that no scan of its host finds a log file.
 final class ServerLog: Sendable {
     private static let page = 4096
     private let tail = Mutex<[UInt8]>([])
 
-    /// Reads what a process writes to a named pipe at this path, and reaps the process when it ends.
+    /// Reads what a process writes to a named pipe at this path, and reaps the process when it exits.
     func record(through pipe: String, from spawn: (_ pipe: String) throws -> SpawnedProcess) throws {
         mkfifo(pipe, 0o600)
         defer { unlink(pipe) }

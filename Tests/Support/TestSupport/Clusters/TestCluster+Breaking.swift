@@ -2,9 +2,9 @@ import ClusterModel
 import Foundation
 import RESP
 
-/// Faults that a repair is tried on, each from a cluster that is well.
+/// Faults for repair tests, each injected into a healthy cluster.
 extension TestCluster {
-    /// A move of a slot that was interrupted after its first keys.
+    /// A slot migration that was interrupted after its first keys.
     package func cutOffMove(of slot: Int, keys count: Int = 40) throws {
         let (source, target) = try ownerAndOther(of: slot)
         let tag = TestCluster.key(inSlot: slot)
@@ -15,7 +15,7 @@ extension TestCluster {
         try source.execute("MIGRATE", "127.0.0.1", "\(target.port)", "", "0", "5000", "KEYS", "\(tag)0", "\(tag)1")
     }
 
-    /// The owner thinks that it gives the slot away, nobody takes it.
+    /// The owner marks the slot as migrating, but no node imports it.
     package func openHalf(_ slot: Int) throws {
         let (source, target) = try ownerAndOther(of: slot)
         try source.execute("CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", try id(of: target))
@@ -37,7 +37,7 @@ extension TestCluster {
     /// Nobody owns the slots any more.
     package func uncover(_ slots: [Int]) async throws {
         let numbers = slots.map(String.init)
-        // Gossip gives a slot back to an owner that still claims it, so all of them are told until it holds.
+        // Gossip restores a slot while its owner still claims it, so repeat on all nodes until it stays unassigned.
         try await wait(for: "the slots to be gone") {
             for member in members {
                 try member.askAll(numbers.map { ["CLUSTER", "DELSLOTS", $0] })
@@ -49,12 +49,12 @@ extension TestCluster {
         }
     }
 
-    /// A replica follows another replica: its nodes.conf is edited while it is down for a moment.
+    /// A replica replicates from another replica: its nodes.conf is edited while it is down for a moment.
     ///
-    /// Wants `enable-debug-command yes`.
+    /// Requires `enable-debug-command yes`.
     package func chain(_ replica: TestServer, to upstream: TestServer) async throws {
         let (old, new) = (try view(of: replica).myself?.masterID?.text ?? "", try id(of: upstream))
-        // Long enough to write the file even where every processor is busy.
+        // Long enough to write the file even where every CPU is busy.
         try await restart(replica, downFor: 3_000) {
             let path = "\(replica.path)/nodes.conf"
             let text = try String(contentsOfFile: path, encoding: .utf8)
@@ -68,7 +68,7 @@ extension TestCluster {
 
     /// Crashes a server, and starts it again under the same process id after a second or so.
     ///
-    /// Wants `enable-debug-command yes`.
+    /// Requires `enable-debug-command yes`.
     package func restart(
         _ member: TestServer,
         downFor milliseconds: Int = 1_000,
@@ -82,7 +82,7 @@ extension TestCluster {
         try await wait(for: "\(member.name) to come back") { (try? member.ask("PING").string) == "PONG" }
     }
 
-    /// Slots go from one master to another.
+    /// Migrates slots from one master to another.
     ///
     /// - Parameter byServers: servers that can do it move the slots by themselves, with the keys of all databases.
     package func unbalance(slots count: Int = 1_500, byServers: Bool = false) async throws {
@@ -94,7 +94,7 @@ extension TestCluster {
         if try !byServers
             || !first.askAll([["CLUSTER", "MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", to]])[0].isOK
         {
-            // All slots at once: redis-cli waits for each, which takes minutes on a busy machine.
+            // All slots at once: redis-cli waits for each, which takes minutes on a busy host.
             try second.askAll(part.map { ["CLUSTER", "SETSLOT", "\($0)", "IMPORTING", from] })
             try first.askAll(part.map { ["CLUSTER", "SETSLOT", "\($0)", "MIGRATING", to] })
             let keys = try first.askAll(part.map { ["CLUSTER", "GETKEYSINSLOT", "\($0)", "100000"] })
@@ -104,7 +104,7 @@ extension TestCluster {
                 guard try first.askAll([move])[0].isOK else { throw TestError("\(first.name) did not move its keys") }
                 await Task.yield()
             }
-            // In parts: the target tells all nodes of each slot, and answers no ping meanwhile.
+            // Use batches, because the target broadcasts each slot and replies to no ping meanwhile.
             let assignments = part.map { ["CLUSTER", "SETSLOT", "\($0)", "NODE", to] }
             for side in [second, first] {
                 for start in stride(from: 0, to: assignments.count, by: 50) {
@@ -119,7 +119,7 @@ extension TestCluster {
                 return target.map { part.subtracting($0.slots).isEmpty } ?? false
             }
         }
-        // On a busy machine so many commands at once can stall a server for longer than the node timeout.
+        // On a busy host so many commands at once can stall a server for longer than the node timeout.
         try await waitUntilSettled()
     }
 
@@ -140,7 +140,7 @@ extension TestCluster {
         }
     }
 
-    /// Waits until all others have waited for an answer of its bus port for longer than half the node timeout.
+    /// Waits until all others have waited for a reply of its bus port for longer than half the node timeout.
     package func waitUntilUnheard(_ member: TestServer) async throws {
         let id = try id(of: member)
         try await wait(for: "pings to \(member.name) that are not answered") {

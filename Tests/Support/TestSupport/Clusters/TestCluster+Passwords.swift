@@ -1,7 +1,7 @@
 import RESP
 
 extension TestCluster {
-    /// What the tutorial's reader does: a password for the masters, kept in their files, and no thought of the replicas.
+    /// The tutorial's mistake: sets and persists a password on the masters, but not on the replicas.
     ///
     /// Open links survive that, so they are broken as a restart would break them.
     package func lockMasters(password: String, rewrite: Bool = true) async throws {
@@ -23,7 +23,7 @@ extension TestCluster {
         for member in some ?? members { try member.execute("CONFIG", "SET", directive, value, password: password) }
     }
 
-    /// Cuts all replication links at the masters and waits until the replicas, which can't come back, say so.
+    /// Closes all replication links on the masters, and waits until the replicas report them as down.
     package func breakLinks(password: String) async throws {
         let shards = try shards(password: password)
         for shard in shards { try shard.master.ask("CLIENT", "KILL", "TYPE", "replica", password: password) }

@@ -9,7 +9,7 @@ extension TestCluster {
         return environment
     }
 
-    /// Runs the built `rcdoctor` to its end.
+    /// Runs the built `rcdoctor` to completion.
     package func doctor(
         _ arguments: [String],
         password: String? = nil,
@@ -37,11 +37,11 @@ extension TestCluster {
         return try directory.startDoctor(arguments + (leavesOutHost ? ["--no-host"] : []), environment: environment)
     }
 
-    /// Runs `redis-cli` to its end: the second opinion.
+    /// Runs `redis-cli` to completion, as an independent check.
     package func redisCLI(_ arguments: String..., password: String? = nil) async throws -> ProcessRun {
         var environment = environment
         if let password { environment["REDISCLI_AUTH"] = password }
-        // Its reshard asks for one slot after the other: slow, where every processor is busy.
+        // Its reshard asks for one slot after the other: slow, where every CPU is busy.
         return try await ProcessRun.start("redis-cli", arguments: arguments, environment: environment).end(
             within: .seconds(300)
         )

@@ -10,7 +10,7 @@ extension TestCluster {
         return ClusterNodes.parse(text)
     }
 
-    /// Masters with slots and their replicas, in order of their slots, in the view of the first member that answers.
+    /// Masters with slots and their replicas, in order of their slots, in the view of the first member that responds.
     package func shards(password: String? = nil) throws -> [(master: TestServer, replicas: [TestServer])] {
         let views = members.lazy.compactMap { try? view(of: $0, password: password) }
         guard let view = views.first else { throw TestError("no member answers") }

@@ -1,7 +1,7 @@
 import ClusterModel
 import RESP
 
-/// Real servers on loopback, and the built `rcdoctor` beside them with a state folder of its own.
+/// Real servers on loopback, and the built `rcdoctor` beside them with a state directory of its own.
 ///
 ///     try await TestCluster.with(nodes: 6) { cluster in … try await cluster.doctor("scan", cluster[0].name) … }
 ///
@@ -16,7 +16,7 @@ package struct TestCluster: Sendable {
         case replication(sentinels: Int = 0)
     }
 
-    /// Milliseconds: the servers' own default, which no busy machine exceeds.
+    /// Milliseconds: the servers' own default, which no busy host exceeds.
     package static let nodeTimeout = 15_000
     /// The password of the servers of `withDaemons`.
     package static let daemonPassword = "right-pass"
@@ -34,9 +34,9 @@ package struct TestCluster: Sendable {
     package let directory: TemporaryDirectory
     package private(set) var members: [TestServer] = []
     package private(set) var sentinels: [TestServer] = []
-    /// Whether commands examine this machine, too, which makes their results depend on it.
+    /// Whether commands examine this host, too, which makes their results depend on it.
     private(set) var examinesHost = true
-    /// Given to programs and commands that are given no other.
+    /// The default for processes and commands.
     private(set) var defaultPassword: String?
 
     private init(inMemory: Bool) throws {
@@ -82,7 +82,8 @@ package struct TestCluster: Sendable {
         }
     }
 
-    /// Six healthy nodes, also on ::1 and a Unix socket, for all tests that change nothing; the folder is the test's own.
+    /// Six healthy nodes, also on ::1 and a Unix socket, for all tests that change nothing; the directory is the test's
+    /// own.
     package static func withShared(body: (TestCluster) async throws -> Void) async throws {
         try await run(setUp: { ($0.members, $0.examinesHost) = (try await shared.value.members, false) }, body: body)
     }

@@ -1,8 +1,8 @@
 import Glibc
 
-/// Machines of their own on this one: network namespaces joined by a bridge, each with an address and a server.
+/// Simulated hosts: network namespaces joined by a bridge, each with an address and a server.
 ///
-/// What runs in one reaches the others as over a network, and 127.0.0.1 is another place in each. Needs root.
+/// The hosts reach each other over the bridge, and each has its own 127.0.0.1. Requires root.
 package struct TestHosts: Sendable {
     /// Number 0 is the operator's, without a server.
     private static let operatorAddress = 100
@@ -29,7 +29,7 @@ package struct TestHosts: Sendable {
         }
     }
 
-    /// Runs a program on a machine, 0 for the operator's.
+    /// Runs a process on a host, 0 for the operator's.
     package func run(_ argv: [String], on host: Int = 0) async throws -> ProcessRun {
         let environment = [
             "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": directory.path,
@@ -43,7 +43,7 @@ package struct TestHosts: Sendable {
         .end(within: .seconds(150))
     }
 
-    /// Ends the server of a machine and starts it again, with the same folder.
+    /// Restarts the server of a host in the same directory.
     ///
     /// - Parameter bind: where it listens.
     package func restart(_ host: Int, bind: String) async throws {
@@ -58,7 +58,7 @@ package struct TestHosts: Sendable {
         guard run.exit == 0 else { throw TestError("no server on machine \(host): \(run.text)") }
     }
 
-    /// Gives a machine another address in the same network.
+    /// Gives a host another address in the same network.
     package func move(_ host: Int, to address: String) async throws {
         let script = "ip address flush dev eth0 && ip address add \(address)/24 dev eth0"
         let run = try await run(["sh", "-c", script], on: host)

@@ -4,9 +4,9 @@ package import RESP
 
 /// A real server or Sentinel on loopback, which belongs to a ``TestCluster``.
 ///
-/// Its process is whatever runs in its folder, so it is still found after rcdoctor or a script has restarted it.
+/// Its process is whatever runs in its directory, so it is still found after rcdoctor or a script has restarted it.
 package struct TestServer: Sendable, Hashable {
-    /// How a server runs, which decides what a scan of its machine can find.
+    /// How a server runs, which decides what a scan of its host can find.
     enum Launch {
         /// With a config file, and no log file.
         case foreground
@@ -29,7 +29,7 @@ package struct TestServer: Sendable, Hashable {
 
     package let port: Int
     package let directory: TemporaryDirectory
-    /// Sent before commands that are given no other.
+    /// The default password for commands.
     var password: String?
     private var command: [String] = []
     private let output = ServerLog()
@@ -51,14 +51,14 @@ package struct TestServer: Sendable, Hashable {
         directory = parent.subdirectory("\(port)")
     }
 
-    /// Creates its folder and its configuration.
+    /// Creates its directory and its configuration.
     ///
     /// - Parameter settings: lines of redis.conf that override the defaults, with `{port}` for its port.
     mutating func configure(executable: String, launch: Launch, settings: [String]) throws {
         mkdir(path, 0o700)
         let isSentinel = settings.contains { $0.hasPrefix("sentinel ") }
         var lines = ["port \(port)", "bind 127.0.0.1", "dir \(path)"]
-        // On a busy machine any command can be slow, and a scan would report it.
+        // On a busy host any command can be slow, and a scan would report it.
         if !isSentinel { lines += ["save \"\"", "repl-diskless-sync-delay 0", "slowlog-log-slower-than 60000000"] }
         switch launch {
         case .foreground: lines += ["loglevel warning", "logfile \"\""]
@@ -90,7 +90,7 @@ package struct TestServer: Sendable, Hashable {
     }
 
     package func signal(_ number: Int32) { for process in directory.processIDs { Glibc.kill(process, number) } }
-    /// Stops its process; the kernel goes on accepting connections for it.
+    /// Suspends the process, while the kernel continues to accept connections for it.
     package func freeze() { signal(SIGSTOP) }
     package func thaw() { signal(SIGCONT) }
 

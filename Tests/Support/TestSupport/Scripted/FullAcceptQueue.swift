@@ -1,6 +1,6 @@
 import Glibc
 
-/// A listener that never accepts and whose queue is full: the kernel drops what else wants to connect.
+/// A listener that never accepts and whose queue is full: the kernel drops further connection attempts.
 package struct FullAcceptQueue: Sendable {
     package let port: Int
     private let descriptors: [CInt]

@@ -16,9 +16,9 @@ enum LoopbackSocket {
         return withAddress(address, port: port) { Glibc.bind(descriptor, $0, $1) == 0 }
     }
 
-    /// Whether a server accepts on the port, serves the connection and lets it go again.
+    /// Whether a server accepts on the port, serves the connection and closes it.
     ///
-    /// It has been let go when this returns, so it counts no more against `maxclients`.
+    /// The connection is closed on return, so it no longer counts against `maxclients`.
     static func isServed(_ port: Int) -> Bool {
         let descriptor = make()
         defer { Glibc.close(descriptor) }

@@ -13,7 +13,7 @@ final class ScriptHandler: ChannelInboundHandler {
     /// How many bytes may still be sent on a connection that is cut.
     private var allowance = 0
     private var flood: ByteBuffer?
-    /// Answers to the commands of one read; a write for each of 16,384 takes seconds in a debug build.
+    /// Replies to the commands of one read; a write for each of 16,384 takes seconds in a debug build.
     private var answers = ""
 
     init(_ behaviour: ScriptedBehaviour, record: CommandRecord) {
@@ -35,7 +35,7 @@ final class ScriptHandler: ChannelInboundHandler {
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         parser.append(unwrapInboundIn(data).readableBytesView)
-        // What is not RESP, such as a TLS handshake, ends the connection as it does at a server.
+        // Input that is not RESP, such as a TLS handshake, closes the connection as on a real server.
         guard let commands = try? readCommands() else {
             context.close(promise: nil)
             return
@@ -84,7 +84,7 @@ final class ScriptHandler: ChannelInboundHandler {
             write(bytes, context: context)
             context.close(promise: nil)
         case .drip(let bytes, let milliseconds):
-            // One answer only: those to a batch of commands would fall into each other.
+            // Send only one reply, because the replies to a batch would interleave.
             guard !isDripping else { return }
             isDripping = true
             let loop = context.eventLoop.assumeIsolated()

@@ -1,6 +1,6 @@
 /// What a ``ScriptedNode`` does to a connection.
 package enum ScriptedBehaviour: Sendable {
-    /// Answers each command by itself; nil answers nothing.
+    /// Replies to each command separately; nil sends no reply.
     case answer(@Sendable ([String]) -> ScriptedReply?)
     /// Accepts, reads and stays silent.
     case neverAnswer
@@ -8,21 +8,20 @@ package enum ScriptedBehaviour: Sendable {
     case closeAtOnce
     /// Sends these bytes as soon as it has accepted, then closes: how servers turn clients away.
     case turnAway(String)
-    /// Answers every command with the same bytes, whatever they are.
+    /// Replies to every command with the same bytes, whatever they are.
     case send(String)
-    /// Answers the first command with these bytes and closes.
+    /// Replies to the first command with these bytes and closes.
     case sendAndClose(String)
     /// Sends the first bytes as soon as a command came, then the second ones over and over, for as long as anybody reads.
     case flood(String, then: String)
     /// As `flood`, without waiting for a command.
     case floodAtOnce(String)
-    /// Answers as the script does, but each connection gets one byte more than the one before it, and is then closed; after
-    /// so many connections it begins again.
+    /// Replies as scripted, but closes each connection one byte later than the previous one, in a cycle of this length.
     case cutLater(every: Int, @Sendable ([String]) -> ScriptedReply?)
-    /// Answers every command with these bytes, one at a time.
+    /// Replies to every command with these bytes, one at a time.
     case drip(String, everyMilliseconds: Int64)
 
-    /// Answers by the command line (`CLUSTER MYID`), and all other commands with an error.
+    /// Replies by command line (`CLUSTER MYID`), and with an error to all other commands.
     package static func table(_ replies: [String: String]) -> ScriptedBehaviour {
         .answer { argv in
             let line = argv.joined(separator: " ")
@@ -31,7 +30,7 @@ package enum ScriptedBehaviour: Sendable {
     }
 }
 
-/// One answer of a ``ScriptedNode``.
+/// One reply of a ``ScriptedNode``.
 package enum ScriptedReply: Sendable {
     /// Raw bytes of the wire.
     case bytes(String)
@@ -39,7 +38,7 @@ package enum ScriptedReply: Sendable {
     case bulk(String)
     /// A simple string.
     case simple(String)
-    /// No answer: the connection is closed.
+    /// No reply: the connection is closed.
     case close
 
     var wire: String {

@@ -32,7 +32,7 @@ package final class ScriptedNode: Sendable {
         behaviour: ScriptedBehaviour
     ) async throws -> ScriptedNode {
         let record = CommandRecord()
-        // A thread of its own, as a server has a process: another test's flood must not keep this node from answering.
+        // A thread of its own, as a server has a process: another test's flood must not keep this node from responding.
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let bootstrap = ServerBootstrap(group: group)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)

@@ -1,6 +1,6 @@
 import ClusterModel
 
-/// A server's answers as text, from which a test changes some: what a healthy node of one alone would say.
+/// The replies of a healthy single-node cluster, which a test can override.
 package struct ServerScript: Sendable {
     package let id: String
     private let replies: [String: String]
@@ -34,7 +34,7 @@ package struct ServerScript: Sendable {
         if let reply = replies[line] { return .bytes(reply) }
         if line.hasPrefix("INFO") { return .bytes(replies["INFO"] ?? "*0\r\n") }
         if line.hasPrefix("CLUSTER COUNTKEYSINSLOT") { return .bytes(replies["CLUSTER COUNTKEYSINSLOT"] ?? ":0\r\n") }
-        // An empty list answers every other query.
+        // All other queries get an empty list.
         let name = replies.keys.first { line.hasPrefix($0 + " ") }
         return .bytes(name.flatMap { replies[$0] } ?? "*0\r\n")
     }

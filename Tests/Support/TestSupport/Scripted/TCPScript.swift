@@ -1,4 +1,4 @@
-/// A TCP connection played into a capture: whoever speaks acknowledges all that the other side has said.
+/// A TCP connection written into a capture, in which each segment acknowledges all data received so far.
 package struct TCPScript {
     package let client: [UInt8]
     package let server: [UInt8]

@@ -12,13 +12,13 @@ final class AnswerHandler: ChannelInboundHandler {
     private let delay: TimeAmount
     private var parser = RESPParser(limits: .diagnosis)
 
-    /// - Parameter delay: from the arrival of commands to their answers, as on a long way.
+    /// - Parameter delay: the simulated network latency of each reply.
     init(_ answers: NodeAnswers, delay: TimeAmount) {
         self.answers = answers
         self.delay = delay
     }
 
-    /// Opens the client port and the bus port of a node; the bus port accepts and says nothing.
+    /// Opens the client port and the bus port of a node; the bus port accepts and sends nothing.
     static func listen(
         for place: Int,
         of shared: SharedAnswers,

@@ -1,7 +1,7 @@
 import ClusterModel
 import NIOCore
 
-/// The answers of all nodes to CLUSTER NODES: every observer has an order and times of its own, as real ones have.
+/// The replies of all nodes to CLUSTER NODES, each with its own order and times as on real servers.
 ///
 /// All views of a thousand nodes are a million lines, so lines are copied in one piece and only their times are written.
 struct ClusterViews: Sendable {
@@ -43,7 +43,7 @@ struct ClusterViews: Sendable {
         self.pongs = pongs
     }
 
-    /// Writes what one node says at a time, in milliseconds since 1970.
+    /// Writes one node's reply at a time given in milliseconds since 1970.
     func write(of observer: Int, suspecting suspected: [Int], now: Int64, to buffer: inout ByteBuffer) {
         let length =
             text.readableBytes + Self.myself.readableBytes + suspected.count * Self.suspicion.readableBytes

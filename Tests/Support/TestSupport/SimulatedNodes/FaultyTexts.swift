@@ -1,4 +1,4 @@
-/// What nodes with troubles say otherwise than healthy ones: rules that quote INFO, and rules that quote settings.
+/// The replies in which faulty nodes differ from healthy ones, for rules that quote INFO or settings.
 enum FaultyTexts {
     static let info = [
         "aof_enabled": "1", "aof_last_write_status": "err", "rdb_last_bgsave_status": "err",

@@ -1,4 +1,4 @@
-/// What the nodes of a role answer to INFO: the usual sections, and each alone.
+/// The INFO replies for a role: the default sections, and each section alone.
 struct InfoAnswers: Sendable {
     let usual: InfoTemplate
     /// By title in lower case.

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// An answer to INFO of all nodes of a role: bytes, with places for what is a node's own.
+/// The INFO reply for a role, with placeholders for node-specific values.
 struct InfoTemplate: Sendable {
     enum Part {
         case bytes(ByteBuffer)
@@ -46,7 +46,7 @@ struct InfoTemplate: Sendable {
         parts.append(.bytes(ByteBuffer(string: text)))
     }
 
-    /// Makes one piece of neighbours.
+    /// Merges adjacent pieces.
     private mutating func joinBytes() {
         var joined: [Part] = []
         for part in parts {

@@ -3,7 +3,7 @@ import Foundation
 import NIOCore
 import Synchronization
 
-/// What one simulated node answers, as bytes of the wire.
+/// The encoded replies of one simulated node.
 struct NodeAnswers: Sendable {
 
     let shared: SharedAnswers

@@ -1,7 +1,7 @@
 import ClusterModel
 import NIOCore
 
-/// What only one node says of itself, in the places of the answers of its role.
+/// The node-specific values for the placeholders in replies.
 struct PersonalTexts: Sendable {
     let id: ByteBuffer
     let runID: ByteBuffer

@@ -2,14 +2,14 @@
 struct PongStamp {
     static let digits = 13
 
-    /// `0000` to `9999`, as they stand in memory.
+    /// `0000` to `9999`, in memory order.
     private static let endings: [UInt32] = (0..<10_000).map { (number: Int) in
         String(10_000 + number).utf8.dropFirst().reversed().reduce(0) { (word: UInt32, digit: UInt8) in
             word << 8 | UInt32(digit)
         }
     }
 
-    /// The first nine digits, as they stand in memory.
+    /// The first nine digits, in memory order.
     private struct Start {
         let eight: UInt64
         let ninth: UInt8

@@ -1,6 +1,6 @@
-/// What a real server said, as the stuff of simulated answers.
+/// Replies of a real server, on which simulated replies are based.
 struct SampleTexts: Sendable {
-    /// INFO of a master and of a replica by section, titles included, without what stands in every node's own answer.
+    /// INFO of a master and of a replica by section, titles included, without node-specific fields.
     let masterInfo: [Section]
     let replicaInfo: [Section]
     let settings: [String]

@@ -1,7 +1,7 @@
 import ClusterModel
 import NIOCore
 
-/// The answers that grow with the cluster.
+/// The replies that grow with the cluster.
 extension SharedAnswers {
     /// Two idle links, as CLUSTER LINKS of the other nodes shows them.
     static func links(with member: SimulatedCluster.Member) -> ByteBuffer {

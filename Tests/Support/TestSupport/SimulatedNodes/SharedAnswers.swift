@@ -1,7 +1,7 @@
 import ClusterModel
 import NIOCore
 
-/// What is prepared once for all nodes, so that an answer is little more than copying.
+/// What is prepared once for all nodes, so that a reply is little more than copying.
 final class SharedAnswers: Sendable {
     let cluster: SimulatedCluster
     /// What was asked of each node.

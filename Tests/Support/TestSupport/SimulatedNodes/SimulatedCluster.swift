@@ -2,12 +2,12 @@ import ClusterModel
 import NIOCore
 import NIOPosix
 
-/// Who is in the simulated cluster.
+/// The members of the simulated cluster.
 package struct SimulatedCluster: Sendable {
     struct Member: Sendable {
         let endpoint: Endpoint
         let id: String
-        /// Place of its master; nil for a master.
+        /// The index of its master; nil for a master.
         let master: Int?
         let slots: ClosedRange<Int>?
         /// Config epoch, a replica's being its master's.
@@ -22,7 +22,7 @@ package struct SimulatedCluster: Sendable {
     let members: [Member]
     let masterCount: Int
     let dissenters: Int
-    /// Whether they suspect a node only in their first reply.
+    /// Whether they mark a node PFAIL only in their first reply.
     package var dissentPasses = false
     /// Whether every node has troubles.
     let isSick: Bool
@@ -68,10 +68,10 @@ package struct SimulatedCluster: Sendable {
         return members[(place + masterCount)...(place + masterCount)]
     }
 
-    /// Whom a node suspects: the last nodes the first one.
+    /// The node that an observer marks PFAIL: the last nodes mark the first one.
     func suspected(by observer: Int) -> [Int] { observer >= members.count - dissenters ? [0] : [] }
 
-    /// Addresses that differ: the nodes of a large cluster live on many machines.
+    /// Addresses that differ: the nodes of a large cluster live on many hosts.
     private static func host(_ place: Int) -> String { "127.1.\(place / 250).\(place % 250 + 1)" }
 
     private static func id(_ place: Int) -> String {

@@ -1,6 +1,6 @@
 import NIOCore
 
-/// Pieces of answers, as bytes of the wire.
+/// Pieces of replies, as bytes of the wire.
 extension ByteBuffer {
     mutating func writeBulkHeader(_ length: Int) { writeHeader(UInt8(ascii: "$"), number: length) }
 

@@ -1,6 +1,6 @@
 /// Where the facts about a node come from.
 package enum Origin: String, Sendable {
-    /// The node answered during this scan, or failed to.
+    /// The node was queried during this scan, whether or not it responded.
     case observed
     /// The node was not asked: its settings and its role are those in its files, and its state is unknown.
     case predicted

@@ -21,7 +21,7 @@ struct EnableClusterMode: FileProcedure {
     }
 }
 
-/// Adds the missing one of requirepass and masterauth to a file, with the value of the other.
+/// Adds requirepass or masterauth to a file that has only one of them, with the same value.
 struct CompletePasswords: FileProcedure {
     static let name = "complete-passwords"
     static let columns = [["file", "absent", "present", "place"]]

@@ -9,8 +9,8 @@ import Rules
 
 /// Clears leftover slots from a node that belongs to no cluster, so that it can be added.
 ///
-/// A node with keys is flushed only if they are a copy: its old id belonged to the shard of the live master that owns
-/// all of these slots, as a replica, or as the master that was replaced. It then rejoins that shard.
+/// A node with keys is flushed only if they are redundant: its old ID belonged to the shard of the live master that
+/// owns all of these slots, as a replica, or as the master that was replaced. It then rejoins that shard.
 struct ClearForeignNode: Procedure {
     static let name = "clear-foreign-node"
     static let stage = RepairStage.members
@@ -28,7 +28,7 @@ struct ClearForeignNode: Procedure {
         }
         let past = examination.formerIdentity(of: node)
         guard let master = past?.master ?? Self.owner(ofCopyAt: node, in: examination) else {
-            // Until its replica has taken its place, its copy is the only one that counts.
+            // Until its replica is promoted, this node has the authoritative dataset.
             return ProcedureResult(steps: Self.takeover(from: own, at: node, for: finding, in: examination))
         }
         let keys = finding.row["keys"]?.integer.map { "\($0) " } ?? ""
@@ -65,7 +65,7 @@ struct ClearForeignNode: Procedure {
 
     /// The master without replicas that owns all slots that a seed node claims.
     ///
-    /// This is the fallback when all nodes have lost their nodes.conf, so that no old id is left to go by.
+    /// This is the fallback when all nodes have lost their nodes.conf, so that no old ID is left to go by.
     private static func owner(ofCopyAt node: NodeSample, in examination: Examination) -> NodeSample? {
         guard node.isSeed, let slots = node.nodes?.myself?.slots else { return nil }
         return examination.masters.first { master in
@@ -75,7 +75,7 @@ struct ClearForeignNode: Procedure {
         }
     }
 
-    /// For a master that lost its nodes.conf, and whose old id still owns the slots: its replica takes its place.
+    /// Promotes a replica of a master that has lost its nodes.conf, and whose old node ID still owns the slots.
     private static func takeover(
         from own: ClusterNode,
         at node: NodeSample,
@@ -109,12 +109,12 @@ struct ClearForeignNode: Procedure {
 }
 
 extension Examination {
-    /// The node's previous id at this address, if it belonged to the shard of a live master that owns all the slots
+    /// The node's previous ID at this address, if it belonged to the shard of a live master that owns all the slots
     /// that the node now claims.
     func formerIdentity(of node: NodeSample) -> (id: NodeID, master: NodeSample)? {
         guard let own = node.nodes?.myself, node.nodes?.nodes.count == 1 else { return nil }
         let lines = clusterMembers.filter { $0.name != node.name }.compactMap(\.nodes).flatMap(\.nodes)
-        // An id without an address could belong to any node, so the match must be unique.
+        // An ID without an address could belong to any node, so the match must be unique.
         var found: [NodeID: NodeSample] = [:]
         for line in lines where line.slots.isEmpty && line.id != own.id {
             let isHere = line.endpoint != nil && [own.endpoint, node.endpoint].contains(line.endpoint)

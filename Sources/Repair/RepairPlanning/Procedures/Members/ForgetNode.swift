@@ -9,10 +9,10 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Makes every node forget an id in one burst, so that gossip does not bring it back.
+/// Makes every node forget an ID in one burst, so that gossip does not bring it back.
 ///
-/// A forgotten id is banned for 60 s (cluster-blacklist-ttl in Valkey). A node that still lists it afterwards would
-/// spread it again, so where not every member could be told, the check waits until the ban is over.
+/// A forgotten ID is banned for 60 s (cluster-blacklist-ttl in Valkey). A node that still lists it afterwards would
+/// spread it again, so if a member is unreachable, the check waits until the ban is over.
 struct ForgetNode: Procedure {
     static let name = "forget-node"
     static let stage = RepairStage.cleanup
@@ -22,7 +22,7 @@ struct ForgetNode: Procedure {
         guard let text = finding.row["id"]?.text, let id = NodeID(text) else {
             return ProcedureResult()
         }
-        // The id shows whose data the node at its address holds, so repair that node first.
+        // The old ID identifies the shard of the node now at its address, so repair that node first.
         if let successor = examination.sample.nodes.first(where: { examination.formerIdentity(of: $0)?.id == id }),
             successor.nodes?.myself?.slots.isEmpty == false
         {
@@ -31,7 +31,7 @@ struct ForgetNode: Procedure {
                     + "removes the old ID."
             ])
         }
-        // A member that can't be told would bring the id back.
+        // An unreachable member would reintroduce the ID through gossip.
         let hasAbsentMembers = examination.absentMembers.contains {
             ![.replaced, .addressLost].contains(Absence(rawValue: $0.reason))
         }
@@ -45,9 +45,9 @@ struct ForgetNode: Procedure {
         return ProcedureResult(options: [RepairOption(steps: steps)])
     }
 
-    /// Whether the server that took the address of an id may be running outside the cluster, at an unknown address.
+    /// Whether the server that took the address of an ID may be running outside the cluster, at an unknown address.
     ///
-    /// The id is the only trace of that server, so only the operator can give it up.
+    /// The ID is the only trace of that server, so only the operator can give it up.
     static func hasMissingSuccessor(_ id: NodeID, in examination: Examination) -> Bool {
         let members = examination.clusterMembers
         // On this host, and among containers, the scan sees every server.
@@ -58,7 +58,7 @@ struct ForgetNode: Procedure {
             !examination.sample.nodes.contains(where: { $0.nodes?.nodes.count == 1 })
         else { return false }
         guard examination.sample.possibleSuccessors.isEmpty else { return true }
-        // A member that has started since the last pong of that id may be the successor.
+        // A member that has started since the last pong of that ID may be the successor.
         let silence = members.compactMap { node in
             node.nodes?[id].flatMap { $0.pongReceived > 0 ? node.clockMilliseconds?.minus($0.pongReceived) : nil }
         }.max()
@@ -67,7 +67,7 @@ struct ForgetNode: Procedure {
     }
 
     static func steps(_ id: NodeID, for finding: Finding, in examination: Examination) -> [RepairStep] {
-        // A node can't forget the master that it follows, nor itself.
+        // CLUSTER FORGET rejects a node's own ID and the ID of its master.
         let listing = examination.clusterMembers.filter { node in
             node.nodes?[id] != nil && node.id != id && node.nodes?.myself?.masterID != id
         }
@@ -81,7 +81,7 @@ struct ForgetNode: Procedure {
         }
         guard var last = steps.popLast() else { return [] }
         last.checks = listing.map { Condition($0.name, kind: .forgotten(id)) }
-        // Absent members send no gossip, and no node gossips about an id without an address.
+        // Absent members send no gossip, and no node gossips about an ID without an address.
         let absent = Set(examination.absentMembers.map(\.node))
         let someAreSilent =
             examination.sample.nodes.contains { $0.state != .answered && !absent.contains($0.name) }

@@ -62,7 +62,7 @@ struct FormCluster: Procedure {
         )
     }
 
-    /// Gives the nodes their slots and roles; those that have met need neither `epochs` nor `meeting`.
+    /// Assigns slots and roles; nodes that already know each other need neither `epochs` nor `meeting`.
     static func steps(
         for layout: ClusterLayout,
         of nodes: [NodeSample],
@@ -106,8 +106,8 @@ struct FormCluster: Procedure {
             step.checkWithin = 60_000
             steps.append(step)
         }
-        // Wait for slow things once, at the end: gossip a second or two for each node, links up to
-        // repl-diskless-sync-delay, 5 s by default.
+        // Wait only once, at the end: gossip takes a second or two per node, and a link takes up to
+        // repl-diskless-sync-delay (5 s by default).
         return (links.isEmpty ? [] : passwords(finding, in: examination))
             + steps.checked(by: views + links + names.map { .init($0, kind: .stateOK) })
     }

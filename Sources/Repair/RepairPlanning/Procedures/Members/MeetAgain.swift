@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Clears a stale fail flag: the nodes that have it forget the healthy node and meet it again.
+/// Clears a stale FAIL flag with CLUSTER FORGET and CLUSTER MEET on the nodes that report the flag.
 struct MeetAgain: Procedure {
     static let name = "meet-again"
     static let stage = RepairStage.members

@@ -6,9 +6,9 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Introduces a node to the cluster: one that lost its id, one that was never introduced, one that some do not know.
+/// Introduces a node that has lost its node ID, has never joined the cluster, or is unknown to some members.
 ///
-/// An empty node becomes the replica of the master that its old id followed, or of the one that needs it most.
+/// An empty node becomes a replica of its former master, or of the master that most needs a replica.
 struct MeetNode: Procedure {
     static let name = "meet-node"
     static let stage = RepairStage.members
@@ -56,7 +56,7 @@ struct MeetNode: Procedure {
             ])
         }
         let old = finding.row["old_id"]?.text.flatMap { NodeID($0) }
-        // A master with a new id will not come back for its slots, and the others may never mark it fail.
+        // A master with a new ID will not reclaim its slots, and the other nodes may never mark the old ID as FAIL.
         if let old, let lost = examination.clusterMembers.lazy.compactMap({ $0.nodes?[old] }).first, !lost.slots.isEmpty
         {
             let why = "which restarted with a new node ID"
@@ -88,7 +88,7 @@ struct MeetNode: Procedure {
         return result
     }
 
-    /// Gives its new address to the nodes that have only the old one.
+    /// Sends a node's new address to the members that know only its old address.
     ///
     /// Gossip corrects an address only once the node counts as failing, which may start a failover, so in a small
     /// cluster every node gets a MEET. The steps have no checks; a rescan after the last one verifies the result.
@@ -122,7 +122,7 @@ struct MeetNode: Procedure {
         return result
     }
 
-    /// Steps that forget a stale id: one that has no address, slots or replicas in any view.
+    /// Steps that forget a stale ID: one that has no address, slots or replicas in any view.
     private func forgetStaleID(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         guard let id = finding.row["id"]?.text.flatMap({ NodeID($0) }) else { return [] }
         let lines = examination.clusterMembers.compactMap { $0.nodes?[id] }
@@ -164,7 +164,7 @@ struct MeetNode: Procedure {
             let others = isNewcomer ? examination.masters : [introducer]
             step.checks.append(Condition(node.name, kind: .knows(others.compactMap(\.id))))
             step.checkWithin = 30_000
-            // From 7.2 on, a forgotten id is gossiped for a minute, and other nodes forget it too.
+            // From 7.2 on, a forgotten ID is gossiped for a minute, and other nodes forget it too.
             let version = introducer.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
             if !isNewcomer, version >= 70_200 { step.lastsFor = 3_000 }
             result.steps.append(step)
@@ -172,7 +172,7 @@ struct MeetNode: Procedure {
         return result
     }
 
-    /// The master of the lost id if it still is one; else the owner with the fewest replicas, if any shard has some.
+    /// The node's former master if it is still a master; else the owner with the fewest replicas, if replicas exist.
     private func master(for finding: Finding, in examination: Examination) -> NodeSample? {
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         if let old = finding.row["master"]?.text, let master = owners.first(where: { $0.name == old }) { return master }
@@ -183,7 +183,7 @@ struct MeetNode: Procedure {
 }
 
 extension Action {
-    /// MEET assumes the bus at port + 10000 unless told otherwise.
+    /// MEET defaults to a cluster bus port of port + 10000.
     static func meet(_ node: NodeSample, at address: Endpoint) -> Action {
         let (address, bus) = (node.address(address, for: .cluster), node.busEndpoint?.port)
         return .meet(address, busPort: bus == address.port + NodePorts.busOffset ? nil : bus)

@@ -5,14 +5,14 @@ import Examination
 import Nodes
 import RuleFormat
 
-/// Brings back masters that have lost their nodes.conf and kept their data, where no replica can take their place.
+/// Brings back masters that have lost their nodes.conf and kept their data, where no replica can be promoted.
 ///
-/// Such a node claims only the slots that its keys are in, and so does a former replica with the same keys. Of nodes with
-/// slots in common the newest dataset rejoins; the others stay outside, with their data.
+/// Such a node claims only the slots that its keys are in, and so does a former replica with the same keys. If claims
+/// overlap, the node with the newest dataset rejoins; the others stay outside, with their data.
 struct RejoinNodes {
     private let finding: Finding
     private let examination: Examination
-    /// One node for each shard; empty if the copies of a shard have diverged.
+    /// One node for each shard; empty if the datasets of a shard have diverged.
     private let chosen: [NodeSample]
 
     init(_ finding: Finding, examination: Examination) {
@@ -23,7 +23,7 @@ struct RejoinNodes {
         var chosen: [NodeSample] = []
         for node in alone.sorted(by: { $0.name < $1.name }) {
             let rivals = alone.filter { $0.name != node.name && !$0.slots.intersection(node.slots).isEmpty }
-            // The others keep their data, so nothing is lost where no replication ID shows which is newer.
+            // The other nodes keep their data, so nothing is lost if the newest dataset can't be determined.
             let isBest = rivals.allSatisfy {
                 $0.slots.subtracting(node.slots).isEmpty
                     && copies[node.name].containment(of: copies[$0.name]) > .lacking
@@ -34,7 +34,7 @@ struct RejoinNodes {
         self.chosen = isComplete ? chosen : []
     }
 
-    /// Steps that rejoin one node in place of `lost`, the old id that still owns its slots.
+    /// Steps that rejoin one node in place of `lost`, the old ID that still owns its slots.
     func steps(replacing lost: ClusterNode) -> [RepairStep] {
         guard let node = chosen.first(where: { $0.slots.subtracting(lost.slots).isEmpty }), let id = node.id,
             let member = examination.masters.first
@@ -49,7 +49,7 @@ struct RejoinNodes {
         ).steps
         guard !introduction.isEmpty else { return [] }
         let replicas = member.nodes?.nodes.filter { $0.masterID == lost.id }.map(\.id) ?? []
-        // Forget before meeting: the old id has the higher config epoch, so the node would lose its slots and keys to
+        // Forget before meeting: the old ID has the higher config epoch, so the node would lose its slots and keys to
         // it.
         var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, for: finding, in: examination) }
         for index in forgetting.indices {

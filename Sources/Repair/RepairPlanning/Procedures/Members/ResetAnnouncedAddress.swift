@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Of two nodes that announce one address, the one that is reached elsewhere stops announcing it.
+/// Resolves a duplicate announced address by resetting it on the node that is actually at another address.
 struct ResetAnnouncedAddress: Procedure {
     static let name = "reset-announced-address"
     static let stage = RepairStage.settings
@@ -14,7 +14,7 @@ struct ResetAnnouncedAddress: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         var result = ProcedureResult()
-        // The row names nodes by their announced address, which both share: the ids tell them apart.
+        // The row names nodes by their announced address, which both share: the IDs tell them apart.
         let ids = [finding.row["id"]?.text, finding.row["other_id"]?.text].compactMap { $0.flatMap { NodeID($0) } }
         for node in examination.sample.nodes where node.id.map(ids.contains) == true {
             guard let advertised = node.nodes?.myself?.endpoint else { continue }

@@ -4,7 +4,7 @@ import Examination
 import Nodes
 import RuleFormat
 
-/// Gives new ids to servers that were all started from one copy of nodes.conf, so that they can form a cluster.
+/// Gives new IDs to servers that were all started from one copy of nodes.conf, so that they can form a cluster.
 ///
 /// It acts only if none of them has keys, and no other member is known to be running.
 struct ResetClones: Procedure {

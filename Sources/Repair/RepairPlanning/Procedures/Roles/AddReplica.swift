@@ -23,13 +23,13 @@ struct AddReplica: Procedure {
             $0.nodes?.myself?.slots.isEmpty == true && $0.nodes?.myself?.openSlots.isEmpty == true
                 && $0.info?.databases.isEmpty == true
         }
-        // Valkey's peers pull a replica that was reset back in, as a master without slots.
+        // In Valkey, the other nodes re-add a replica that was reset, as a master without slots.
         if let former = empty.first(where: { $0.sharesReplicationID(with: master) }) {
             return ProcedureResult(
                 steps: Replicate(examination).steps(finding, node: former, master: master, why: "its previous master")
             )
         }
-        // The shard with the most replicas gives one, as long as it keeps more than the recipient will have.
+        // Take a replica from the shard with the most, provided that it keeps more than the recipient will have.
         let donors = examination.masters.compactMap { donor -> (donor: NodeSample, replicas: [NodeSample])? in
             guard let id = donor.id, id != masterID else { return nil }
             let replicas = examination.liveReplicas(of: id)

@@ -5,11 +5,11 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// The forced failover from a master whose process is running: one that is busy, has lost data, or has a new id.
+/// The forced failover from a master whose process is running: one that is busy, has lost data, or has a new ID.
 ///
 /// FORCE where a majority of masters can vote, TAKEOVER where none is left. The gate says what that may lose.
 enum PromoteReplica {
-    /// The step by which the best replica takes a master's place without its consent; nil if it has none.
+    /// The step that force-promotes the best replica of a master; nil if the master has no replica.
     ///
     /// - Parameter why: what is wrong with the master.
     static func takeover(

@@ -25,14 +25,14 @@ struct Replicate {
         )
         if let old = node.nodes?.myself?.masterID {
             step.guards = [Condition(node.name, kind: .listsAsReplica(replica: id, master: old))]
-            // A node can't be made to follow a replica, so leaving a chain can't be undone.
+            // CLUSTER REPLICATE rejects a replica as its target, so leaving a chain can't be undone.
             if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
             {
                 step.undo = .replicate(old)
             }
         } else {
-            // A master with keys is refused by the server, too.
+            // The server also rejects the command on a master with keys.
             step.guards = [Condition(node.name, kind: .noKeys)]
         }
         step.guards.append(Condition(node.name, kind: .listsAsMaster(masterID)))
@@ -40,7 +40,7 @@ struct Replicate {
         step.checks = Set(observers + [node.name]).sorted().map {
             Condition($0, kind: .listsAsReplica(replica: id, master: masterID))
         }
-        // If the master refuses its password, the next round repairs that.
+        // If the master rejects the replica's password, the next round repairs that.
         if examination.logins?.isRefused(node.name, by: master.name) != true {
             step.checks.append(Condition(node.name, kind: .linkUp))
         }
@@ -48,11 +48,11 @@ struct Replicate {
         return [step]
     }
 
-    /// The same for a node that an earlier step introduces.
+    /// Like `steps`, for a node that an earlier step introduces.
     func stepsForNewNode(_ finding: Finding, node: NodeSample, master: NodeSample, why: String) -> [RepairStep] {
         steps(finding, node: node, master: master, why: why).map { step in
             var step = step
-            // It doesn't know the master until then.
+            // The node does not know the master before that step.
             step.guards = [Condition(node.name, kind: .noKeys)]
             step.undo = .reset(isHard: false)
             return step

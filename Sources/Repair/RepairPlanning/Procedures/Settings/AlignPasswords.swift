@@ -11,10 +11,10 @@ import Rules
 /// Gives all nodes one password, in an order that breaks nothing.
 ///
 /// masterauth comes first, on *every* node, since roles change; then requirepass where it is missing; then the config
-/// files. A node without a password refuses a replica that sends one, so masterauth alone would only move the fault.
+/// files. A node without a password rejects a replica that sends one, so masterauth alone would only move the fault.
 ///
-/// That is a repair only as far as the masters agree on the password and no client is locked out. Where they differ, a
-/// replica that can't authenticate gets the password of its own master, and the rest is a choice.
+/// The repair is automatic only if the masters share a password and no client is locked out. Otherwise, a replica that
+/// can't authenticate gets the password of its own master, and the other changes are optional.
 struct AlignPasswords: Procedure {
     static let name = "align-passwords"
     static let stage = RepairStage.settings
@@ -44,7 +44,7 @@ struct AlignPasswords: Procedure {
         return result
     }
 
-    /// Gives each replica whose link is down the password that its own master demands.
+    /// Gives each replica whose link is down the password that its own master requires.
     private func adoptMasterPasswords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
         let logins = examination.logins
         return examination.servers.flatMap { replica -> [RepairStep] in
@@ -53,7 +53,7 @@ struct AlignPasswords: Procedure {
                 logins?.isRefused(replica.name, by: master.name) == true
             else { return [] }
             // A dedicated user has its own password, which the other nodes have as their masterauth.
-            let login = replica.replicationUser.map { ReplicationLogin($0, examination: examination) }
+            let login = replica.replicationUser.map { ReplicationCredentials($0, examination: examination) }
             guard let password = login.map({ $0?.password }) ?? examination.vault[master.name, "requirepass"],
                 examination.isValid(password, for: replica.replicationUser, at: master) != false,
                 login == nil || password != examination.vault[replica.name, "masterauth"]
@@ -88,16 +88,16 @@ struct AlignPasswords: Procedure {
         let refusing = Set(refused.map(\.node))
         let users = Set(open.compactMap(\.replicationUser))
         let logins = Dictionary(
-            uniqueKeysWithValues: users.map { ($0, ReplicationLogin($0, examination: examination)) }
+            uniqueKeysWithValues: users.map { ($0, ReplicationCredentials($0, examination: examination)) }
         )
         let usual = users.first { user in open.count { $0.replicationUser == user } * 2 > open.count }
         let copies = examination.copies
         // After ACL SETUSER removes a password, requirepass still shows it (seen on 7.0.15).
         let holder = examination.member(reference.holder)
         let isRevoked = holder.flatMap { examination.isValid(reference.password, at: $0) } == false
-        let valid = isRevoked ? holder.flatMap { ReplicationLogin(acceptedBy: $0, examination: examination) } : nil
+        let valid = isRevoked ? holder.flatMap { ReplicationCredentials(acceptedBy: $0, examination: examination) } : nil
         let changes = open.map { node in
-            // A node that has the password of the usual user lacks only its masteruser: the password must stay.
+            // A node with the common replication user's password lacks only masteruser, so keep its masterauth.
             let own = examination.vault[node.name, "masterauth"]
             let user = node.replicationUser ?? usual.flatMap { logins[$0]??.password == own ? $0 : nil }
             let login = user.flatMap { logins[$0] }
@@ -127,7 +127,7 @@ struct AlignPasswords: Procedure {
             }
             return change
         }
-        // Until all have the new password, a node with a different one accepts both.
+        // Nodes accept both passwords until every node has the new password.
         steps += changes.filter(\.needsBothPasswords).map { addPassword($0, reference: reference, for: finding) }
         steps += changes.filter(\.needsMasterauth).map { setMasterauth($0, reference: reference, for: finding) }
         for change in changes where change.lacksUser {
@@ -144,7 +144,7 @@ struct AlignPasswords: Procedure {
         }
         if isChosen {
             let servers = changes.filter(\.needsRequirepass).map(\.name)
-            steps += tellSentinels(of: servers, reference: reference, for: finding, in: examination)
+            steps += updateSentinelPasswords(of: servers, reference: reference, for: finding, in: examination)
         }
         steps += changes.filter(\.needsRequirepass).map { setRequirepass($0, reference: reference, for: finding) }
         let title = "make the default user accept the password in requirepass"
@@ -159,7 +159,7 @@ struct AlignPasswords: Procedure {
     }
 
     /// Gives the new password to the Sentinels of these servers, which would be refused at their next reconnect.
-    private func tellSentinels(
+    private func updateSentinelPasswords(
         of servers: [String],
         reference: ReferencePassword,
         for finding: Finding,
@@ -173,7 +173,7 @@ struct AlignPasswords: Procedure {
                     let address = group.line.endpoint?.advertised(by: sentinel.endpoint),
                     let master = examination.member(copies.node(at: address.description)),
                     servers.contains(master.name),
-                    // With a user of their own, they don't depend on requirepass.
+                    // Sentinels with a dedicated user don't depend on requirepass.
                     !master.hasSentinelUser
                 else { return nil }
                 return RepairStep(
@@ -188,7 +188,7 @@ struct AlignPasswords: Procedure {
 
     func edits(_ finding: Finding) -> [FileStep] {
         guard let master = finding.row["master_file"]?.text else { return [] }
-        // A replica without a password would refuse the others' masterauth once it is promoted.
+        // A replica without a password would reject the others' masterauth once it is promoted.
         let names = finding.row["has_password"]?.integer == 1 ? ["masterauth"] : ["masterauth", "requirepass"]
         return names.flatMap { name in
             let remark = name == "requirepass" ? ", and comment out any unrestricted 'user default on nopass' line" : ""
@@ -234,7 +234,7 @@ struct AlignPasswords: Procedure {
             title: title,
             action: .setUser("default", rules: [reference.marked(">")])
         )
-        // No undo: once requirepass has been set the new one is the only one, and removing it would lock everyone out.
+        // No undo: setting requirepass leaves only the new password, and removing that would lock everyone out.
         step.guards = [.init(change.name, kind: .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
         return step
     }
@@ -256,7 +256,7 @@ struct AlignPasswords: Procedure {
         return step
     }
 
-    /// Why there is no password to give to all: it is not known here, or most masters have none.
+    /// Why no common password can be set: rcdoctor does not know it, or most masters require no password.
     private static func missingReferenceAdvice(in examination: Examination) -> String {
         let nodes = examination.sample.nodes
         if case let closed = examination.lockedNodes.map(\.name), !closed.isEmpty {
@@ -288,15 +288,15 @@ struct AlignPasswords: Procedure {
 /// What one node lacks.
 private struct NodeChange {
     let sample: NodeSample
-    /// Set if it replicates as a dedicated user, or with a password that no requirepass shows.
-    var login: ReplicationLogin?
+    /// Set if the node replicates as a dedicated user, or with a password that no requirepass shows.
+    var login: ReplicationCredentials?
     /// Its master, if reachable.
     var master: String?
     var needsMasterauth: Bool
-    /// It has the password of the usual replication user, but not its name.
+    /// Whether masterauth is the password of the common replication user, but masteruser is missing.
     var lacksUser = false
     var needsRequirepass: Bool
-    /// Whether it rejects its own requirepass, because a later `user default` line overrode it.
+    /// Whether the node rejects its own requirepass, because a later `user default` line overrode it.
     var refusesReference: Bool
 
     /// - Parameter login: nil for the default user; the inner value is nil if no node has a password for its user.
@@ -304,7 +304,7 @@ private struct NodeChange {
         _ sample: NodeSample,
         vault: SecretVault,
         reference: ReferencePassword,
-        login: ReplicationLogin??,
+        login: ReplicationCredentials??,
         refuses: Bool
     ) {
         self.sample = sample
@@ -328,8 +328,8 @@ private struct NodeChange {
 
 /// The password that all nodes should have; none if no node requires one.
 ///
-/// If they have several, as in the middle of a rotation, it is the one that was given for all nodes, however few have
-/// it: the majority doesn't show the intent. If they have one, most masters with slots must require it.
+/// If the nodes have several passwords, as during a rotation, the operator's password wins, because the majority
+/// doesn't show the intent. If they have only one password, most masters with slots must require it.
 private struct ReferencePassword {
     let password: Secret
     let holder: String
@@ -339,7 +339,7 @@ private struct ReferencePassword {
         self.holder = holder
     }
 
-    /// The password that every master demands, or none if no node does; nil if they differ.
+    /// The password that every master requires, or empty if no node requires one; nil if the passwords differ.
     init?(agreedIn examination: Examination) {
         let nodes = examination.sample.nodes
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }

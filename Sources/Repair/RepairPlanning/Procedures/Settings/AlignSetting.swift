@@ -7,7 +7,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Gives a node the value that a setting has on most others, or the others the value of this node.
+/// Changes a node's setting to the majority value, or applies this node's value to the other nodes.
 struct AlignSetting: Procedure {
     static let name = "align-setting"
     static let stage = RepairStage.settings
@@ -54,7 +54,7 @@ struct AlignSetting: Procedure {
     ) -> [RepairStep] {
         let vault = examination.vault
         let usual: (word: CommandWord, password: Secret?)
-        if let login = ReplicationLogin(user, examination: examination) {
+        if let login = ReplicationCredentials(user, examination: examination) {
             usual = (login.masterauth, login.password)
         } else if let other = examination.clusterMembers.first(where: { $0.config?["masteruser"]?.text ?? "" == user })
         {

@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Loads a function library on the masters that lack it, from one that has it; other code under its name is left alone.
+/// Copies a function library to the masters that lack it, without replacing a different library of the same name.
 struct CopyLibrary: Procedure {
     static let name = "copy-library"
     static let stage = RepairStage.settings

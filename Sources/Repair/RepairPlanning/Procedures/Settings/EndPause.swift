@@ -6,7 +6,7 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Ends CLIENT PAUSE on a node that still answers.
+/// Ends CLIENT PAUSE on a node that still responds.
 ///
 /// Before 7.0, a node that pauses all clients accepts no command.
 struct EndPause: Procedure {

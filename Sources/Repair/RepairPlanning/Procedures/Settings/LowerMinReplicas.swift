@@ -9,8 +9,8 @@ import Rules
 
 /// Lowers min-replicas-to-write to the shard's replica count, if it is higher.
 ///
-/// If one of the shard's replicas is down, it should be restored instead. Outside of clusters only Sentinels remember
-/// a lost one.
+/// If one of the shard's replicas is down, it should be restored instead. Outside of clusters only Sentinels keep track
+/// of a lost replica.
 struct LowerMinReplicas: Procedure {
     static let name = "lower-min-replicas"
     static let stage = RepairStage.thresholds

@@ -7,7 +7,7 @@ import RuleFormat
 
 /// A half-done change of the password of the ACL user that replicas authenticate as.
 ///
-/// Servers show only hashes, and nothing tells which password is the new one, so the operator has to supply it.
+/// Servers show only hashes, and nothing indicates which password is the new one, so the operator has to supply it.
 struct PasswordRotation {
     private let user: String
     private let examination: Examination

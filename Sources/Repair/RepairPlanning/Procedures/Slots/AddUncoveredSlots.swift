@@ -10,7 +10,7 @@ import Rules
 
 /// Assigns unowned slots to the master that the evidence points to.
 ///
-/// Refuses on a partial view: a master that can't be asked may own them, and two owners are worse than none.
+/// Refuses on a partial view: an unreachable master may own the slots, and two owners are worse than none.
 struct AddUncoveredSlots: Procedure {
     static let name = "add-uncovered-slots"
     static let stage = RepairStage.owners
@@ -48,7 +48,7 @@ struct AddUncoveredSlots: Procedure {
         for (owner, gaps) in Dictionary(grouping: gaps, by: \.owner).sorted(by: { $0.key < $1.key }) {
             if let node = examination.member(owner) { result += give(gaps, to: node, for: finding, in: examination) }
         }
-        // The cluster serves nobody until the last gap has an owner, so keys are moved after that.
+        // The cluster is down until every slot has an owner, so keys are migrated afterwards.
         let claims = result.steps.filter { $0.move == nil }.checkedTogether()
         result.steps = claims + result.steps.filter { $0.move != nil }
         return result
@@ -59,8 +59,8 @@ struct AddUncoveredSlots: Procedure {
     {
         guard let id = node.id else { return ProcedureResult() }
         let owner = node.name
-        // Nodes that know nobody would each claim a part, and never hear of each other.
-        // One that has lost its nodes.conf looks like a cluster of one, but claims only the slots of its keys.
+        // Isolated nodes would each claim some slots without learning of each other. A node that has lost its
+        // nodes.conf looks like a single-node cluster, but claims only the slots of its keys.
         let isComplete =
             examination.namesWithClusterView.count == 1 && node.nodes?.myself?.slots.count ?? 0 > HashSlot.count * 2 / 3
         guard node.nodes?.nodes.count ?? 0 > 1 || isComplete else {

@@ -50,7 +50,7 @@ struct CloseOpenSlot: Procedure {
             )
         }
         result += MigrateStrayKeys.steps(stray, at: node, for: finding, in: examination)
-        if let peer { result += FinishMove.steps(started, from: node, to: peer, for: finding, in: examination) }
+        if let peer { result += FinishMigration.steps(started, from: node, to: peer, for: finding, in: examination) }
         if !unknown.isEmpty {
             result.advice.append(
                 "\(importer?.name ?? half.peer.text) can't be queried and may hold keys in \(unknown.named). "

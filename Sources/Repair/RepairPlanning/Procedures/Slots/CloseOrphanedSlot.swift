@@ -9,8 +9,8 @@ import Rules
 
 /// Resolves an open slot whose migration peer is lost.
 ///
-/// The node that took over from the lost side has the keys that had moved, and the move is finished with it: closing
-/// the slot would hide them. Where no other master has a key of it, the slot is closed.
+/// The successor of the lost node has the migrated keys, and closing the slot would hide them, so the migration is
+/// finished with that successor. If no other master has keys in the slot, the slot is closed.
 struct CloseOrphanedSlot: Procedure {
     static let name = "close-orphaned-slot"
     static let stage = RepairStage.keys
@@ -36,7 +36,7 @@ struct CloseOrphanedSlot: Procedure {
             let byHolder = Dictionary(grouping: unmoved) { Self.holder(of: $0, among: others, in: examination) }
             for holder in others where [owner.name, holder.name].contains(node.name) {
                 let started = SlotSet(slots: byHolder[holder.name] ?? [])
-                result += FinishMove.steps(started, from: owner, to: holder, for: finding, in: examination)
+                result += FinishMigration.steps(started, from: owner, to: holder, for: finding, in: examination)
                 unmoved = unmoved.subtracting(started)
             }
             if unmoved.isEmpty { continue }

@@ -6,10 +6,10 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Gives slots to nodes that have met and have none.
+/// Assigns slots to nodes that know each other but own no slots.
 ///
-/// Empty nodes get the layout of a new cluster, and keep their roles if any is a replica. Otherwise each slot goes to the
-/// master with its keys, and one without keys to the owner of the slot before it.
+/// Empty nodes get the layout of a new cluster, and keep their roles if any is a replica. Otherwise each slot goes to
+/// the master with its keys, and an empty slot to the owner of the preceding slot.
 struct DivideSlots: Procedure {
     static let name = "divide-slots"
     static let stage = RepairStage.owners

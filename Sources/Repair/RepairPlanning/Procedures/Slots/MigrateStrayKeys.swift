@@ -45,7 +45,7 @@ struct MigrateStrayKeys: Procedure {
                 "keys that clients have since deleted on the slot's owner will reappear"
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
-            if shared.count <= ShareSlots.stepSize {
+            if shared.count <= RebalanceSlots.stepSize {
                 step.checks.append(Condition(node.name, kind: .keysInSlot(shared, 0)))
             }
             result.steps.append(step)
@@ -54,7 +54,7 @@ struct MigrateStrayKeys: Procedure {
         return result
     }
 
-    /// The slots with keys: named by the finding, or counted at this node where it names a wider range.
+    /// The slots with stray keys, from the finding or, if the finding names a wider range, from the node's key counts.
     private func slots(_ finding: Finding, node: NodeSample, in examination: Examination) -> SlotSet? {
         guard let named = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return nil }
         let own = node.nodes?.myself?.slots ?? SlotSet()

@@ -8,9 +8,8 @@ import Rules
 
 /// Makes an owner reclaim slots that it dropped while all other nodes still assign them to it.
 ///
-/// Plans nothing where anybody else claims one of them: then it is a dispute, and not for this node to decide. Two
-/// nodes may each assign them to the other, after a SETSLOT that reached only one side: the one that more nodes name
-/// wins.
+/// Plans nothing if another node claims any of the slots, because that is an ownership conflict. After a SETSLOT that
+/// reached only one side, two nodes may assign the slots to each other; the owner that more nodes report wins.
 struct ReclaimSlots: Procedure {
     static let name = "reclaim-slots"
     static let stage = RepairStage.owners
@@ -42,7 +41,7 @@ struct ReclaimSlots: Procedure {
                 "Slots \(text) will be assigned to \(winner), which more nodes list as the owner."
             ])
         }
-        // If it thinks that another node owns them, correct that without ever leaving them unowned.
+        // If the node assigns the slots to another node, correct that without ever leaving them unassigned.
         let unowned = (node.nodes?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
         let title = "claim the slots that the other nodes already attribute to this node"
         var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
@@ -70,8 +69,8 @@ struct ReclaimSlots: Procedure {
 
     /// The node that already has all keys of the slot.
     ///
-    /// A reshard ended after the source gave the slot away and before the target took it. Back at the source, clients would
-    /// find it empty.
+    /// A reshard stopped after the source released the slot and before the target claimed it. If the source reclaimed
+    /// the slot, clients would find it empty.
     private func successor(of slot: Int, from node: NodeSample, in examination: Examination) -> NodeSample? {
         guard let target = node.nodes?.nodes.first(where: { $0.slots.contains(slot) })?.id,
             let successor = examination.sample.nodes.first(where: { $0.id == target }),
@@ -103,7 +102,7 @@ struct ReclaimSlots: Procedure {
         examination.sample.nodes.filter { $0.state == .answered }.map(\.name)
     }
 
-    /// Ranks by keys, then by how many nodes name it; ties go by name.
+    /// Ranks by key count, then by the number of nodes that report this owner, then by name.
     private static func votes(_ finding: Finding) -> (Int64, Int64, String) {
         (
             finding.row["keys"]?.integer ?? 0, finding.row["observers"]?.integer ?? 0, finding.row["node"]?.text ?? ""

@@ -27,6 +27,6 @@ struct UseEmptyMaster: Procedure {
                 steps: Replicate(examination).steps(finding, node: node, master: master, why: "which has no replica")
             )
         }
-        return ShareSlots().plan(finding, in: examination)
+        return RebalanceSlots().plan(finding, in: examination)
     }
 }

@@ -1,7 +1,7 @@
 package import ClusterModel
 
 /// A server's counters of legitimately removed keys.
-package struct KeyLosses: Sendable {
+package struct KeyRemovalCounters: Sendable {
     /// The most keys that one DEL or UNLINK is assumed to remove.
     private static let maxKeysPerCall = 1_000
     private static let multiKeyRemovals: Set<String> = ["del", "unlink"]
@@ -36,18 +36,18 @@ package struct KeyLosses: Sendable {
         for entry in info.entries(in: "commandstats") {
             guard let name = entry.field.split(separator: "_", maxSplits: 1).last.map(String.init) else { continue }
             let calls = InfoPairs(entry.value).integer("calls") ?? 0
-            // The commands of modules have a dot.
+            // Module commands have a dot in their name.
             if Self.singleKeyRemovals.contains(name) || name.contains(".") { removals = removals.plus(calls) }
             if Self.multiKeyRemovals.contains(name) { deletions = deletions.plus(calls) }
             if name == "flushall" || name == "flushdb" { flushes = flushes.plus(calls) }
         }
     }
 
-    /// What the counters have risen by.
-    package func since(_ before: KeyLosses) -> KeyLosses {
+    /// The increase of each counter.
+    package func since(_ before: KeyRemovalCounters) -> KeyRemovalCounters {
         var rise = self
         // Counters reset on restart.
-        for count in [\KeyLosses.expired, \.evicted, \.removals, \.deletions, \.flushes]
+        for count in [\KeyRemovalCounters.expired, \.evicted, \.removals, \.deletions, \.flushes]
         where self[keyPath: count] >= before[keyPath: count] {
             rise[keyPath: count] -= before[keyPath: count]
         }
@@ -56,9 +56,9 @@ package struct KeyLosses: Sendable {
         return rise
     }
 
-    package static func + (left: KeyLosses, right: KeyLosses) -> KeyLosses {
+    package static func + (left: KeyRemovalCounters, right: KeyRemovalCounters) -> KeyRemovalCounters {
         var sum = left
-        for count in [\KeyLosses.expired, \.evicted, \.removals, \.deletions, \.flushes] {
+        for count in [\KeyRemovalCounters.expired, \.evicted, \.removals, \.deletions, \.flushes] {
             sum[keyPath: count] = left[keyPath: count].plus(right[keyPath: count])
         }
         return sum
@@ -69,7 +69,7 @@ package struct KeyLosses: Sendable {
         flushes > 0 || missing <= expired.plus(evicted).plus(removals).plus(deletions.times(Self.maxKeysPerCall))
     }
 
-    /// The same for the keys that are missing from each of several slots.
+    /// Like `explains(_:)`, for the number of keys missing from each of several slots.
     package func explains(bySlot missing: [Int]) -> Bool {
         let left = missing.sorted(by: >).dropFirst(deletions).reduce(0) { $0.plus($1) }
         return flushes > 0 || left <= expired.plus(evicted).plus(removals)

@@ -6,10 +6,10 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Gives Sentinels the password of the master that refuses them.
+/// Gives Sentinels the password of the master that rejects them.
 ///
 /// There is no undo: Sentinels never reveal the old password, and it didn't work anyway.
-struct TellSentinels: Procedure {
+struct SetSentinelPassword: Procedure {
     static let name = "tell-sentinels"
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["name", "nodes", "teach"]]
@@ -29,8 +29,8 @@ struct TellSentinels: Procedure {
                 title: "set auth-pass to the password of \(master)",
                 action: action
             )
-            // Before 7.0 it keeps its connections, and never authenticates. After a reset it finds the replicas again
-            // at once.
+            // Before 7.0, a Sentinel does not authenticate its existing connections. After SENTINEL RESET, it
+            // rediscovers the replicas immediately.
             let version = sentinel.info.flatMap { ServerVersion(info: $0) }
             guard let version, version.number < 70_000 else { return [step] }
             return [

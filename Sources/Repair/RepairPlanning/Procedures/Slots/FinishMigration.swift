@@ -6,11 +6,11 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Finishes an interrupted slot migration: opens the half that is missing, moves the keys that are left, and hands the
-/// slot over.
+/// Finishes an interrupted slot migration: sets the missing IMPORTING or MIGRATING state, migrates the remaining keys,
+/// and assigns the slot to the target.
 ///
 /// Rolls forward, since rolling back would temporarily hide the keys already moved.
-struct FinishMove: Procedure {
+struct FinishMigration: Procedure {
     static let name = "finish-move"
     static let stage = RepairStage.keys
     static let columns: [[String]] = [["node", "peer", "slots"]]
@@ -45,7 +45,7 @@ struct FinishMove: Procedure {
         guard !movable.isEmpty, let move = examination.move(.slots, slots: movable, from: source, to: target) else {
             return result
         }
-        // If the target can't take the keys, cancel the migration of the slots for which it has none yet.
+        // If the target can't accept the keys, abort the migration of the slots in which no key has moved yet.
         let unstarted = SlotSet(slots: movable.filter { examination.keyCount(in: $0, at: target.name) == 0 })
         if !unstarted.isEmpty, let refusal = Gate(examination).evaluate(.move(move), on: source.name).refusal {
             result.steps = [source, target].map { node in

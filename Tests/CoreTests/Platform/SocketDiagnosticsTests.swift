@@ -5,11 +5,11 @@ import Testing
 @testable import Hosts
 @testable import Platform
 
-struct SocketDiagnosisTests {
-    @Test("netlink tells of a listening socket what /proc/net/tcp tells", arguments: [AF_INET, AF_INET6])
+struct SocketDiagnosticsTests {
+    @Test("netlink and /proc/net/tcp agree about a listening socket", arguments: [AF_INET, AF_INET6])
     func agrees(family: Int32) throws {
         let socket = try Listener(family)
-        let asked = try #require(SocketDiagnosis.listeners()).first { $0.port == socket.port }
+        let asked = try #require(SocketDiagnostics.listeners()).first { $0.port == socket.port }
         #expect(asked != nil)
         #expect(asked == ListeningSocket.listed(FileTree()).first { $0.port == socket.port })
         #expect(asked?.waiting == 1)
@@ -17,7 +17,7 @@ struct SocketDiagnosisTests {
     }
 
     @Suite(.integration) struct Integration {
-        @Test("who has a port is named, be it by listening or by an outgoing connection", .requires(.ss))
+        @Test("the owner of a port is reported, for a listener and for an outgoing connection", .requires(.ss))
         func holder() throws {
             let socket = try Listener(AF_INET)
             let files = FileTree()
@@ -35,7 +35,7 @@ private final class Listener {
     private let handles: [Int32]
     let port: Int
 
-    /// From which the client is connected.
+    /// The client's source port.
     var clientPort: Int {
         var address = sockaddr_in()
         var size = socklen_t(MemoryLayout<sockaddr_in>.size)

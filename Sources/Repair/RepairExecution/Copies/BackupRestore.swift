@@ -6,8 +6,8 @@ package import Nodes
 import RESP
 import RepairPlanning
 
-/// Compares a saved copy with the masters that serve its keys now, and writes back what they lack.
-package struct CopyRestore: Sendable {
+/// Compares a backup with the masters that serve its keys now, and restores the missing keys.
+package struct BackupRestore: Sendable {
     /// How to handle a key that already exists with a different value.
     package enum Conflict: Sendable, Equatable {
         case keep
@@ -27,7 +27,7 @@ package struct CopyRestore: Sendable {
         package var expired = 0
         /// The masters that hold the keys counted in `different`.
         package var differingNodes: Set<String> = []
-        /// Keys that have the same value but expire sooner than in the copy.
+        /// Keys that have the same value but expire sooner than in the backup.
         package var expiringSooner = 0
         /// The state of each key that needs a write, by its position in the file.
         fileprivate var states: [Int: KeyState] = [:]
@@ -38,7 +38,7 @@ package struct CopyRestore: Sendable {
     /// Counts of keys and libraries.
     package struct Outcome: Sendable {
         package var restored = 0
-        /// Those left alone because they changed after the comparison.
+        /// The number that were skipped because they changed after the comparison.
         package var skipped = 0
     }
 
@@ -55,16 +55,16 @@ package struct CopyRestore: Sendable {
         let expiry: Int
     }
 
-    /// Expiries come from PTTL and our own clock, so they differ by up to this many milliseconds.
+    /// Expiration times come from PTTL and the local clock, so they differ by up to this many milliseconds.
     private static let expiryTolerance = 2000
 
     private let connections: RepairConnections
     private let masters: [String: SlotSet]
     private let cluster: ClusterIdentity
-    private let file: CopyFile
+    private let file: BackupFile
     private let conflict: Conflict
 
-    package init(_ file: CopyFile, conflict: Conflict, access: ClusterAccess, examination: Examination) {
+    package init(_ file: BackupFile, conflict: Conflict, access: ClusterAccess, examination: Examination) {
         self.file = file
         self.conflict = conflict
         connections = RepairConnections(access: access, examination: examination)
@@ -80,7 +80,7 @@ package struct CopyRestore: Sendable {
         return Dictionary(masters) { first, _ in first }
     }
 
-    /// Compares each key and library of the copy with the masters, without changing anything.
+    /// Compares each key and library of the backup with the masters, without changing anything.
     ///
     /// - Throws: `RepairError` if a key has no master or can't be read.
     package func compare() async throws -> Tally {
@@ -129,14 +129,14 @@ package struct CopyRestore: Sendable {
         return tally
     }
 
-    /// Writes the keys that are still as `compare` found them; a master whose keys are to be replaced is saved first.
+    /// Writes the keys that are unchanged since `compare`, and backs up a master before replacing any of its keys.
     ///
     /// - Parameter planned: the result of `compare`.
     /// - Throws: `RepairError` if a master can't be saved or written to; `JournalError` if the journal can't be
     ///   written.
-    package func run(_ planned: Tally, journal: Journal, saved: (SavedCopy) -> Void) async throws -> Outcome {
+    package func run(_ planned: Tally, journal: Journal, saved: (SavedBackup) -> Void) async throws -> Outcome {
         for node in planned.differingNodes.sorted() where conflict == .replace {
-            let saver = CopySaver(connections: connections, origin: CopyFile.Origin(node: node, cluster: cluster))
+            let saver = BackupWriter(connections: connections, origin: BackupFile.Origin(node: node, cluster: cluster))
             let copy = try await saver.save(to: journal.copyPath(step: 1, node: node), estimate: 0)
             try journal.append(journal.entry(saved: copy))
             saved(copy)
@@ -158,7 +158,7 @@ package struct CopyRestore: Sendable {
     // MARK: - Reading
 
     /// Keys by their position in the file.
-    private typealias Batch = [Int: CopyFile.Key]
+    private typealias Batch = [Int: BackupFile.Key]
 
     private struct Place: Hashable {
         let node: String
@@ -170,7 +170,7 @@ package struct CopyRestore: Sendable {
     /// - Returns: how many keys were left out because they have expired.
     private func forEachBatch(_ body: (Batch) async throws -> Void) async throws -> Int {
         var (count, expired) = (0, 0)
-        var reader = try CopyFile.Reader(path: file.path)
+        var reader = try BackupFile.Reader(path: file.path)
         while case let keys = try reader.nextKeys(), !keys.isEmpty {
             if Task.isCancelled {
                 throw RepairError("interrupted; run the command again to restore the remaining keys")
@@ -186,13 +186,13 @@ package struct CopyRestore: Sendable {
         return expired
     }
 
-    private func prefixed(_ key: CopyFile.Key) -> CopyFile.Key {
+    private func prefixed(_ key: BackupFile.Key) -> BackupFile.Key {
         var key = key
         if case .prefixed(let prefix) = conflict { key.name.insert(contentsOf: prefix.utf8, at: 0) }
         return key
     }
 
-    private func place(of key: CopyFile.Key) throws -> Place {
+    private func place(of key: BackupFile.Key) throws -> Place {
         let slot = HashSlot.of(key: key.name)
         guard let owner = masters.first(where: { $0.value.contains(slot) }) else {
             throw RepairError("some of these keys are in slots that have no single owner. Repair the cluster first")
@@ -281,7 +281,7 @@ package struct CopyRestore: Sendable {
         return outcome
     }
 
-    private static func restore(_ key: CopyFile.Key, options: [RESPCommand.Argument] = []) -> RESPCommand {
+    private static func restore(_ key: BackupFile.Key, options: [RESPCommand.Argument] = []) -> RESPCommand {
         RESPCommand(
             "RESTORE",
             arguments: [.bytes(key.name), .number(key.expiry), .bytes(key.payload), "ABSTTL"] + options
@@ -291,7 +291,7 @@ package struct CopyRestore: Sendable {
     /// Replaces a key in a transaction of its own, unless it has changed since the comparison.
     ///
     /// A cluster rejects transactions that span slots, and one modified key would abort the writes of all the others.
-    private func overwrite(_ key: CopyFile.Key, at place: Place, ifStill shown: KeyState) async throws -> Bool {
+    private func overwrite(_ key: BackupFile.Key, at place: Place, ifStill shown: KeyState) async throws -> Bool {
         let watch = [RESPCommand("UNWATCH"), RESPCommand("WATCH", .bytes(key.name))]
         guard let now = try await states(of: [0: key], after: watch)[0], now.hash == shown.hash,
             abs(now.expiry - shown.expiry) <= Self.expiryTolerance
@@ -301,26 +301,26 @@ package struct CopyRestore: Sendable {
     }
 }
 
-extension SavedCopy {
-    /// How many of its keys no master has; nil for the files of a stopped node, and if the masters can't be asked.
+extension SavedBackup {
+    /// The number of saved keys that no master has; nil for a backup of data files, or if a query fails.
     package func keysMissing(in examination: Examination, access: ClusterAccess) async -> Int? {
-        guard keys != nil, let file = try? CopyFile(path: path) else { return nil }
-        let restore = CopyRestore(file, conflict: .keep, access: access, examination: examination)
+        guard keys != nil, let file = try? BackupFile(path: path) else { return nil }
+        let restore = BackupRestore(file, conflict: .keep, access: access, examination: examination)
         let tally = try? await restore.compare()
         await restore.close()
         return tally?.missing
     }
 }
 
-extension CopyFile {
-    /// Calls `body` with the copy at a path.
+extension BackupFile {
+    /// Calls `body` with the backup at a path.
     ///
     /// - Parameters:
     ///   - path: a file of keys, or a directory with the data files of a stopped node.
     ///   - executable: the server that loads such a directory, on a Unix socket, so that its keys can be read.
-    package static func with(path: String, executable: String, body: (CopyFile) async throws -> Void) async throws {
+    package static func with(path: String, executable: String, body: (BackupFile) async throws -> Void) async throws {
         guard FileManager.default.fileExists(atPath: path + "/redis.conf") else {
-            return try await body(CopyFile(path: path))
+            return try await body(BackupFile(path: path))
         }
         let directory: String
         do {
@@ -336,11 +336,11 @@ extension CopyFile {
                 try await Task.sleep(for: .milliseconds(100))
             }
             let origin = Origin(node: socket, cluster: ClusterIdentity(targets: [], members: []))
-            return try await CopySaver(connections: server, origin: origin).save(to: directory + "/keys", estimate: 0)
+            return try await BackupWriter(connections: server, origin: origin).save(to: directory + "/keys", estimate: 0)
         }
         let saved = await saving.result
         _ = try? await server.send(RESPCommand("SHUTDOWN", "NOSAVE"), to: socket)
         await server.close()
-        try await body(CopyFile(path: saved.get().path))
+        try await body(BackupFile(path: saved.get().path))
     }
 }

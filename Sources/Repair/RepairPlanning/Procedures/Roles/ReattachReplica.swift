@@ -6,8 +6,8 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Makes a replica whose master is unknown, lost, or a replica itself follow a master that owns slots.
-struct FollowOwner: Procedure {
+/// Attaches a replica to a master with slots if its current master is unknown, lost, or itself a replica.
+struct ReattachReplica: Procedure {
     static let name = "follow-owner"
     static let stage = RepairStage.roles
     static let columns: [[String]] = [["node"], ["node", "upstream"]]

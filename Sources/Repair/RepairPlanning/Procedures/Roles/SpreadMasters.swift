@@ -8,7 +8,7 @@ import RuleFormat
 import Rules
 
 /// Spreads the masters evenly over the hosts, so that no host has the majority.
-struct FailoverElsewhere: Procedure {
+struct SpreadMasters: Procedure {
     static let name = "failover-elsewhere"
     static let stage = RepairStage.layout
     static let columns: [[String]] = [["node", "owners"]]

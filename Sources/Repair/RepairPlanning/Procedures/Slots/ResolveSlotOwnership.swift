@@ -8,16 +8,16 @@ import Rules
 
 /// Settles who owns slots that two masters claim, or that some nodes assign to another node.
 ///
-/// Two claims: the higher epoch keeps them, unless only the other holds keys; that one then gets a new epoch. Keys at
-/// the loser are moved to the winner before it gives up the slots.
-struct SettleOwners: Procedure {
+/// The master with the higher config epoch wins, unless only its rival holds keys, in which case the rival gets a new
+/// epoch. The loser's keys are migrated to the winner before the loser releases the slots.
+struct ResolveSlotOwnership: Procedure {
     static let name = "settle-owners"
     static let stage = RepairStage.owners
     static let columns: [[String]] = [["node", "other", "slots"], ["observer", "owner", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let slots = finding.row["slots"]?.text.flatMap({ SlotSet(text: $0) }) else { return ProcedureResult() }
-        // A node that knows nobody and claims some slots is rejoined or cleared by `ClearForeignNode`.
+        // An isolated node that claims some slots is rejoined or cleared by `ClearForeignNode`.
         let views = finding.nodes.compactMap { examination.member($0)?.nodes }
         if views.contains(where: { $0.nodes.count == 1 && $0.myself?.slots != .all }) { return ProcedureResult() }
         if let objection = examination.partialViewReason {
@@ -88,7 +88,7 @@ struct SettleOwners: Procedure {
     ) -> ProcedureResult {
         let epochs = (node.nodes?.myself?.configEpoch ?? 0, other.nodes?.myself?.configEpoch ?? 0)
         var (winner, loser) = epochs.0 > epochs.1 ? (node, other) : (other, node)
-        // A node that the cluster has removed still lists the members, and its epoch counts for nothing.
+        // A node that the cluster has removed still lists the members, and its epoch is irrelevant.
         let removed = [(node, other), (other, node)].first { one, two in
             guard let id = one.id, let otherID = two.id, two.nodes?[id] == nil, one.nodes?[otherID] != nil else {
                 return false
@@ -125,7 +125,7 @@ struct SettleOwners: Procedure {
         var sum = 0
         for slot in slots {
             guard let keys = examination.keyCount(in: slot, at: node.name) else {
-                // An empty database holds none.
+                // A node with an empty keyspace has no keys in these slots.
                 if node.info?.entries(in: "keyspace").isEmpty == true { return 0 }
                 return nil
             }

@@ -1,7 +1,7 @@
 import Synchronization
 
 /// Limits how many nodes get queries whose replies grow with the cluster; asking all would cost quadratic time.
-final class LargeAnswerQuotas: Sendable {
+final class LargeReplyQuotas: Sendable {
     /// The largest cluster in which every node is asked for CLUSTER LINKS.
     static let smallCluster = 64
     /// The budget of node entries across all replies of one kind; each takes about 2 kB until it is stored.

@@ -2,7 +2,7 @@ import Foundation
 import RESP
 package import RepairPlanning
 
-/// A saved copy: commands in RESP, so that a server can also load it as an AOF.
+/// A backup: commands in RESP, so that a server can also load it as an AOF.
 ///
 ///     ECHO "rcdoctor-copy {node and cluster, as JSON}"
 ///     FUNCTION LOAD code                      for each library
@@ -10,8 +10,8 @@ package import RepairPlanning
 ///     RESTORE key expiry payload ABSTTL       for each key
 ///     ECHO "rcdoctor-copy-end NUMBER-OF-KEYS"
 ///
-/// Copies of 1.0.0 have only SELECT and RESTORE.
-package struct CopyFile: Sendable {
+/// Backups from version 1.0.0 contain only SELECT and RESTORE.
+package struct BackupFile: Sendable {
     /// The node and cluster that the data came from.
     package struct Origin: Sendable, Codable {
         package let node: String
@@ -36,14 +36,14 @@ package struct CopyFile: Sendable {
     static func end(keys: Int) -> RESPCommand { RESPCommand("ECHO", .text("\(endMark)\(keys)")) }
 
     let path: String
-    /// Nil for a copy of 1.0.0, which has no end mark either.
+    /// Nil for a backup from version 1.0.0, which also has no end marker.
     package private(set) var origin: Origin?
     /// The code of each function library.
     private(set) var libraries: [String] = []
 
     /// Reads the whole file once.
     ///
-    /// - Throws: `JournalError` if it can't be read, is cut short, or is not a saved copy.
+    /// - Throws: `JournalError` if it can't be read, is truncated, or is not a backup.
     package init(path: String) throws {
         self.path = path
         var reader = try Reader(path: path)

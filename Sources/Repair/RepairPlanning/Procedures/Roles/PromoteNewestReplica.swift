@@ -9,7 +9,7 @@ import RuleFormat
 import Rules
 
 /// Promotes a replica that has more data than its master, before a sync can overwrite that data.
-struct PromoteBestCopy: Procedure {
+struct PromoteNewestReplica: Procedure {
     static let name = "promote-best-copy"
     static let stage = RepairStage.answers
     static let columns = [["replica", "master"]]
@@ -19,13 +19,13 @@ struct PromoteBestCopy: Procedure {
         guard let replica = finding.row["replica"]?.text, let master = finding.row["master"]?.text else {
             return ProcedureResult()
         }
-        // In a chain of replicas the data has to go to the top.
+        // With chained replication, the data must reach the master at the top of the chain.
         if let top = copies.chain(from: master).last, copies[top].process?.isMaster == true,
             let best = copies.best(in: top), best.node != top, best.place == .memory
         {
             return Self.steps(best.node, over: top, starting: [], for: finding, in: examination, copies: copies)
         }
-        // Each side has writes of its own: both are kept until a person has decided.
+        // The datasets have diverged, so both are kept until the operator decides.
         let own = copies[replica]
         let save = Self.save(replica, for: finding)
         let choice =
@@ -47,7 +47,7 @@ struct PromoteBestCopy: Procedure {
         in examination: Examination,
         copies: Copies
     ) -> ProcedureResult {
-        // Of equal copies, take the one that Sentinels prefer.
+        // If the datasets are equal, choose the replica that the Sentinels prefer.
         let preferred = copies.sentinels.compactMap(\.candidate).first {
             copies[$0].master == master && copies[$0].containment(of: copies[best]) == .contained
         }
@@ -55,7 +55,7 @@ struct PromoteBestCopy: Procedure {
         guard let replica = examination.member(best) else { return ProcedureResult() }
         let why = "which is missing some of the replica's data"
         if let id = replica.nodes?.myself?.masterID, let line = replica.nodes?[id] {
-            // A master that has come back under another id is not a part of this shard.
+            // A master that has come back under another ID is not a part of this shard.
             guard examination.member(master)?.id ?? id == id,
                 let step = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination)
             else { return ProcedureResult() }
@@ -65,7 +65,7 @@ struct PromoteBestCopy: Procedure {
         guard !sentinels.isEmpty else {
             return swap(replica, master: master, starting: starting, for: finding, in: examination)
         }
-        // A Sentinel may pick another replica after all, and this one would sync from that.
+        // A Sentinel may still promote another replica, and a sync would then overwrite the best dataset.
         let save = Self.save(best, for: finding)
         guard let sentinel = sentinels.first(where: { $0.candidate == best }) else {
             return ProcedureResult(
@@ -89,7 +89,7 @@ struct PromoteBestCopy: Procedure {
                 Condition($0.node, kind: .watches(group: $0.group, port: replica.replicationEndpoint().port))
             }
         step.checkWithin = 30_000
-        // Sentinels would do the same some seconds later, and writes to it until then would be lost.
+        // Sentinels would demote the old master seconds later, and its writes until then would be lost.
         let follow = RepairStep(
             finding,
             on: master,
@@ -126,7 +126,7 @@ struct PromoteBestCopy: Procedure {
             title: "sync the data from \(replica.name)",
             action: .replicaOf(replica.replicationEndpoint())
         )
-        // Its other replicas would sync from the old files as soon as the master is started.
+        // The other replicas would sync from the old files as soon as the master is started.
         let others = examination.copies.attachedReplicas(of: master).filter {
             !starting.isEmpty && !chain.contains($0.node)
         }
@@ -139,7 +139,7 @@ struct PromoteBestCopy: Procedure {
             )
         }
         let starting = detour + starting
-        // If the master takes a write in between, the gate stops the repair; both copies are kept.
+        // If the master takes a write in between, the gate stops the repair; both datasets are kept.
         var steps = [promote] + starting + [follow]
         let usesDefault = replica.replicationUser == nil
         if usesDefault, let password = masterauth(for: replica.name) {
@@ -194,7 +194,7 @@ struct PromoteBestCopy: Procedure {
             steps.append(follow)
         }
         steps.append(step(replica.name, title: "persist the change", action: .rewriteConfig))
-        // Each must authenticate to the other, and granting access is the operator's choice.
+        // Each server must authenticate to the other, and granting access is the operator's choice.
         let logins = examination.logins
         let users = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
             .compactMap { examination.member($0.0)?.replicationUser }
@@ -205,7 +205,7 @@ struct PromoteBestCopy: Procedure {
             "allow the user \(list) to replicate, and sync the data from \(replica.name) to \(master)"
         )
         guard grants.isEmpty else {
-            // Only after the roles have changed: with the user, a replica would sync at once.
+            // Grant access only after the roles have changed, or the replica would sync immediately.
             steps.insert(contentsOf: grants, at: 1 + starting.count)
             return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
         }
@@ -233,7 +233,7 @@ struct PromoteBestCopy: Procedure {
 }
 
 extension NodeSample {
-    /// The address that it replicates from.
+    /// The address that the node replicates from.
     var masterAddress: Endpoint? {
         info?["master_host"].flatMap { host in info?.integer("master_port").map { Endpoint(host: host, port: $0) } }
     }

@@ -7,7 +7,7 @@ import RuleFormat
 import Rules
 
 /// Enables persistence on a shard that has none, matching the other shards, or on a master, matching its replica.
-struct SaveLikeOthers: Procedure {
+struct EnablePersistence: Procedure {
     static let name = "save-like-others"
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["master"], ["master", "replica"]]

@@ -5,11 +5,11 @@ import Watch
 
 @testable import Commands
 
-@Suite struct MomentInTimeTests {
+@Suite struct TimeArgumentTests {
     /// The moment as a watch prints it, in whatever time zone the tests run in.
     private func shown(_ text: String) throws -> String? {
-        let now = try #require(MomentInTime("2026-07-17 12:00", now: .now)).date
-        return MomentInTime(text, now: now).map { Event.day($0.date) + " " + Event.timeOfDay($0.date) }
+        let now = try #require(TimeArgument("2026-07-17 12:00", now: .now)).date
+        return TimeArgument(text, now: now).map { Event.day($0.date) + " " + Event.timeOfDay($0.date) }
     }
 
     @Test(arguments: [
@@ -23,7 +23,7 @@ import Watch
 
     @Test(arguments: ["1970-01-02T00:00:05Z", "1970-01-02T00:00:05.250Z"])
     func universalTime(text: String) {
-        #expect(MomentInTime(argument: text)?.date.timeIntervalSince1970 == 86_405)
+        #expect(TimeArgument(argument: text)?.date.timeIntervalSince1970 == 86_405)
     }
 
     @Test(arguments: [

@@ -5,9 +5,9 @@ import Nodes
 /// A dedicated replication user: masteruser, and its password in masterauth.
 ///
 /// The two belong together: a password works only for its user, and requirepass belongs to the default user.
-struct ReplicationLogin {
+struct ReplicationCredentials {
     let user: String
-    /// A node that has both.
+    /// A node that has both settings.
     let holder: String
     let password: Secret
 
@@ -45,7 +45,7 @@ struct ReplicationLogin {
 }
 
 extension NodeSample {
-    /// Nil if it authenticates as the default user.
+    /// Nil if the node authenticates as the default user.
     var replicationUser: String? {
         guard let user = config?["masteruser"]?.text, !user.isEmpty, user != "default" else { return nil }
         return user

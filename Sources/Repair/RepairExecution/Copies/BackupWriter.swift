@@ -5,36 +5,36 @@ import Platform
 import RESP
 import Rules
 
-/// A copy of data that was saved before a step could overwrite it.
-package struct SavedCopy: Sendable {
+/// A backup that was saved before a step could overwrite the data.
+package struct SavedBackup: Sendable {
     package let node: String
-    /// A file of this host, or, for a stopped node, a directory on its host.
+    /// A file on this host or, for a stopped node, a directory on the node's host.
     package let path: String
     package let bytes: Int
     /// The number of keys; nil for the data files of a stopped node.
     package let keys: Int?
-    /// The server binary that can load the data files; nil for the copy of a running node.
+    /// The server binary that can load the data files; nil for the backup of a running node.
     package let executable: String?
 }
 
-/// Saves the keys and functions of a running node as a ``CopyFile``.
+/// Saves the keys and functions of a running node as a ``BackupFile``.
 ///
 /// A replica without a link refuses SYNC, and BGSAVE writes the very file that a full sync replaces; so the keys are
 /// read with SCAN and DUMP.
-struct CopySaver {
+struct BackupWriter {
     private static let scanCount = 100
     /// Bytes to leave free for the journal and other users of the disk.
     private static let reservedBytes = 64 << 20
 
     let connections: RepairConnections
-    let origin: CopyFile.Origin
+    let origin: BackupFile.Origin
     /// Renewed while the keys are read.
     var pause: WritePause?
 
     private var node: String { origin.node }
 
     /// - Parameter estimate: the size of the data in memory, in bytes, which serves as an upper bound for the file.
-    func save(to path: String, estimate: Int) async throws(RepairError) -> SavedCopy {
+    func save(to path: String, estimate: Int) async throws(RepairError) -> SavedBackup {
         let directory = URL(fileURLWithPath: path).deletingLastPathComponent()
         do { try StateDirectory.create(directory) } catch { throw RepairError("\(error)") }
         var disk = statvfs()
@@ -55,7 +55,7 @@ struct CopySaver {
         do {
             let keys = try await write(to: file)
             try file.synchronize()
-            return SavedCopy(node: node, path: path, bytes: Int(try file.offset()), keys: keys, executable: nil)
+            return SavedBackup(node: node, path: path, bytes: Int(try file.offset()), keys: keys, executable: nil)
         } catch {
             unlink(path)
             throw error as? RepairError ?? RepairError("\(path): \(SystemReason.of(error))")
@@ -65,7 +65,7 @@ struct CopySaver {
     private func write(to file: FileHandle) async throws -> Int {
         let (before, after) = try await readAccessCommands()
         var count = 0
-        try file.write(contentsOf: RESPEncoder.encode([try CopyFile.start(origin)]))
+        try file.write(contentsOf: RESPEncoder.encode([try BackupFile.start(origin)]))
         let list = RESPCommand("FUNCTION", "LIST", "WITHCODE")
         let libraries = try await connections.sendAll(before + [list] + after, to: node, lane: .backup)[before.count]
         // Servers before 7.0 have no functions.
@@ -111,7 +111,7 @@ struct CopySaver {
                 }
             } while cursor != "0"
         }
-        try file.write(contentsOf: RESPEncoder.encode([CopyFile.end(keys: count)]))
+        try file.write(contentsOf: RESPEncoder.encode([BackupFile.end(keys: count)]))
         return count
     }
 

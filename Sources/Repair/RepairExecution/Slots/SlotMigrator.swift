@@ -3,13 +3,13 @@ import Localization
 import RESP
 import RepairPlanning
 
-/// Carries out a ``SlotMove``: SETSLOT, MIGRATE, SETSLOT, a window of slots at a time; or the servers do it (AtomicMove).
+/// Runs a ``SlotMove`` with SETSLOT and MIGRATE, one window of slots at a time, or delegates it to `AtomicSlotMigration`.
 ///
-/// It asks both sides first and does what is left to do, so it can be run again after any interruption. Keys are moved
-/// without REPLACE; where both sides have a key, equal copies are merged and different ones are left alone. A server
-/// that gives a slot up deletes the keys that it still has in it, so no slot is handed over before it is empty in every
-/// database.
-struct SlotMover {
+/// It queries both nodes first and does only the remaining work, so it can be run again after any interruption. Keys
+/// are moved without REPLACE; where both sides have a key, equal copies are merged and different ones are left alone. A
+/// server that gives a slot up deletes the keys that it still has in it, so no slot is handed over before it is empty
+/// in every database.
+struct SlotMigrator {
     /// How many slots are open at once.
     static let window = 32
 
@@ -34,11 +34,11 @@ struct SlotMover {
             let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
                 InfoText($0).integer("maxmemory")
             }
-            if limit ?? 0 == 0, try await AtomicMove(connections: connections, move: move, report: report).run(todo) {
+            if limit ?? 0 == 0, try await AtomicSlotMigration(connections: connections, move: move, report: report).run(todo) {
                 return 0
             }
             todo = try await slotsLeft()
-            // The marks stay cleared across consecutive moves from the same source to the same target.
+            // The unclaimed marks stay cleared across consecutive migrations with the same source and target.
             if await connections.begin(move) { try await UnclaimedSlots(connections: connections, move: move).clear() }
         case .keys: todo = Array(move.slots)
         }
@@ -146,7 +146,7 @@ struct SlotMover {
 
     /// Which slots the source still owns.
     ///
-    /// A slot that an interrupted undo left open is first moved over, so that it starts from one side.
+    /// A slot that an interrupted undo left open is migrated first, so that all its keys start on one node.
     private func slotsLeft() async throws(RepairError) -> [Int] {
         let (from, to) = (try await ownEntry(of: source), try await ownEntry(of: target))
         let back = to.openSlots.filter {
@@ -157,10 +157,10 @@ struct SlotMover {
         if !set.isEmpty {
             var first = move.reversed
             first.slots = set
-            try await SlotMover(connections: connections, move: first, keepsDuplicates: keepsDuplicates, report: report)
+            try await SlotMigrator(connections: connections, move: first, keepsDuplicates: keepsDuplicates, report: report)
                 .run()
         }
-        // The target's own claim counts: it is told first, and wins by its epoch.
+        // Trust the target's own claim: the target gets SETSLOT first, and has the higher config epoch.
         let lost = move.slots.subtracting(from.slots).subtracting(to.slots)
         guard lost.isEmpty else {
             throw RepairError("slots \(lost) are no longer owned by either \(source) or \(target)")
@@ -216,7 +216,7 @@ struct SlotMover {
             lane: .handOver,
             ignoringError: "only with masters"
         )
-        // The others learn it from gossip, too; this only saves clients a redirection.
+        // The other masters also learn the new owner from gossip; this only saves clients a redirection.
         await withTaskGroup { group in
             for other in move.others where other != source && other != target {
                 group.addTask {
@@ -263,7 +263,7 @@ struct SlotMover {
         let claimed = view.myself?.slots ?? SlotSet()
         let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
         if !disputed.isEmpty, view[move.target.id] == nil { return try await releaseDisputed(disputed) }
-        // A node that imports a slot ignores news of its owner, and MIGRATE needs one.
+        // An importing node ignores gossip about the slot's owner, and MIGRATE requires the slot to have an owner.
         let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }
         try await setSlots(unowned, node: source, state: "NODE", id: move.target.id)
         try await setSlots(strays, node: source, state: "IMPORTING", id: move.target.id)
@@ -274,7 +274,7 @@ struct SlotMover {
         } catch {
             result = .failure(error)
         }
-        // The slots are the target's, and must not stay open here; but some servers would hide the keys that are left.
+        // The target's slots must not stay open on the source, but closing them may hide the remaining keys.
         let left = try await connections.keyCounts(in: strays, at: source)
         try await setSlots(strays, node: source, state: "STABLE", id: nil)
         let shown = try await connections.keyCounts(in: strays, at: source)

@@ -3,12 +3,12 @@ import Platform
 import RESP
 import RepairPlanning
 
-/// Lets the servers move slots by themselves (Valkey 9.0+, CLUSTER MIGRATESLOTS): no slot is open meanwhile, clients
-/// see one change of owner at the end, and big keys block nobody.
+/// Uses atomic slot migration (Valkey 9.0+, CLUSTER MIGRATESLOTS), which opens no slots, changes the owner once at the
+/// end, and does not block clients on big keys.
 ///
 /// The source authenticates to the target with its own primaryauth. Where that fails, or anything else prevents it,
 /// nothing has changed, and the keys can be moved one by one.
-struct AtomicMove {
+struct AtomicSlotMigration {
     let connections: RepairConnections
     let move: SlotMove
     let report: @Sendable (String) -> Void
@@ -16,7 +16,7 @@ struct AtomicMove {
     private var source: String { move.source.node }
     private var target: String { move.target.node }
 
-    /// - Returns: whether the slots are the target's now; if not, nothing was changed.
+    /// - Returns: whether the target now owns the slots; if not, nothing was changed.
     func run(_ slots: [Int]) async throws(RepairError) -> Bool {
         guard try await isSupported() else { return false }
         // A job started by an earlier rcdoctor run continues without it.
@@ -39,7 +39,7 @@ struct AtomicMove {
 
     /// Waits for the end of a job.
     ///
-    /// - Returns: why it failed; nil if it did not.
+    /// - Returns: why the job failed; nil on success.
     private func waitForEnd(of name: String) async throws(RepairError) -> String? {
         while true {
             guard let job = try await jobs().first(where: { $0.name == name }) else {
@@ -58,7 +58,7 @@ struct AtomicMove {
         guard isAlone else {
             return RepairError("interrupted: \(stillRunningMessage). Cancelling it would also cancel other migrations")
         }
-        // HELP names an argument ALL, which 9.1 does not take.
+        // HELP lists an ALL argument, but 9.1 rejects it.
         let reply = try await connections.send(RESPCommand("CLUSTER", "CANCELSLOTMIGRATIONS"), to: source)
         if let error = reply.error { return RepairError("interrupted: \(stillRunningMessage) (\(error))") }
         return RepairError("interrupted: the migration was cancelled, and \(source) still owns the slots")

@@ -6,8 +6,8 @@ import Nodes
 import RuleFormat
 import Rules
 
-/// Gives every master an equal share of the slots, empty masters included, by the fewest moves.
-struct ShareSlots: Procedure {
+/// Assigns every master an equal share of the slots, empty masters included, with the fewest migrations.
+struct RebalanceSlots: Procedure {
     static let name = "share-slots"
     static let stage = RepairStage.layout
     static let columns: [[String]] = [[]]
@@ -60,7 +60,7 @@ struct SlotShares {
     init(_ owned: [SlotSet]) {
         let total = owned.reduce(0) { $0 + $1.count }
         let (share, rest) = (total / owned.count, total % owned.count)
-        // The master with the most keeps the extra slot, to save a move.
+        // The master with the most slots keeps the extra slot, to save a migration.
         let byCount = owned.indices.sorted { (owned[$1].count, $0) < (owned[$0].count, $1) }
         var wanted = owned.map { _ in share }
         for index in byCount.prefix(rest) { wanted[index] += 1 }

@@ -1,10 +1,10 @@
 import Foundation
 
 /// Asks the kernel over netlink for listening TCP sockets: unlike `/proc/net/tcp` it need not walk through all the
-/// connections of the machine for them.
+/// connections of the host for them.
 ///
 /// Source: sock_diag(7); `linux/netlink.h`, `linux/inet_diag.h`.
-enum SocketDiagnosis {
+enum SocketDiagnostics {
     private static let netlink = (family: Int32(16), protocol: Int32(4))
     private static let headerSize = 16
     private static let answerSize = 72
@@ -15,7 +15,7 @@ enum SocketDiagnosis {
         static let done: UInt16 = 3
     }
 
-    /// Nil where the kernel does not say, as in some containers.
+    /// Nil if the kernel does not provide the list, as in some containers.
     static func listeners() -> [ListeningSocket]? {
         let handle = socket(netlink.family, Int32(SOCK_RAW.rawValue), netlink.protocol)
         guard handle >= 0 else { return nil }
@@ -83,7 +83,7 @@ enum SocketDiagnosis {
 }
 
 extension ListeningSocket {
-    /// A `struct inet_diag_msg`: port and address in network order, everything else in the machine's.
+    /// A `struct inet_diag_msg`: port and address in network order, everything else in the host's.
     fileprivate init?(diagnosed raw: UnsafeRawBufferPointer) {
         let count = raw[0] == UInt8(AF_INET) ? 4 : 16
         guard let address = Self.text(of: Array(raw[8..<(8 + count)])) else { return nil }

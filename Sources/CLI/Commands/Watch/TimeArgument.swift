@@ -4,7 +4,7 @@ import Foundation
 /// A moment as people name it: `03:10`, `2026-12-17 03:10`, or how long ago: `2h`, `3d`.
 ///
 /// Times are local, except in the form that JSON has: `2026-12-17T03:10:00.250Z`.
-struct MomentInTime: ExpressibleByArgument {
+struct TimeArgument: ExpressibleByArgument {
     let date: Date
 
     init?(argument: String) { self.init(argument, now: .now) }
@@ -41,7 +41,7 @@ struct MomentInTime: ExpressibleByArgument {
         }
         let dayOfMonth = local.tm_mday
         let date = Date(timeIntervalSince1970: Double(utc == nil ? mktime(&local) : timegm(&local)))
-        // Both turn 31 February into a day of March.
+        // mktime and timegm normalize 31 February to a day in March.
         guard local.tm_mday == dayOfMonth else { return nil }
         // A time of day in the future means yesterday.
         self.date = date > now && parts.count == 1 && !text.contains("-") ? date - 86_400 : date

@@ -11,7 +11,7 @@ import Rules
 ///
 /// Data written directly to a replica may be the only copy, so a person decides that case. In a cluster, only a restart
 /// forces a full sync.
-struct CopyAgain: Procedure {
+struct ForceFullSync: Procedure {
     static let name = "copy-again"
     static let stage = RepairStage.roles
     static let columns: [[String]] = [["evicts", "replica"]]
@@ -36,7 +36,7 @@ struct CopyAgain: Procedure {
             action: .replicaOf(master),
             risk: .disruptive
         )
-        // With its own replication ID, it can't get a partial sync.
+        // The promotion changes the replication ID, which prevents a partial resync.
         copy.first = [.promote]
         copy.loses = finding.rule.language.localized("the replica serves no reads while it loads the data")
         copy.settle = 1000

@@ -12,7 +12,7 @@ import Rules
 ///
 /// Where the file was edited since, or has a password that the server lacks, only a person knows which one is meant,
 /// unless the rest of the cluster settles it.
-struct KeepRunning: Procedure {
+struct PersistRuntimeConfig: Procedure {
     static let name = "keep-running"
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["is_new", "node"], ["is_new", "node", "name", "file", "place"]]
@@ -76,7 +76,7 @@ struct KeepRunning: Procedure {
         }
     }
 
-    /// All nodes run with the same passwords, and the files of most have them: this one would be locked out by a restart.
+    /// Whether a restart would lock the node out, as its file lacks the passwords of all servers and most other files.
     private func isOnlyFileWithOtherPassword(_ finding: Finding, in examination: Examination) -> Bool {
         guard let name = finding.row["name"]?.text else { return false }
         let nodes = examination.sample.nodes
@@ -90,7 +90,7 @@ struct KeepRunning: Procedure {
 }
 
 /// Persists users to the aclfile, or else the config file.
-struct KeepUsers: Procedure {
+struct PersistUsers: Procedure {
     static let name = "keep-users"
     static let stage = RepairStage.settings
     static let columns: [[String]] = [["is_new", "node"]]

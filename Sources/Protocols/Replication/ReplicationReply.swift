@@ -1,12 +1,12 @@
 /// A master's reply to a request.
-package enum ReplicationAnswer: Sendable, Hashable {
+package enum ReplicationReply: Sendable, Hashable {
     case ok
     case pong
-    /// Everything will be sent: a snapshot, then the stream from this offset on.
+    /// A full sync: an RDB file, then the replication stream from this offset.
     case fullResync(id: String, offset: Int)
-    /// The stream resumes where the replica asked; the id may be a new one.
+    /// A partial resync from the requested offset; the replication ID may be new.
     case partialResync(id: String?)
-    /// The snapshot comes on a second connection (Valkey 8.0, Redis 8.0 on), for which Redis gives a client id.
+    /// The RDB file comes on a second connection (Valkey 8.0, Redis 8.0 on), for which Redis gives a client ID.
     case secondChannel(client: Int?)
     /// Sent on Valkey's RDB connection: the offset at which the stream continues on the main connection.
     case snapshotEnd(offset: Int, id: String)
@@ -17,7 +17,7 @@ package enum ReplicationAnswer: Sendable, Hashable {
     /// Another line, at most 200 bytes of it.
     case other(String)
 
-    /// Parses a line without its CR LF; `$ENDOFF` is the only `$` line that is an answer.
+    /// Parses a line without its CR LF; `$ENDOFF` is the only `$` line that is a reply.
     init(line: some Collection<UInt8>) {
         let text = String(decoding: line.prefix(200), as: UTF8.self)
         let fields = text.split(separator: " ", omittingEmptySubsequences: true).map(String.init)
