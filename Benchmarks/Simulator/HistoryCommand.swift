@@ -33,7 +33,7 @@ struct HistoryCommand: AsyncParsableCommand {
     private static let faults: [(rule: String, severity: Severity, message: String)] = [
         ("topology/replica-node-down", .error, "is down"),
         ("topology/shard-down", .critical, "is down, and nobody serves its slots"),
-        ("memory/maxmemory-near", .warning, "uses 93 % of the memory that it may"),
+        ("memory/maxmemory-near", .warning, "uses 93% of its maxmemory"),
         ("clients/maxclients-reached", .critical, "turns clients away: all connections are taken"),
         ("replication/replica-lagging", .warning, "is behind its master"),
     ]

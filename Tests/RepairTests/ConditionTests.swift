@@ -1,4 +1,5 @@
 import ClusterModel
+import Foundation
 import RESP
 import SampleCluster
 import Testing
@@ -117,6 +118,20 @@ import Testing
                 !holds(kind, for: .error(RESPServerError(line: "NOPERM no"))) && !holds(kind, for: .null)
                     && !holds(kind, for: text(""))
             )
+        }
+    }
+
+    @Test("conditions in the plans and journals of version 1.1 keep their meaning")
+    func savedNames() throws {
+        let id = try SampleCluster.id(9001)
+        let kinds: [String: Condition.Kind] = [
+            "leads": .isMaster, "isMaster": .listsAsMaster(id), "follows": .listsAsReplica(replica: id, master: id),
+            "admits": .acceptsLogin(user: "app", password: .text("")),
+        ]
+        for (name, kind) in kinds {
+            let saved = try JSONEncoder().encode(kind)
+            #expect(saved.starts(with: "{\"\(name)\":".utf8))
+            #expect(try JSONDecoder().decode(Condition.Kind.self, from: saved) == kind)
         }
     }
 

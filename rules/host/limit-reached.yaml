@@ -237,7 +237,7 @@ tests:
       persistence: [{ node: "h:1", save_status: err }]
       log_event: [{ node: "h:1", file: /l, kind: fork-failed, text: "fork: Resource temporarily unavailable" }]
     expect: [{ amount: 6 }]
-  - name: a CPU quota of 5 %, and a full conntrack table
+  - name: a CPU quota of 5%, and a full conntrack table
     given:
       host_process: [{ node: "h:1", machine: m, pid: 7, processor_limit: 5, throttled_percent: 80 }]
       node: [{ node: "h:1", uptime_seconds: 100 }]

@@ -274,7 +274,7 @@ memory-filled:
   message: "{client} 向 {node:node} 写入了 {bytes:bytes}，直到它的内存已满，占全部写入的 {percent}%：\
     以 OOM 拒绝 {refusals:number} 次"
   impact: 不论是谁写满的，现在谁也不能再向这个节点写入。
-  explain: "抓包期间该节点达到了 maxmemory，而写入的字节几乎都来自一台主机：批处理任务、导入，或者变大了的值（最大的请求有 {largest:bytes}）。"
+  explain: "抓包期间该节点达到了 maxmemory，而写入的字节几乎都来自一台主机：批处理任务、导入，或者变大了的值。"
   fix:
     - 停止 {client} 上的任务。找出它写入的键，删除其中不需要的。
     - 如果需要这些数据，请把上限提高到主机内存能够容纳的 NEW_MAXMEMORY。

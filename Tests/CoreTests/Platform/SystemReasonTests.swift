@@ -8,7 +8,7 @@ import Testing
     func words() {
         do {
             try Data().write(to: URL(fileURLWithPath: "/proc/nope/report"), options: .atomic)
-            Issue.record("that folder can't be there")
+            Issue.record("that directory can't be there")
         } catch {
             #expect(SystemReason.of(error) == "No such file or directory")
         }

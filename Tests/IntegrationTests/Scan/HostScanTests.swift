@@ -9,7 +9,7 @@ extension RealClusters {
     @Suite(.serialized, .only(in: .hosts), .requires(.root, .ip, .sshd))
     struct HostScanTests {
         @Test(
-            "each fault of a machine is named as the cause, from its own log, file or kernel",
+            "each fault of a host is named as the cause, from its own log, file or kernel",
             arguments: [faults, fatalFaults]
         )
         fileprivate func causes(faults: [Fault]) async throws {
@@ -60,7 +60,7 @@ extension RealClusters {
         ]
 
         @Test(
-            "what is wrong with one machine or its network comes first",
+            "what is wrong with one host or its network comes first",
             arguments: [
                 Fault(name: "host-process-stopped", host: 2, rule: "host/process-stopped"),
                 Fault(name: "host-route-elsewhere", host: 2, rule: "host/machine-differs"),

@@ -44,7 +44,7 @@ struct ReportFlags: ParsableArguments {
     @Flag(name: .shortAndLong, help: "Show all evidence, all rules, and how long each node took.")
     var verbose = false
 
-    @Flag(help: "Show the verdict and one line for each finding.")
+    @Flag(help: "Show one line for each root cause, the verdict and the next step.")
     var brief = false
 
     @OptionGroup var languageFlags: LanguageFlags

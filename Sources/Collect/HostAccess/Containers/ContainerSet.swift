@@ -130,7 +130,9 @@ package final class ContainerSet: Sendable {
         }
         let keys = Set(list.containers.map(\.key))
         let isDue = state.withLock { state in
-            let isDue = keys != Set(state.list.containers.map(\.key)) || state.credentialCheckTime + Self.credentialCacheDuration < .now
+            let isDue =
+                keys != Set(state.list.containers.map(\.key))
+                || state.credentialCheckTime + Self.credentialCacheDuration < .now
             if isDue { (state.checkedCredentials, state.credentialCheckTime) = ([], .now) }
             (state.list, state.listTime) = (list, .now)
             state.logins = state.logins.filter { keys.contains($0.key) }

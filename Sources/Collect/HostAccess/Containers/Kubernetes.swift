@@ -60,7 +60,8 @@ struct Kubernetes: Sendable {
         return pods.filter { $0.metadata.ownerReferences?.first?.kind != "Job" }.flatMap { pod in
             let servers = (pod.spec?.containers ?? []).enumerated().compactMap { position, spec -> ServerContainer? in
                 let start = Self.start(of: spec, volumes: pod.spec?.volumes ?? [])
-                guard start.isServer(image: spec.image ?? "", name: spec.name), !start.isKeepAliveCommand || spec.ports != nil
+                guard start.isServer(image: spec.image ?? "", name: spec.name),
+                    !start.isKeepAliveCommand || spec.ports != nil
                 else { return nil }
                 var container = ServerContainer(
                     platform: .kubernetes,

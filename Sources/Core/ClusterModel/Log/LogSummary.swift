@@ -73,7 +73,8 @@ package struct LogSummary: Sendable {
         (format, start, end) = (line.format, start ?? line.time, line.time)
         var message = messageCache[line.message] ?? LogMessage(line.message)
         if messageCache.count < 4096 { messageCache[line.message] = message }
-        if message.kind == .fatalError, message.hasReasonInPreviousLine, let lastWarning, lastWarning.line == number - 1 {
+        if message.kind == .fatalError, message.hasReasonInPreviousLine, let lastWarning, lastWarning.line == number - 1
+        {
             message = LogMessage("\(lastWarning.message.sanitized) \(message.text)", kind: .fatalError)
         }
         // Valkey 9.1.0 logs the same line for each slot of an atomic migration, whose keys are safe on the target.

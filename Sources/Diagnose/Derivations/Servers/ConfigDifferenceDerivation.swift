@@ -38,7 +38,8 @@ package enum ConfigDifferenceDerivation: Derivation {
 
         /// Whether the next start reads this setting from the file; with unknown arguments, whether the file changed.
         func isFromFile(_ difference: ConfigDifferenceFact) -> Bool {
-            arguments.map { !$0.contains(difference.name[...]) } ?? (difference.line != nil && isUnchangedSinceStart == nil)
+            arguments.map { !$0.contains(difference.name[...]) }
+                ?? (difference.line != nil && isUnchangedSinceStart == nil)
         }
 
         init?(_ row: Row) {

@@ -336,7 +336,10 @@ extension BackupFile {
                 try await Task.sleep(for: .milliseconds(100))
             }
             let origin = Origin(node: socket, cluster: ClusterIdentity(targets: [], members: []))
-            return try await BackupWriter(connections: server, origin: origin).save(to: directory + "/keys", estimate: 0)
+            return try await BackupWriter(connections: server, origin: origin).save(
+                to: directory + "/keys",
+                estimate: 0
+            )
         }
         let saved = await saving.result
         _ = try? await server.send(RESPCommand("SHUTDOWN", "NOSAVE"), to: socket)

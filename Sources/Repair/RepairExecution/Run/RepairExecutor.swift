@@ -237,7 +237,8 @@ package struct RepairExecutor: Sendable {
         return verdict
     }
 
-    private func save(_ copy: DataCopy, number: Int, during pause: WritePause?) async throws(RepairError) -> SavedBackup {
+    private func save(_ copy: DataCopy, number: Int, during pause: WritePause?) async throws(RepairError) -> SavedBackup
+    {
         do throws(RepairError) {
             let result: SavedBackup
             if copy.place == .memory {
@@ -339,7 +340,8 @@ package struct RepairExecutor: Sendable {
             try journal.append(entry(.begin, step: step, number: number))
             let merged: Int
             do throws(RepairError) {
-                let mover = SlotMigrator(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates) {
+                let mover = SlotMigrator(connections: connections, move: move, keepsDuplicates: options.keepsDuplicates)
+                {
                     report(.progress(number: number, step, $0))
                 }
                 merged = try await mover.run()

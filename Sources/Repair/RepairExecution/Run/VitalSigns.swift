@@ -68,7 +68,9 @@ struct VitalSigns: Sendable {
     private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
         func losses(at names: some Sequence<String>) -> KeyRemovalCounters {
             names.reduce(KeyRemovalCounters()) { sum, name in
-                sum + (nodes[name]?.losses.since(before.nodes[name]?.losses ?? KeyRemovalCounters()) ?? KeyRemovalCounters())
+                sum
+                    + (nodes[name]?.losses.since(before.nodes[name]?.losses ?? KeyRemovalCounters())
+                        ?? KeyRemovalCounters())
             }
         }
         let missing = before.keys - keys - merged

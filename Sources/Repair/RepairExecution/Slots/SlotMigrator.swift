@@ -34,7 +34,9 @@ struct SlotMigrator {
             let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
                 InfoText($0).integer("maxmemory")
             }
-            if limit ?? 0 == 0, try await AtomicSlotMigration(connections: connections, move: move, report: report).run(todo) {
+            if limit ?? 0 == 0,
+                try await AtomicSlotMigration(connections: connections, move: move, report: report).run(todo)
+            {
                 return 0
             }
             todo = try await slotsLeft()
@@ -157,8 +159,13 @@ struct SlotMigrator {
         if !set.isEmpty {
             var first = move.reversed
             first.slots = set
-            try await SlotMigrator(connections: connections, move: first, keepsDuplicates: keepsDuplicates, report: report)
-                .run()
+            try await SlotMigrator(
+                connections: connections,
+                move: first,
+                keepsDuplicates: keepsDuplicates,
+                report: report
+            )
+            .run()
         }
         // Trust the target's own claim: the target gets SETSLOT first, and has the higher config epoch.
         let lost = move.slots.subtracting(from.slots).subtracting(to.slots)
@@ -242,7 +249,7 @@ struct SlotMigrator {
         state: String,
         id: NodeID?,
         lane: RepairConnections.Lane = .main,
-        ignoringError ignoringError: String? = nil
+        ignoringError: String? = nil
     ) async throws(RepairError) {
         if slots.isEmpty { return }
         let arguments: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])

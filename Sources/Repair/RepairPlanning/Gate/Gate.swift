@@ -579,7 +579,9 @@ package struct Gate: Sendable {
     /// A replica deletes its keys in a slot on learning that its master has lost the slot, even with its link down.
     private func evaluateClaim(_ slots: SlotSet, for owner: String, into verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {
-            for replica in disconnectedDatasets(near: name) { evaluateSync(replica, from: copies[name], into: &verdict) }
+            for replica in disconnectedDatasets(near: name) {
+                evaluateSync(replica, from: copies[name], into: &verdict)
+            }
         }
     }
 

@@ -145,7 +145,9 @@ struct SettingOrigin {
     }
 
     private func writerNote(on path: String?) -> String? {
-        guard let path, let writer = container.writer(of: path), writer.isCertain || canPersist(path) else { return nil }
+        guard let path, let writer = container.writer(of: path), writer.isCertain || canPersist(path) else {
+            return nil
+        }
         let name =
             writer.isInitContainer ? language.localized("An init container") : language.localized("The start script")
         return writer.isCertain

@@ -106,11 +106,14 @@ package enum Procedures {
         RebalanceSlots(), UseEmptyMaster(), AddReplica(), ReattachReplica(), ForgetNode(), MeetNode(), MeetAgain(),
         AnnounceBusPort(),
         ResetClones(),
-        ResolveSlotOwnership(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(), PersistRuntimeConfig(),
-        PersistUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), EnablePersistence(), RaiseNodeTimeout(),
+        ResolveSlotOwnership(), GrantReplication(), ResetAnnouncedAddress(), ClearForeignNode(), StopScript(),
+        PersistRuntimeConfig(),
+        PersistUsers(), AlignSetting(), AllowFailover(), EndPause(), CopyLibrary(), EnablePersistence(),
+        RaiseNodeTimeout(),
         LowerMinReplicas(), SetSentinelPassword(),
         CloseOrphanedSlot(), SwapReplicas(), SpreadMasters(), CorrectFile(), ForceFullSync(),
-        PromoteNewestReplica(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(), DivideSlots(),
+        PromoteNewestReplica(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(),
+        DivideSlots(),
     ]
 
     /// The names by which a rule leaves its absent members to ``Recovery``; the last two are those of version 1.1.

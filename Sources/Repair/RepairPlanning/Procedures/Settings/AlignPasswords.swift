@@ -95,7 +95,8 @@ struct AlignPasswords: Procedure {
         // After ACL SETUSER removes a password, requirepass still shows it (seen on 7.0.15).
         let holder = examination.member(reference.holder)
         let isRevoked = holder.flatMap { examination.isValid(reference.password, at: $0) } == false
-        let valid = isRevoked ? holder.flatMap { ReplicationCredentials(acceptedBy: $0, examination: examination) } : nil
+        let valid =
+            isRevoked ? holder.flatMap { ReplicationCredentials(acceptedBy: $0, examination: examination) } : nil
         let changes = open.map { node in
             // A node with the common replication user's password lacks only masteruser, so keep its masterauth.
             let own = examination.vault[node.name, "masterauth"]
