@@ -166,8 +166,11 @@ import Testing
         #expect(gate.migrationLossReason { $0.slots.contains(101) } == nil)
     }
 
-    @Test("a limit and a policy that evict only together are refused")
-    func eviction() {
+    @Test(
+        "a maxmemory below the used memory is refused, whatever policy an earlier step sets",
+        arguments: ["allkeys-lru": "evict", "noeviction": "reject"]
+    )
+    func lowLimit(policy: String, effect: String) {
         var gate = gate()
         let info = InfoText(
             "role:master\nused_memory:5000000\nmaxmemory:0\nmaxmemory_policy:noeviction\n# Keyspace\ndb0:keys=9\n"
@@ -175,11 +178,11 @@ import Testing
         gate.copies["h:3"] = DataCopy(node: "h:3", info: info)
         gate.nodes["h:3"] = NodeLimits(info, view: nil)
         let plan = plan(
-            [("h:3", "CONFIG SET maxmemory 4mb"), ("h:3", "CONFIG SET maxmemory-policy allkeys-lru")],
+            [("h:3", "CONFIG SET maxmemory-policy \(policy)"), ("h:3", "CONFIG SET maxmemory 4mb")],
             through: gate
         )
-        #expect(plan.steps.map(\.setting) == ["maxmemory"])
-        #expect(plan.advice.first?.text.contains(/would\s+evict\s+keys/) == true)
+        #expect(plan.steps.map(\.setting) == ["maxmemory-policy"])
+        #expect(plan.advice.first?.text.contains("would \(effect)") == true)
     }
 
     @Test("advice makes one master for a shard, and none beside a running one", arguments: [false, true])

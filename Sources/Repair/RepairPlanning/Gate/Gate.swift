@@ -138,7 +138,7 @@ package struct Gate: Sendable {
         case .reset:
             if copies[node].process?.isMaster == false { evaluateStop(of: node, isErased: true, into: &verdict) }
         case .set(let name, let value):
-            verdict.refusal = nodes[node]?.eviction(bySetting: name, to: value.shown, name: node)
+            verdict.refusal = nodes[node]?.memoryShortage(bySetting: name, to: value.shown, name: node)
             if let file = copies[node].unloadedFile, name == (file == .aof ? "appendonly" : "save") {
                 verdict.refusal =
                     "\(node) would overwrite its \(file == .aof ? "AOF" : "RDB file"), which contains data that "

@@ -110,13 +110,18 @@ package struct NodeLimits: Sendable {
         evicts && other.keys > 0 ? memoryShortage(for: other.dataset, name: name) : nil
     }
 
-    func eviction(bySetting setting: String, to value: String, name: String) -> String? {
+    /// Why a new value would make the node evict keys or reject writes; nil if the value is harmless.
+    func memoryShortage(bySetting setting: String, to value: String, name: String) -> String? {
         if setting == "repl-backlog-size" {
             return evicts && isMaster ? memoryShortage(for: (Self.bytes(value) ?? 0).minus(backlog), name: name) : nil
         }
         var changed = self
         changed.set(setting, to: value)
         let isTighter = changed.evicts != evicts || limit == 0 || changed.limit < limit
+        if isTighter, setting == "maxmemory", !evicts, changed.limit > 0, used > changed.limit {
+            return "\(name) uses \(Self.size(used)), and would reject writes with a maxmemory of "
+                + "\(Self.size(changed.limit)). Use a higher maxmemory."
+        }
         return isTighter && setting.hasPrefix("maxmemory") ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
     }
 
