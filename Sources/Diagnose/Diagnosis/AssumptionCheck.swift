@@ -34,7 +34,7 @@ struct AssumptionCheck {
     init(db: Database, isPredicted: Bool) throws {
         self.isPredicted = isPredicted
         let sql = """
-            SELECT file, node, deployment, folder_assumed IS 1 AS isFolderAssumed,
+            SELECT file, node, deployment, folder_assumed IS 1 AS isDirectoryAssumed,
               EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file) AS isRunning
             FROM config_file AS f WHERE deployment IS NOT NULL ORDER BY rowid
             """

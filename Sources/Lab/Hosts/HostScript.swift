@@ -14,7 +14,7 @@ extension LabHosts {
         # Runs a program in a host, as root there.
         on() { host=$1; shift; nsenter -t "$(cat "$lab/$host/pid")" -m -u -n -p -T -- "$@"; }
 
-        # The first process of a host. A host that was booted just now takes what the machine has run so far off its uptime.
+        # The first process of a host. A newly booted host subtracts the real uptime from its own.
         boot() {
           dir=$lab/$1
           rm -f "$dir/ready"

@@ -42,7 +42,7 @@ enum NodeConfig {
         appendonly yes
         daemonize yes
 
-        # Reachable from this machine only; without a log, a daemon's errors are lost.
+        # Reachable from this host only; without a log, a daemon's errors are lost.
         # No file of a lab server grows beyond 64 MB, log and data alike.
         bind 127.0.0.1
         pidfile redis.pid

@@ -173,7 +173,12 @@ private struct Headline {
     /// The title of the finding, with the affected nodes unless the previous sentence has named them.
     private func title(of finding: Finding, in problem: Problem, named: [String]) -> String {
         let title = finding.rule.title
-        let nodes = distinct(problem.findings.filter { $0.rule.title == title }.compactMap(\.nodes.first))
+        // The node of a finding about slots may be only a guess at their owner.
+        let findings = problem.findings.filter { other in
+            other.rule.title == title
+                && (other.subjects.slots == nil || report.labels[other.nodes].contains { other.message.contains($0) })
+        }
+        let nodes = distinct(findings.compactMap(\.nodes.first))
         guard !nodes.isEmpty, Set(nodes) != Set(named) else { return title }
         return title + language.localized(" (\(names(nodes)))")
     }

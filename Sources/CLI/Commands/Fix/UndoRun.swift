@@ -32,7 +32,9 @@ struct UndoRun {
         }
         guard !undo.steps.isEmpty else {
             Output.result(
-                Self.language.localized("Nothing to undo in \(journal.path).\n")
+                Self.language.localized(
+                    "Nothing to undo in \(journal.path). Its steps are irreversible or already undone.\n"
+                )
             )
             return
         }

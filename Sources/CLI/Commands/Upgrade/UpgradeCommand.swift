@@ -33,6 +33,7 @@ struct UpgradeCommand: ResultCommand {
     var to: String
 
     @Option(
+        name: .customLong("program"),
         help: ArgumentHelp(
             "Path of the new server binary on the hosts, if it does not replace the old one.",
             valueName: "path"

@@ -82,7 +82,7 @@ package enum SettingTable {
         var description: String {
             switch self {
             case .text: "one word, quoted if it contains spaces"
-            case .fileName: "a name, not a path: the folder is set with dir"
+            case .fileName: "a name, not a path: the directory is set with dir"
             case .letters(let letters): "letters from \(letters)"
             case .hostname: "a name of letters, digits, hyphens and dots"
             case .octal: "a mode such as 700"

@@ -16,7 +16,7 @@ package enum GhostMemberDerivation: Derivation {
             homeless AS (
                 SELECT id, row_number() OVER (ORDER BY id) AS place FROM member
                 WHERE node NOT IN (SELECT node FROM pod) AND answered = 0 AND fail_votes + pfail_votes > 0
-                    -- A member outside the pods' network may be a machine that is only down.
+                    -- A member outside the pods' network may be a host that is only down.
                     AND EXISTS (
                         SELECT 1 FROM node AS n JOIN pod AS p ON p.node = n.node
                         WHERE member.node LIKE rtrim(rtrim(rtrim(n.host, '0123456789'), '.'), '0123456789') || '%')),

@@ -19,7 +19,7 @@ package struct AnswerReport {
     package init(_ answer: Answer, report: Report?, style: TerminalStyle, verbose: Bool = false) {
         self.answer = answer
         self.report = report
-        // An answer prints no next step, so its problems must show their advice.
+        // An answer does not print the next step of the scan, so its problems must show their advice.
         self.report?.nextStep = nil
         self.style = style
         self.verbose = verbose
@@ -48,10 +48,7 @@ package struct AnswerReport {
                 """
             )
         }
-        let lines = (sentence.map { TerminalText.wrapped(clean($0), width: style.width) } ?? []).map {
-            style.bold($0) + "\n"
-        }
-        let text = lines.joined() + (leadsWithObservations ? observations : "")
+        let text = (sentence.map(bold) ?? "") + (leadsWithObservations ? observations : "")
         return text.isEmpty ? "" : text + "\n"
     }
 
@@ -238,7 +235,10 @@ package struct AnswerReport {
             blocks.append(entry(style.localized("others"), text: brief.joined(separator: ", ") + note))
         }
         if shown.isEmpty { return section(style.localized("Possible causes, without evidence"), blocks: blocks) }
-        return section(style.localized("Possible causes, most likely first"), blocks: blocks)
+        let title =
+            answer.causes(.confirmed).isEmpty
+            ? style.localized("Possible causes, most likely first") : style.localized("Other possible causes")
+        return section(title, blocks: blocks)
     }
 
     private var footer: String {
@@ -263,10 +263,22 @@ package struct AnswerReport {
             let note = style.localized("; \(scan) shows them")
             text += entry(style.localized("also found"), text: named.joined(separator: ", ") + more + note)
         }
+        // The cause is repeated, because the top of a long answer scrolls off the screen.
+        if let title = confirmed.first.flatMap({ problems(of: $0).first?.findings.first?.rule.title })
+            ?? confirmed.first?.title
+        {
+            let verdict =
+                confirmed.first?.summary ?? style.language.addingFullStop(to: style.localized("Root cause: \(title)"))
+            text += (text.isEmpty ? "" : "\n") + bold(verdict)
+        }
         if related.flatMap(\.findings).contains(where: { report.fixes[$0.id]?.available == true }) {
-            text += "  \(style.localized("next:")) \(clean(report.repairCommand))\n"
+            text += report.dryRunStep(style)?.text(style, labels: labels) ?? ""
         }
         return text
+    }
+
+    private func bold(_ sentence: String) -> String {
+        TerminalText.wrapped(clean(sentence), width: style.width).map { style.bold($0) + "\n" }.joined()
     }
 
     private var labels: NodeLabels { report?.labels ?? NodeLabels() }

@@ -122,7 +122,7 @@ extension NextStep {
             ? language.localized(
                 "This repair may lose data. The command shows what is at risk and asks for confirmation:"
             )
-            : language.localized("Run the repair. The command shows the plan and asks for confirmation:")
+            : language.localized("Run the repair (you will be asked to confirm the plan):")
         self.init(text, command: command)
     }
 }

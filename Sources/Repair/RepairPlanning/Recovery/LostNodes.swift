@@ -95,7 +95,9 @@ enum LostNodes {
             promoted: chosen.isEmpty ? nil : chosen
         )
         let list = lost.map(\.name).joined(separator: ", ")
-        let warning = examination.language.localized("Writes that existed only on \(list) are lost. ")
+        let warning = examination.language.localized(
+            "Writes that existed only on \(list) are lost. This recovery cannot be undone. "
+        )
         let returning = examination.language.localized(
             """
             If you recover a lost node, back up its data files before starting it, because the new master will \

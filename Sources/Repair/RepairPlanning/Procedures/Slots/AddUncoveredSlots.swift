@@ -91,7 +91,7 @@ struct AddUncoveredSlots: Procedure {
         }
         let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
         if slots.isEmpty { return ProcedureResult(advice: advice) }
-        let reasons = Set(gaps.map { reason($0.reason) }).sorted().joined(separator: ", or ")
+        let reasons = Set(gaps.map { reason($0.reason) }).sorted().joined(separator: "; ")
         var step = RepairStep(finding, on: owner, title: reasons, action: .addSlots(slots), risk: .disruptive)
         // Nodes that still list an old owner learn the new one later.
         let views = examination.sample.nodes.filter { node in
