@@ -26,7 +26,7 @@ import Testing
         cluster[9001].answers = false
         let known = KnownServers().overriding(configs: given.map { [cluster[9001].name: $0] } ?? [:])
         let servers = StoppedServers(files: FileTree(root.path), known: known, peers: cluster.samples)
-        return try #require(servers.scan(for: [cluster.samples[0]], on: "db1").host.stopped.first)
+        return try #require(servers.scan(for: [cluster.samples[0]], on: "db1").system.stopped.first)
     }
 
     @Test("the config file is the one whose nodes.conf has the ID of the node")
