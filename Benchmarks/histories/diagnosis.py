@@ -24,7 +24,7 @@ LOGINS = {"break-login", "promote", "shard-password", "only-password", "password
 # Each claim requires one of these events. A claim with an empty set is false in every history.
 CLAIMS = {
     r"[Pp]assword|masterauth|[Aa]uthenticat": LOGINS,
-    r"firewall|(port|connections) (\d+ |of a node )?(is|are) blocked|partition|can't reach the (cluster )?bus": {"cut"},
+    r"firewall|(port|connections) (\d+ |of a node )?(is|are) blocked|partition|can't (reach the|open) (cluster )?bus": {"cut"},
     r"is not running|has exited|exited later|server restarts|was killed|crashed|restarted|came back|started without": ENDS,
     r"is frozen|is stopped(?! before)|is suspended": {"freeze"},
     r"maxmemory|out of memory|OOM[- ]kill|is full": {"limit-memory"},
@@ -33,7 +33,7 @@ CLAIMS = {
     r"lost its data|has lost .*keys|empty": ENDS | {"flush", "open-slot"},
     r"CLIENT PAUSE|are paused": {"pause", "stop"},
     r"\bTLS\b|protected mode|nodes\.conf|\bdisk\b|resolve|announces|old address|wrong address|another address"
-    r"|loopback|same node ID|damaged|is corrupt|packets are (then )?lost|losing packets|[Ll]arge packets"
+    r"|at its announced|loopback|same node ID|damaged|is corrupt|packets are (then )?lost|losing packets|[Ll]arge packets"
     r"|too new|script|blocked by a command|with a different address|AOF fsync|RDB file can't be loaded"
     r"|reached maxclients": set(),
 }

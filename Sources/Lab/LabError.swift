@@ -36,7 +36,7 @@ extension LabError: CustomStringConvertible {
         case .otherKind(let running, let asked):
             "the type of this lab is \(running.rawValue), not \(asked.rawValue); stop it first: rcdoctor lab down"
         case .badPorts(let text):
-            "'\(text)' is not a set of six ports between 1 and 55535; write --ports 9001-9006 (or six numbers with commas)"
+            "--ports needs six ports between 1 and 55535, but got '\(text)'. Use a list, or a range such as 9001-9006."
         case .noServer:
             """
             neither redis-server nor valkey-server was found; install one (apt-get install redis-server) or \

@@ -32,19 +32,19 @@ import Testing
         ("master-found-in-a-loop", [], []),
         ("bitnami-sentinel-host-name", [], []),
         ("replica-announces-name-with-host-port", ["sentinel/replica-address-wrong"], ["announces copy:7402"]),
-        ("sentinel-file-mounted-alone", [], ["the file is mounted on its own"]),
+        ("sentinel-file-mounted-alone", [], ["the file itself is mounted into the container"]),
         ("sentinel-ports-published-no-announce", [], ["a Sentinel has a published port"]),
-        ("sentinel-alone", [], ["shop is monitored by only 1 Sentinel"]),
+        ("sentinel-alone", [], ["The master \"shop\" is monitored by only 1 Sentinel"]),
         ("compose-with-many-aliases", [], ["cache:6379"]),
         ("open-server-beside-larger-deployment", [], ["cache:6379 accepts commands from the network"]),
         ("dump-one-letter-changed/dump.rdb", ["persistence/rdb-corrupt"], ["its checksum is wrong"]),
         ("dump-with-transfer-mark/dump.rdb", [], []),
         ("role-by-branch-with-min-replicas", [], []),
-        ("one-container-cluster-without-saving", [], ["have no save points"]),
+        ("one-container-cluster-without-saving", [], ["have automatic saves disabled"]),
         ("one-sentinel-quorum-two", [], ["starts only 1 Sentinel"]),
         ("claim-mounted-beside-data-folder", [], ["volume is mounted at /srv/store"]),
-        ("config-mounted-but-not-passed", [], ["redis.conf is mounted into cache"]),
-        ("configmap-mounted-but-not-passed", [], ["/etc/redis/redis.conf is mounted into store"]),
+        ("config-mounted-but-not-passed", [], ["redis.conf is mounted into \"cache\""]),
+        ("configmap-mounted-but-not-passed", [], ["/etc/redis/redis.conf is mounted into \"store\""]),
         ("unpacked-server-beside-nodes", [], []),
         ("include-from-working-folder", [], []),
         ("valkey-file-old-redis-on-path", [], []),
@@ -52,19 +52,22 @@ import Testing
         ("unrelated-servers", [], []),
         ("nodes-conf-without-vars", [], []),
         ("aof-line-ends-changed", ["persistence/aof-corrupt"], ["line endings"]),
-        ("sentinel-name-not-resolved", [], ["s1/sentinel.conf:2: from 6.2 on"]),
-        ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: the client port is published for 3"]),
+        ("sentinel-name-not-resolved", [], ["rejects line 2 of", "s1/sentinel.conf: Sentinel 6.2 and later"]),
+        ("compose-published-ports-no-announce", [], ["docker-compose.yml:4: 3 nodes publish their client ports"]),
         ("compose-announces-loopback", ["network/announce-ip-wrong"], ["b:6379 announces a loopback address"]),
         (
             "compose-containers-fail", ["config/port-used-twice", "config/daemonize-under-supervisor"],
-            ["b and a both use host port 7001", "d and c both use the address 10.5.0.3", "e:6379 sets daemonize"]
+            [
+                #""b" and "a" both use host port 7001"#, #""d" and "c" both use the address 10.5.0.3"#,
+                #"e:6379 sets "daemonize yes""#,
+            ]
         ),
         ("compose-containers-start", [], []),
         (
             "kubernetes-configmap", [],
-            ["cache-5:6379 has no password, has protected mode disabled", "nothing keeps 6 pods"]
+            ["cache-5:6379 accepts network connections", "with protected mode disabled", "nothing keeps 6 pods"]
         ),
-        ("unit", ["config/refused-by-server"], ["redis-7100.service:3: maxmemory takes"]),
+        ("unit", ["config/refused-by-server"], ["rejects line 3 of", "redis-7100.service: maxmemory takes"]),
         (
             "script-with-loop", ["config/refused-by-server"],
             ["node.conf:3: unknown directive", "but not its bus port 17102"]
@@ -81,9 +84,9 @@ import Testing
             "compose-features",
             ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
             [
-                "base.yaml:4: Redis 6.2 does not support the directive cluster-port",
-                "compose.yaml:12: first has a memory limit",
-                "cache sets REDIS_PASSWORD", "volume for third:7104",
+                "base.yaml:4: Redis 6.2 does not support the directive \"cluster-port\"",
+                "\"first\" has a memory limit", "compose.yaml:12)",
+                "\"cache\" sets the environment variable REDIS_PASSWORD", "third:7104 stores its data in",
             ]
         ),
         (
@@ -92,22 +95,26 @@ import Testing
                 "replication/masterauth-missing", "auth/password-not-on-every-node", "sentinel/quorum-too-high",
                 "sentinel/login-refused",
             ],
-            ["sentinel/start.sh:2: main has a quorum of 4"]
+            ["\"main\" has a quorum of 4", "sentinel/start.sh:2)"]
         ),
         (
             "kubernetes-init-container", ["config/refused-by-server"],
-            ["store.yaml:13: maxmemory-policy takes", "/data is not on a persistent volume"]
+            ["rejects line 13 of", "store.yaml: maxmemory-policy takes", "/data, which is not on a persistent volume"]
         ),
         ("replicas-within-reach", [], ["127.0.0.1:7101 accepts clients without a password"]),
         (
             "replicas-out-of-reach", ["replication/replication-link-down"],
             ["by-published-port:6379 cannot replicate", "on-other-network:6379 cannot replicate"]
         ),
-        ("sentinel-file-read-only", ["config/refused-by-server"], ["compose.yaml:2: a Sentinel must write to"]),
+        (
+            "sentinel-file-read-only", ["config/refused-by-server"],
+            ["rejects line 2 of", "compose.yaml: a Sentinel must write to"]
+        ),
         (
             "kubernetes-cluster-mistakes", ["config/refused-by-server"],
             [
-                "store.yaml:7: a cluster node must write to", "store-0:6379 listens only on 127.0.0.1",
+                "rejects line 7 of", "store.yaml: a cluster node must write to",
+                "store-0:6379 listens only on 127.0.0.1",
                 "$(POD_IP) is not defined",
             ]
         ),

@@ -126,8 +126,8 @@ import Testing
             let report = try await cluster.scan().report
             let messages = report.findings.map(\.message).sorted()
             try #require(messages.count == 2, "\(messages)")
-            #expect(messages[0].contains("9001/redis.conf:6:") && messages[0].contains("probably cluster-node-timeout"))
-            #expect(messages[1].contains("9002/more.conf:3:") && messages[1].contains("probably slave-priority"))
+            #expect(messages[0].contains("9001/redis.conf:6:") && messages[0].contains("for \"cluster-node-timeout\""))
+            #expect(messages[1].contains("9002/more.conf:3:") && messages[1].contains("for \"slave-priority\""))
         }
     }
 

@@ -11,7 +11,7 @@ import Testing
     ///
     /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let places = [
-        "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Machines/ShellCommand.swift",
+        "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Hosts/ShellCommand.swift",
         "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProcess.swift",
         "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",

@@ -28,7 +28,7 @@ import Testing
             ("log-output-buffer-line-wrapped", "replication/full-sync-loop", "output buffer"),
             ("log-tilt-again-and-again", "sentinel/tilt", "4 times"),
             ("log-master-drops-timedout-replica", "replication/full-sync-loop", "repl-timeout"),
-            ("log-replica-three-full-syncs", "replication/full-sync-loop", "3 times"),
+            ("log-replica-three-full-syncs", "replication/full-sync-loop", "3 full syncs"),
             ("log-replica-copies-empty-master", "persistence/data-lost", "no keys"),
             ("log-sentinel-peers-down-after-hello", "sentinel/peer-refused", "never received a reply"),
             ("log-redis-8-replica-copies-empty-master", "persistence/data-lost", "no keys"),

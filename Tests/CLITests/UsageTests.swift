@@ -8,7 +8,7 @@ import Testing
     private static let wrongCalls: [([String], String)] = [
         (["scna", "127.0.0.1:1"], "Did you mean 'scan'?"),
         (["rules", "chek"], "no subcommand 'chek' of 'rcdoctor rules'. Did you mean 'rules check'?"),
-        (["lab", "break", "masterauth-mising"], "Did you mean 'masterauth-missing'? rcdoctor lab list shows all"),
+        (["lab", "break", "masterauth-mising"], "Did you mean 'masterauth-missing'? To see all"),
         (["lab", "brek", "x"], "Did you mean 'lab break'?"), (["help", "scna"], "Did you mean 'scan'?"),
         (["scan", "./db1"], "is not an address"),
         (["scan", "127.0.0.1:99999"], "a port from 1 to 65535"),

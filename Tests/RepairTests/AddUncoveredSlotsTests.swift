@@ -34,7 +34,7 @@ import Testing
         let result = try plan(cluster())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && result.advice.isEmpty)
-        #expect(step.risk == .disruptive && step.title == "this master holds keys in these slots")
+        #expect(step.risk == .disruptive && step.title == "assign the slots to this master, which holds their keys")
         #expect(step.undo?.argv.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
         #expect(step.guards == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: nil)) })

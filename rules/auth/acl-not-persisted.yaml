@@ -9,6 +9,7 @@ subjects: [node]
 sql: |
   SELECT d.node AS node, COUNT(DISTINCT d.user) AS users, MIN(d.file) AS file,
     REPLACE(GROUP_CONCAT(DISTINCT d.user), ',', ', ') AS names,
+    REPLACE(GROUP_CONCAT(DISTINCT '"' || d.user || '"'), '","', '", "') AS quoted_names,
     GROUP_CONCAT(IIF(d.aspect = 'only-running', d.user, NULL), ', ') AS unsaved,
     GROUP_CONCAT(IIF(d.aspect = 'only-written', d.user, NULL), ', ') AS unloaded,
     GROUP_CONCAT(IIF(d.aspect GLOB 'only-*', NULL, d.user || ' (' || d.aspect || ')'), ', ') AS changed,
@@ -21,7 +22,7 @@ sql: |
   WHERE NOT (d.aspect = 'channels' AND d.running IS '&*' AND COALESCE(d.written, '') = ''
     AND p.value IS 'allchannels')
   GROUP BY d.node
-message: "{node:node} has {users:plural(ACL user)} out of sync with {file}: {names}"
+message: "The running ACL of {node:node} differs from {file} for {users:plural(user)} ({quoted_names})"
 impact: At the node's next restart, these users will disappear, reappear, or get different permissions or passwords.
 explain: |
   ACL SETUSER and ACL DELUSER change the running node only. At startup a node loads its users from the aclfile, or from

@@ -50,12 +50,12 @@ impact: >-
   Clients of this user may fail with NOPERM or WRONGPASS when a redirect or a failover sends them to a different node.
 words:
   how:
-    missing: is missing on {node:node}, but exists on {nodes} of {asked} nodes
-    extra: exists on {node:node}, but is missing on {nodes} of {asked} nodes
+    missing: is missing on {node:node}, but exists on {nodes:plural(other node)}
+    extra: exists on {node:node}, but is missing on {nodes:plural(other node)}
     rotating: >-
-      has a different number of passwords on {node:node} than on {nodes} of {asked} nodes, which suggests an unfinished
-      password rotation
-    different: has different rules on {node:node} than on {nodes} of {asked} nodes
+      has a different number of passwords on {node:node} than on {nodes:plural(other node)}, which suggests an
+      unfinished password rotation
+    different: has different rules on {node:node} than on {nodes:plural(other node)}
 explain: |
   ACL users are not propagated across the cluster. ACL SETUSER changes only the node that receives it, not the other
   masters or even the node's own replicas. An application that authenticates to every node then works on most slots and
@@ -73,7 +73,8 @@ falsepositives:
 references: ["redis/redis#6738", "redis/redis#7144", "redis/redis#9554"]
 fix:
   - advice:
-      - text: If the user {user} is correct on {holder}, copy it from there. This replaces the user's permissions and
+      - text: >-
+          If the user "{user}" is correct on {holder}, copy it from there. This replaces the user's permissions and
           passwords on the target.
         if: not how = extra
         shell: >-
@@ -83,10 +84,10 @@ fix:
         optional: true
       - on: other
         run: ACL SAVE
-      - text: If the user {user} is needed, create it with the same rules on all other nodes.
+      - text: If the user "{user}" is needed, create it with the same rules on all other nodes.
         if: how = extra
         run: ACL LIST
-      - text: If the user {user} should not exist, delete it on all nodes.
+      - text: If the user "{user}" should not exist, delete it on all nodes.
         if: how = extra missing
       - if: all.servers
         on: all.servers
@@ -98,11 +99,13 @@ fix:
 cases:
   password:
     title: A user has different passwords on different nodes
-    message: "The ACL user \"{user}\" has a different password on {node:node} than on {nodes} of {asked} nodes"
+    message: "The ACL user \"{user}\" has a different password on {node:node} than on {nodes:plural(other node)}"
     symptom_of: [replication_login]
     fix:
       - advice:
-          - text: Add NEW_PASSWORD, the password that {user} should have, on every node. The old passwords stay valid.
+          - text: >-
+              Add the correct password to the user "{user}" on every node. Replace NEW_PASSWORD with that password. The
+              old passwords stay valid.
             on: all.servers
             run: ACL SETUSER {user} >{NEW_PASSWORD}
           - on: all.servers

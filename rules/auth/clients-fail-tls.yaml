@@ -91,7 +91,8 @@ cases:
     evidence: [{ source: "{client} and {node:node}", text: "fatal TLS alert: connections from frame {first_frame} on" }]
     fix:
       - advice:
-          - text: Repeat the handshake from {client}, with the client's own files as CA_FILE, CERT_FILE and KEY_FILE.
+          - text: >-
+              Repeat the handshake from {client}. Replace CA_FILE, CERT_FILE and KEY_FILE with the client's own files.
               Check the dates and issuers of both certificates, the protocol and the cipher.
             shell: openssl s_client -connect {node} -CAfile {CA_FILE} -cert {CERT_FILE} -key {KEY_FILE} < /dev/null
             where: local
@@ -152,7 +153,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'accept-failed' AND r.text LIKE '%SSL%'
-    message: "{count:plural(TLS handshake)} failed at {node:node}: {text}"
+    message: "{count:plural(TLS handshake)} failed at {node:node} with the error \"{text}\""
     impact: "These clients cannot connect."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
@@ -176,7 +177,8 @@ cases:
     evidence: [{ source: "{node:node} CLUSTER SLOTS", text: "port {port}" }, { node: node, config: tls-cluster }]
     fix:
       - advice:
-          - text: Before applications switch to TLS, upgrade to 7.2 or later, or restart all nodes with tls-cluster yes.
+          - text: >-
+              Before applications switch to TLS, upgrade to 7.2 or later, or restart all nodes with tls-cluster enabled.
 tests:
   - name: a certificate without its address
     given:

@@ -31,13 +31,17 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: If Sentinels monitor these servers, scan a Sentinel instead, because they need the password too.
+      - text: If Sentinels monitor these servers, scan a Sentinel instead, because the Sentinels need the password too.
         if: [not in cluster, not node.group]
-      - text: Give NEW_PASSWORD to the Sentinels, which otherwise consider the servers down.
+      - text: >-
+          Choose a password, and give it to the Sentinels, which would otherwise consider the servers down. Replace
+          NEW_PASSWORD with that password.
         if: node.group
         on: all.sentinels
         run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
-      - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
+      - text: >-
+          Set masterauth on all nodes first, so that replication continues. Replace NEW_PASSWORD with the password that
+          all nodes will use.
         on: node.servers
         set: masterauth {NEW_PASSWORD}
       - text: Then require that password on all nodes. Clients need it from this point on.
@@ -56,20 +60,26 @@ cases:
         -- What listens on loopback only can't be reached from elsewhere.
         AND b.value NOT IN ('127.0.0.1 ::1', '127.0.0.1 -::1', '::1', 'localhost')
         AND NOT (b.value LIKE '127.%' AND b.value NOT LIKE '% %')
-    message: "{node:node} has no password, has protected mode disabled, and listens on {bind}"
+    message: >-
+      {node:node} accepts network connections (bind is "{bind}") with no password and with protected mode disabled
     evidence:
       - { node: node, config: protected-mode }
       - { node: node, config: bind }
       - { node: node, config: requirepass }
     fix:
       - advice:
-          - text: If Sentinels monitor these servers, scan a Sentinel instead, because they need the password too.
+          - text: >-
+              If Sentinels monitor these servers, scan a Sentinel instead, because the Sentinels need the password too.
             if: [not in cluster, not node.group]
-          - text: Give NEW_PASSWORD to the Sentinels, which otherwise consider the servers down.
+          - text: >-
+              Choose a password, and give it to the Sentinels, which would otherwise consider the servers down. Replace
+              NEW_PASSWORD with that password.
             if: node.group
             on: all.sentinels
             run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
-          - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
+          - text: >-
+              Set masterauth on all nodes first, so that replication continues. Replace NEW_PASSWORD with the password
+              that all nodes will use.
             on: node.servers
             set: masterauth {NEW_PASSWORD}
           - text: Then require that password on all nodes. Clients need it from this point on.
@@ -116,8 +126,9 @@ cases:
     evidence: [{ source: "{file}", text: "no requirepass" }]
     fix:
       - advice:
-          - text: Give the clients a Sentinel password, SENTINEL_PASSWORD, first. Then add the same line to the config
-              file of every Sentinel.
+          - text: >-
+              Choose a Sentinel password, and give it to the clients first. Then add this line to the config file of
+              every Sentinel, replacing SENTINEL_PASSWORD with that password.
             config: requirepass {SENTINEL_PASSWORD}
 tests:
   - name: an open node on the network

@@ -52,7 +52,7 @@ words:
     reconnected: ". The client authenticated earlier, but not after reconnecting"
     required_only_here: ". This node requires a password, unlike other nodes of the cluster"
     accepted_elsewhere: ". Other nodes of the cluster accept this client's credentials"
-    no_user_name: ". The client may only be missing the user name, which other clients send"
+    no_user_name: ". Other clients also send a user name, so this client may need one"
 explain: |
   Usually one instance of an application missed a password change, or its user exists on some nodes only, or was created
   with ACL SETUSER and never saved. If you do not recognize the host, someone may be guessing passwords. The error
@@ -75,8 +75,9 @@ fix:
       - text: Find the client in the ACL log, and correct its user name or password.
         if: why = wrong_login
         run: ACL LOG 20
-      - text: Find the client's address, and give that client the password. A capture shows the address, if you run it
-          as root on the server's host.
+      - text: >-
+          Find the client's address, and give that client the password. To see the address, capture the traffic as root
+          on the server's host.
         if: why = no_password
       - if: not in container
         rcdoctor: scan {node} --capture 5s
@@ -125,7 +126,8 @@ cases:
       FROM failed AS f
       LEFT JOIN node AS n ON n.node = f.node
     message: >-
-      {client} failed to authenticate to {node:node} as user {user}, most recently {age_seconds:duration} ago: {why}
+      The client {client} failed to authenticate to {node:node} as user "{user}" (last attempt {age_seconds:duration}
+      ago): {why}
     impact: "{failures:number} attempts failed. Either a client is locked out, or someone is guessing passwords."
     evidence:
       - { source: "{node:node} ACL LOG", text: "reason=auth, user {user}, {failures:number} times from {client}" }
@@ -134,8 +136,9 @@ cases:
     fix:
       - advice:
           - text: If you don't recognize {client}, block it in the firewall, and change nothing else.
-          - text: Recreate the user with its password, USER_PASSWORD, and the pattern of its keys, KEY_PATTERN. Adjust
-              the command and channel permissions to those that the user had.
+          - text: >-
+              Recreate the user. Replace USER_PASSWORD with its password, and KEY_PATTERN with the pattern of its keys.
+              Adjust the command and channel permissions to those that the user had.
             if: without
             run: ACL SETUSER {user} on >{USER_PASSWORD} ~{KEY_PATTERN} +@all -@dangerous
           - run: ACL SAVE
@@ -247,8 +250,9 @@ cases:
       - { node: node, info: cmdstat_replconf }
     fix:
       - advice:
-          - text: Scan again with REPLICA_ADDRESS, the host and port of the missing replica, so that the passwords can
-              be compared.
+          - text: >-
+              Scan again with the missing replica, so that the passwords can be compared. Replace REPLICA_ADDRESS with
+              its host and port.
             rcdoctor: scan {node} {REPLICA_ADDRESS}
 tests:
   - name: a replica without masterauth

@@ -79,10 +79,13 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice:
-      - text: Don't let another tool repair the slots meanwhile. It may consider the node lost and reassign its slots,
-          which loses their keys.
+      - text: >-
+          Until the password is fixed, don't repair the slots with another tool. That tool may consider the node lost
+          and reassign its slots, which loses their keys.
         if: [in cluster, how = refused]
-      - text: Put the password that this node accepts in a file, PASSWORD_FILE, and plan the repair with it.
+      - text: >-
+          Save the password that this node accepts in a file, and plan the repair. Replace PASSWORD_FILE with the path
+          of that file.
         if: how = refused
         rcdoctor: fix {all.seed} --node-password {node}={PASSWORD_FILE}
       - text: If nobody knows that password, correct requirepass, masterauth and any "user default" line in the config
@@ -90,7 +93,9 @@ fix:
         if: how = refused
       - text: Remove or correct the "user default" line, which overrides requirepass at startup.
         if: case = user_line
-      - text: Set one password, NEW_PASSWORD, as masterauth on all nodes first, so that replication continues.
+      - text: >-
+          Set masterauth on all nodes first, so that replication continues. Replace NEW_PASSWORD with the password that
+          all nodes will use.
         if: how = other_password
         on: all.servers
         set: masterauth {NEW_PASSWORD}

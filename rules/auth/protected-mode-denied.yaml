@@ -43,8 +43,9 @@ falsepositives: ["The node is for clients on its own host only."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: Set a password, NEW_PASSWORD, over the loopback interface, where the server still accepts commands. If the
-          other nodes have a password, use that one.
+      - text: >-
+          Set a password over the loopback interface, where the server still accepts commands. Replace NEW_PASSWORD with
+          the password of the other nodes, or with a new one if they have none.
         shell: "{node.flavour}-cli -p {node.port} CONFIG SET masterauth {NEW_PASSWORD}"
       - shell: "{node.flavour}-cli -p {node.port} CONFIG SET requirepass {NEW_PASSWORD}"
       - shell: env REDISCLI_AUTH={NEW_PASSWORD} {node.flavour}-cli -p {node.port} CONFIG REWRITE

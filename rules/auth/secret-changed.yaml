@@ -17,8 +17,8 @@ sql: |
   WHERE s.accepted OR s.changed_seconds IS NOT NULL
   GROUP BY s.secret_name, s.secret_key
   HAVING outdated > 0
-message: "{new:node} has the new password, and {old:node} still has the old one"
-cause: "the Secret {secret} was changed {age_seconds:duration} ago, and not all pods have restarted since"
+message: "The pod {new:node} has the new password, but {old:node} still has the old one"
+cause: "the Secret \"{secret}\" was changed {age_seconds:duration} ago, and not all pods have restarted since"
 impact: >-
   No password works on all nodes. Clients fail on some nodes, and replication fails between pods with different
   passwords.
@@ -38,7 +38,8 @@ references: ["https://kubernetes.io/docs/concepts/configuration/secret/"]
 fix:
   - { title: set the same password on all nodes, risk: disruptive, procedure: align-passwords }
   - advice:
-      - text: If the change was not intended, restore the old value in the Secret {secret}. The pods that have started
+      - text: >-
+          If the change was not intended, restore the old value in the Secret "{secret}". The pods that have started
           since then need the old password too.
       - text: Otherwise set masterauth and then requirepass to the new value on the remaining servers, and auth-pass on
           any Sentinels. Don't restart the pods instead, because a restarted replica can't sync from a master with the
@@ -47,14 +48,15 @@ cases:
   pending:
     title: A Secret has a new password that the pods don't have yet
     severity: warning
-    message: "{old:node} does not accept the password in the Secret {secret}"
+    message: "{old:node} does not accept the password in the Secret \"{secret}\""
     cause: "the Secret was changed {age_seconds:duration} ago, and no pod has restarted since"
     impact: "Clients that read the Secret now are rejected. Replication will fail for the next pod that restarts."
     fix:
       - advice:
-          - text: If the change was not intended, restore the old value in the Secret {secret}.
-          - text: Otherwise set the new value, NEW_PASSWORD, as masterauth on all servers before a pod restarts. Any
-              Sentinels need it as auth-pass.
+          - text: If the change was not intended, restore the old value in the Secret "{secret}".
+          - text: >-
+              Otherwise set masterauth on all servers before a pod restarts. Replace NEW_PASSWORD with the Secret's new
+              value. Any Sentinels need that value as auth-pass.
             on: all.servers
             set: masterauth {NEW_PASSWORD}
           - text: Then require that password on all nodes. Clients need it from this point on.

@@ -1,6 +1,6 @@
 acl-not-persisted:
   title: ACL 用户与文件不一致
-  message: "{node:node} 上有 {users:number} 个用户与 {file} 不一致：{names}"
+  message: "{node:node} 上有 {users:number} 个用户与 {file} 不一致：{quoted_names}"
   impact: 下次重启后，这些用户会消失、复活，或者权限和密码变样，而其他节点一切照旧。
   explain: "ACL SETUSER 和 ACL DELUSER 只改变运行中的节点。节点启动时从 aclfile 加载用户；没有 aclfile 时，则读取配置文\
     件中的 user 行。ACL SAVE 写入前者，CONFIG REWRITE 写入后者；两者都不会自动执行，也不会通知其他节点。最糟糕的是复制\
@@ -17,10 +17,10 @@ acl-users-drift:
   impact: 一旦键的位置或一次故障转移把该用户的客户端带到这个节点，它们就可能收到 NOPERM 或 WRONGPASS。
   words:
     how:
-      missing: 在 {node:node} 上不存在，而 {asked} 个节点中有 {nodes} 个有该用户
-      extra: 存在于 {node:node}，而 {asked} 个节点中有 {nodes} 个没有该用户
-      rotating: "在 {node:node} 上的密码数量与 {asked} 个节点中的 {nodes} 个不同，可能是密码轮换尚未完成"
-      different: 在 {node:node} 上的规则与 {asked} 个节点中的 {nodes} 个不同
+      missing: 在 {node:node} 上不存在，而另外 {nodes:number} 个节点有该用户
+      extra: 存在于 {node:node}，而另外 {nodes:number} 个节点没有该用户
+      rotating: "在 {node:node} 上的密码数量与另外 {nodes:number} 个节点不同，可能是密码轮换尚未完成"
+      different: 在 {node:node} 上的规则与另外 {nodes:number} 个节点不同
   explain: "集群不会同步 ACL 用户。ACL SETUSER 只改变收到命令的那个节点：其他主节点不受影响，连它自己的从节点也不受影\
     响。于是，到处认证的应用在大多数槽上正常，在少数槽上失败；或者一直正常，直到发生故障转移。比较的是服务器所保存的规\
     则，密码也包括在内（用编号代替，不保留密码本身）。手动查看：在每个节点上执行 ACL LIST，排序后用 diff 比较。"
@@ -31,7 +31,7 @@ acl-users-drift:
   cases:
     password:
       title: 某个用户在不同节点上的密码不同
-      message: "用户 {user} 在 {node:node} 上的密码与 {asked} 个节点中的 {nodes} 个不同"
+      message: "用户 {user} 在 {node:node} 上的密码与另外 {nodes:number} 个节点不同"
       fix:
         - 在每个节点上添加 NEW_PASSWORD，即 {user} 应当使用的密码。旧密码仍然有效。
         - 所有客户端都改用该密码后，在用户名后加上 resetpass 再执行一遍这些命令，以删除旧密码。
@@ -101,8 +101,7 @@ default-user-open-and-exposed:
         - 为服务器设置 requirepass，或者只在 127.0.0.1 上发布它的端口。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
-  message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：攻击者可能使服务器崩溃或控制服务器（\
-    {cve}）"
+  message: "{nodes:number} 个节点运行 {flavour} {version}：攻击者可能使服务器崩溃或控制服务器（{cve}）"
   impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序。"
   explain: "该发现列出的是最新的漏洞。Redis 的 CVE-2026-81934 是 TLS 连接处理中的释放后使用问题；Valkey 的 \
     CVE-2026-63639 位于流的加载过程，GHSA-fq2f-crmw-q97r 位于 Lua 调试器。更旧的版本漏洞更多，例如 CVE-2026-56684、\

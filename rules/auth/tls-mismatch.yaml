@@ -26,7 +26,7 @@ sql: |
       SELECT MIN(COALESCE(n.plain_port AND n.tls_port AND n.cluster_enabled AND n.version_num >= 70200, 0))
       FROM node AS n WHERE n.state = 'answered'
     ))
-message: "{name} is set to {value} on {node:node}, but to {usual} on {nodes:plural(other node)}"
+message: "{name} is \"{value}\" on {node:node}, but \"{usual}\" on {nodes:plural(other node)}"
 impact: "The affected links between this node and the others will fail at the next reconnect, and will not recover."
 explain: |
   tls-cluster controls whether the cluster bus uses TLS, and tls-replication controls whether replicas use TLS to
@@ -48,8 +48,9 @@ fix:
   - advice:
       - text: Check that the node has a TLS port, a certificate, a key and a CA.
         if: usual = yes
-      - text: Give the node the value that most nodes have. If you are migrating to {name} {value}, change the remaining
-          nodes instead.
+      - text: >-
+          Give the node the value that most nodes have. If you are changing {name} to "{value}" everywhere, change the
+          remaining nodes instead.
         set: "{name} {usual}"
 cases:
   capture:

@@ -17,8 +17,8 @@ sql: |
   GROUP BY e.node
   HAVING SUM(COALESCE(r.per_second, e.per_second)) > 10
 message: >-
-  {node:node} replies with ASK or TRYAGAIN to {per_second:plural(request)} per second ({open_slots:plural(slot)} in
-  migration)
+  {node:node} replies with ASK or TRYAGAIN to {per_second:plural(request)} per second because
+  {open_slots:plural(slot is|slots are)} being migrated
 impact: >-
   Each redirect adds a round trip. Commands whose keys are split between two nodes fail until the migration finishes.
 words:
@@ -56,8 +56,8 @@ cases:
       GROUP BY e.node
       HAVING MAX(e.seconds) >= :seconds
     message: >-
-      Multi-key requests ({commands}) failed with TRYAGAIN on {node:node} {count:plural(time)} in {seconds:duration}
-      because a slot is only partly migrated
+      {node:node} rejected {count:plural(multi-key request)} ({commands}) with TRYAGAIN in {seconds:duration} because a
+      slot is only partly migrated
     impact: "These commands fail until the slot migration finishes."
     evidence:
       - source: "{node:node}"

@@ -9,7 +9,7 @@ sql: |
   JOIN node AS n ON n.node = k.node AND n.role = 'master'
   WHERE k.keys > 0 AND ((k.unit = 'bytes' AND k.at_least >= 8388608) OR (k.unit = 'items' AND k.at_least >= 262144))
   GROUP BY k.node, k.kind, k.unit
-message: "{node:node} has very large {what} ({keys} keys). The largest has at least {size:number} {unit}"
+message: "{node:node} has {keys:plural(very large key)} among its {what}. The largest has at least {size:number} {unit}"
 impact: Reading, deleting, expiring or migrating a very large key blocks the node. A reshard can time out on such a key.
 words:
   unit: { items: elements, bytes: bytes }
@@ -33,7 +33,7 @@ fix:
   - advice:
       - text: Find the names of the large keys.
         rcdoctor: keys {node}
-      - text: Split each into several keys. Until then, read them in batches and delete them only with UNLINK.
+      - text: Split each large key into several keys. Until then, read them in batches and delete them only with UNLINK.
 cases:
   logged:
     key: [node, direction, command]

@@ -17,9 +17,7 @@ sql: |
   SELECT COUNT(*) AS nodes, SUM(r.count) AS count, MIN(r.node) AS node, SUM(r.state = 'fail') AS failed
   FROM refusing AS r
   HAVING COUNT(*) > 0
-message: >-
-  {nodes:plural(node returns|nodes return)} CLUSTERDOWN to clients, including {node:node} ({count:number} times in total
-  since startup)
+message: "Clients receive CLUSTERDOWN from {node:node} ({count:plural(error)} on {nodes:plural(node)} since startup)"
 impact: >-
   Requests fail. With cluster-require-full-coverage yes (the default), one unserved slot makes all requests fail.
 explain: |
@@ -39,7 +37,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Repair the findings about slots and masters first, which clears this one. Check which masters are down.
+      - text: Check which masters are down. The errors stop when the masters and their slots are available again.
         rcdoctor: status {node}
 cases:
   capture:
@@ -65,7 +63,7 @@ cases:
           )
         )
       GROUP BY e.node
-    message: "{node:node} returned CLUSTERDOWN {count:plural(time)} to {clients:plural(client)}"
+    message: "{node:node} rejected {count:plural(request)} from {clients:plural(client)} with CLUSTERDOWN"
     evidence:
       - { source: "{node:node}", text: "-CLUSTERDOWN: first in frame {first_frame}, {first_at}" }
     fix:

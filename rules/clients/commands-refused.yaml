@@ -130,7 +130,7 @@ words:
     no_database: clients select a database that does not exist (by default, a cluster has only database 0)
     script_rejected: a command in a script is rejected, usually because it uses an undeclared key in another slot
     no_cluster: a cluster client is connected to a server that is not in cluster mode
-    read_only_function: the function lacks the no-writes flag, fails, or is not loaded on this node
+    read_only_function: the function fails, is not loaded on this node, or lacks the no-writes flag
     function_fails: the function fails or is not loaded on this node
     no_password: clients send a password, but the node has no password set
     no_save: the node can't start a background save
@@ -138,8 +138,7 @@ words:
     no_aof: the command requires appendonly yes
     script_fails: a script fails
     rejected: >-
-      the command is not allowed on that connection or has the wrong number of arguments (the server may be too old for
-      an option)
+      the command has the wrong number of arguments for this server version, or is not allowed on that connection
     no_number: the value is not a plain number, often because another client serializes it
     arguments: the arguments are probably invalid for the command or the stored value
     lacks_commands: >-
@@ -225,15 +224,17 @@ cases:
       LEFT JOIN traffic_command AS w ON w.node = f.node AND w.client <> f.client AND w.writes = 1
         AND w.first_frame > f.first_call AND f.first_frame - w.first_frame BETWEEN 1 AND 100
       GROUP BY f.client, f.node, f.command, f.error
-    message: >-
-      {command} from {client} failed on {node:node} with "{reason}" ({count} of {calls:plural(call)}){lead_up}
+    message: "{command} from {client} failed {count:plural(time)} on {node:node} with \"{reason}\"{lead_up}"
     evidence:
       - source: "{client} to {node:node}"
-        text: "{command} returned -{reason}: first in frame {first_frame}, tcp.stream eq {stream}"
+        text: >-
+          {command} returned -{reason}: first in frame {first_frame}, tcp.stream eq {stream}; {count} of
+          {calls:plural(call)}
     fix:
       - advice:
-          - text: Read the full error in frame {first_frame} with Wireshark. Check what changed at that time in the
-              application on {client}, its data or its scripts.
+          - text: >-
+              Open the capture in Wireshark and read the full error in frame {first_frame}. Check what changed at that
+              time in the application on {client}, its data or its scripts.
     symptom_of: []
   wrong_type:
     title: A client runs commands on keys of the wrong type
@@ -254,8 +255,9 @@ cases:
         text: "{command} returned -WRONGTYPE: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
-          - text: Find the key name in the request before frame {first_frame} with Wireshark. Make the application use a
-              separate key for each data type.
+          - text: >-
+              Open the capture in Wireshark and find the key name in the request before frame {first_frame}. Make the
+              application use a separate key for each data type.
     symptom_of: []
   unknown_command:
     title: A client sends commands that the node does not recognize
@@ -293,8 +295,9 @@ cases:
           - text: Make the application avoid the disabled commands, or remove their rename-command lines from the config
               file.
             if: why = disabled
-          - text: Read the error in frame {first_frame} with Wireshark. If the command name is correct, compare the
-              node's version, modules and rename-command lines with those of the other nodes.
+          - text: >-
+              Open the capture in Wireshark and read the error in frame {first_frame}. If the command name is correct,
+              compare the node's version, modules and rename-command lines with those of the other nodes.
             if: not why
     symptom_of: []
 tests:

@@ -48,8 +48,9 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice:
-      - text: Find the hosts whose connections have the lowest age, and use a connection pool or persistent connections
-          there.
+      - text: >-
+          Find the client hosts with the newest connections (the age field). Use a connection pool or persistent
+          connections on those hosts.
         run: CLIENT LIST
 cases:
   capture:
@@ -74,8 +75,8 @@ cases:
       WHERE p.short_lived >= :minimum AND p.short_lived * 10 >= p.connections * 8
         AND p.connections >= MAX(q.seconds, 1) * 2
     message: >-
-      {client} opens {per_second:plural(connection)} per second to {node:node}. {short_lived} of {connections}
-      connections were closed after at most two commands
+      {client} opens {per_second:plural(connection)} per second to {node:node}. The client closed
+      {short_lived:plural(connection)} after at most two commands
     evidence:
       - { source: "{client} to {node:node}", text: "{connections:plural(connection)}, {commands:plural(command)}" }
     fix:

@@ -30,7 +30,7 @@ sql: |
     NULLIF(g.missed, 0) AS missed, IIF(g.kind = 'poison', 'error', NULL) AS severity
   FROM judged AS g
   WHERE g.kind IS NOT NULL
-message: "A consumer group on {node:node} (stream in slot {slot}) {why}"
+message: "On {node:node}, a consumer group of a stream in slot {slot} {why}"
 impact: "Entries remain unprocessed or memory usage grows, but clients get no error."
 words:
   why:
@@ -60,7 +60,7 @@ references:
   - "https://redis.io/docs/latest/commands/xreadgroup/"
 fix:
   - advice:
-      - text: Find the stream, then inspect its groups with the stream's name as STREAM_KEY.
+      - text: Find the stream, set STREAM_KEY to its name, and inspect its consumer groups.
         run: SCAN 0 COUNT 20000 TYPE stream
       - run: XINFO GROUPS {STREAM_KEY}
       - text: Make the consumers move entries with many deliveries to a dead-letter stream and acknowledge them.
@@ -69,8 +69,9 @@ fix:
         if: kind = unread
       - text: Raise MAXLEN in the producers, or add consumers.
         if: kind = trimmed full
-      - text: Check the clocks. If the group's position is beyond the stream's last-generated-id, move it back to
-          LAST_ID, the last entry that was processed; GROUP_NAME is the group.
+      - text: >-
+          Check the clocks. If the group's position is beyond the stream's last-generated-id, move the position back.
+          Set GROUP_NAME to the name of the group, and LAST_ID to the ID of the last processed entry.
         if: kind = ahead
         run: XINFO STREAM {STREAM_KEY}
       - run: XGROUP SETID {STREAM_KEY} {GROUP_NAME} {LAST_ID}
@@ -99,8 +100,10 @@ cases:
       - { source: "{node:node} INFO commandstats", text: "xreadgroup: {reads:plural(call)}, xack: none" }
     fix:
       - advice:
-          - text: Make the consumers send XACK after they process an entry, or read with NOACK if entries may be lost.
-          - text: Find the stream, then inspect its groups with the stream's name as STREAM_KEY.
+          - text: >-
+              Make the consumers send XACK after they process an entry, or read with NOACK if losing entries is
+              acceptable.
+          - text: Find the stream, set STREAM_KEY to its name, and inspect its consumer groups.
             run: SCAN 0 COUNT 20000 TYPE stream
           - run: XINFO GROUPS {STREAM_KEY}
 tests:

@@ -15,8 +15,7 @@ sql: |
   -- Ten and more, and one each minute or one just now.
   WHERE e.error = 'CROSSSLOT' AND e.count >= 10 AND (e.count * 60 > n.uptime_seconds OR r.difference > 0)
 message: >-
-  {node:node} has rejected {count:plural(command)} in {uptime_seconds:duration} because their keys are in different
-  slots
+  {node:node} has rejected {count:plural(command)} in {uptime_seconds:duration} for using keys from different slots
 impact: "These requests always fail. The bug is in the application, not in the cluster."
 explain: |
   A command with several keys (MGET, SUNION, RENAME, a transaction, a script) runs on one node, so all its keys must be
@@ -34,7 +33,7 @@ references:
 fix:
   - advice:
       - text: Give keys that are used together the same hash tag, or send one command for each key.
-      - text: See which commands have rejected_calls (6.2 and later).
+      - text: Find the affected commands by their rejected_calls counter (6.2 and later).
         run: INFO commandstats
 cases:
   capture:
@@ -49,7 +48,7 @@ cases:
       WHERE e.code = 'CROSSSLOT'
       GROUP BY e.client, e.node
     message: >-
-      {client} sends commands ({commands}) to {node:node} with keys in different slots, causing
+      {client} sends {commands} commands to {node:node} with keys in different slots, causing
       {count:plural(CROSSSLOT error)}
     evidence:
       - source: "{client} to {node:node}"

@@ -23,7 +23,7 @@ sql: |
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
   GROUP BY s.node
 message: >-
-  The {what} {kind} blocked {node:node} for {longest_ms:number} ms ({age_seconds:duration} ago). The node timeout is
+  The "{what}" {kind} blocked {node:node} for {longest_ms:number} ms ({age_seconds:duration} ago). The node timeout is
   {node_timeout_ms:number} ms
 impact: >-
   No clients were served while the node was blocked.{#cluster} With a cluster-node-timeout of {node_timeout_ms:number}
@@ -128,9 +128,7 @@ cases:
       WHERE b.place = 1
       GROUP BY b.node
     message: "{command} from {client} blocked {node:node} for {ms} ms at {at:time}, so {outcome}"
-    impact: >-
-      A blocked node responds to neither clients nor the cluster bus. In this capture, {lost:plural(request)} got no
-      reply.
+    impact: A blocked node responds to neither clients nor the cluster bus. Requests are delayed or get no reply.
     evidence:
       - source: "{client} to {node:node}"
         text: >-

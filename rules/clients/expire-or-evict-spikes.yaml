@@ -18,11 +18,11 @@ sql: |
   FROM spike AS s
   LEFT JOIN activity AS a ON a.node = s.node
   GROUP BY s.node
-message: "{node:node} stalls briefly while it removes keys ({what}): {how}"
+message: "{node:node} stalls briefly because {how}"
 impact: "Commands are delayed during each stall, which causes latency spikes."
 words:
   what: { expire_share: high CPU time in the expire cycle }
-  how: { eviction: "the node has reached maxmemory and is evicting keys", expiry: many keys expire at the same time }
+  how: { eviction: "it has reached maxmemory and is evicting keys", expiry: many keys expire at the same time }
 explain: |
   The server looks for expired keys ten times a second, and keeps sampling while more than a tenth or a quarter of a
   sample has expired. When very many keys get the same TTL at once (a mass import, a daily job) they expire together,

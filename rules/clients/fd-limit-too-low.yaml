@@ -14,8 +14,8 @@ sql: |
   -- The server keeps 32 descriptors for itself, and lowers maxclients at the start if it must.
   WHERE p.file_limit < CAST(c.value AS INTEGER) + 32 OR e.kind IS NOT NULL OR p.open_files * 10 > p.file_limit * 9
 message: >-
-  The open file limit of {node:node} is only {file_limit:number} ({open_files:number} in use, maxclients
-  {max_clients:number})
+  The open file limit of {node:node} is only {file_limit:number} ({open_files:number} in use), while maxclients is
+  {max_clients:number}
 impact: "Connections from clients, replicas and other nodes can be refused before the configured maxclients is reached."
 explain: |
   Every connection uses a file descriptor: one per client, one per replica, and two for each other node in the cluster.

@@ -29,16 +29,20 @@ sql: |
   )
   SELECT u.name AS library, u.holder AS holder, u.holders AS holders, (SELECT COUNT(*) FROM asked) AS masters,
     SUM(c.node IS NULL) AS lacking, SUM(c.node IS NOT NULL) AS different, MIN(a.node) AS node,
-    GROUP_CONCAT(CASE WHEN c.node IS NULL THEN a.node END) AS lacking_nodes
+    GROUP_CONCAT(CASE WHEN c.node IS NULL THEN a.node END) AS lacking_nodes,
+    CASE WHEN COUNT(c.node) = 0 THEN 'missing' WHEN COUNT(c.node) = COUNT(*) THEN 'differs' ELSE 'both' END AS how
   FROM usual AS u
   JOIN asked AS a
   LEFT JOIN function_library AS c ON c.name = u.name AND c.node = a.node
   WHERE c.node IS NULL OR c.code_no <> u.code_no
   GROUP BY u.name
-message: >-
-  Function library {library} is missing on {lacking} and has different code on {different} of {masters} masters (for
-  example, {node:node} compared with {holder:node})
+message: The function library "{library}" {how}
 impact: "FCALL works for some keys and fails for others, depending on the slot."
+words:
+  how:
+    missing: "is loaded on {holder:node} but missing on {node:node} ({lacking:plural(master)} affected)"
+    differs: "has different code on {node:node} than on {holder:node} ({different:plural(master)} affected)"
+    both: "is missing on {lacking:plural(master)} and has different code on {different:plural(master)}"
 explain: |
   Functions (7.0+) are replicated like data. FUNCTION LOAD reaches one master and its replicas, but not the other
   masters. Each master needs the same libraries. New masters get them only from redis-cli --cluster add-node. To check
@@ -62,11 +66,12 @@ fix:
         run: FUNCTION LIST LIBRARYNAME {library} WITHCODE
       - if: different
         run: FUNCTION LIST LIBRARYNAME {library} WITHCODE
-      - text: Load that code, as LIBRARY_CODE, on the masters that lack the library.
+      - text: Set LIBRARY_CODE to the code of the library, and load it on the masters that lack the library.
         if: not different
         on: lacking_nodes
         run: FUNCTION LOAD {LIBRARY_CODE}
-      - text: Decide which version is correct, and load its code, as LIBRARY_CODE, on all masters. This overwrites the
+      - text: >-
+          Decide which version is correct. Set LIBRARY_CODE to its code, and load it on all masters. This overwrites the
           other versions.
         if: different
         on: all.masters

@@ -24,9 +24,7 @@ sql: |
   JOIN node AS n ON n.node = s.node AND n.role = 'master'
   -- Half of the time goes to one of many slots, and the node is really busy: a tenth of its uptime or more.
   WHERE s.cpu_us * 100 > t.us * :percent AND n.slots_owned >= 10 AND t.us > n.uptime_seconds * 100000
-message: >-
-  Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the command time on {node:node}, which owns {slots_owned}
-  slots
+message: "Slot {slot} ({keys:plural(key)}) accounts for {percent}% of the command time on {node:node}"
 impact: >-
   The hot slot limits the throughput of its node. Adding nodes or rebalancing does not help, because a slot can't be
   split.
@@ -54,8 +52,9 @@ fix:
   - advice:
       - text: See which keys are in the slot.
         run: CLUSTER GETKEYSINSLOT {slot} 20
-      - text: Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use
-          finer tags.
+      - text: >-
+          Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use more
+          specific tags.
 cases:
   capture:
     subjects: { slots: slots, node: about }

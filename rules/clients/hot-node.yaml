@@ -42,8 +42,9 @@ fix:
       - text: Look for hot keys and common hash tags.
         if: in container
         rcdoctor: keys {node}
-      - text: Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use
-          finer tags.
+      - text: >-
+          Cache a hot key in the clients, read it from replicas, or split it. If many keys share a hash tag, use more
+          specific tags.
 cases:
   capture:
     parameters:
@@ -66,7 +67,7 @@ cases:
       - { source: "{node:node}", text: "{requests:plural(request)}, {percent}% of the total" }
     fix:
       - advice:
-          - text: Look for hot keys first, because their load moves with their slots.
+          - text: Look for hot keys first, because rebalancing would only move them to another node.
             rcdoctor: keys {node}
           - text: Check whether the node owns more slots than the other masters, and rebalance the cluster if so.
             rcdoctor: status {node}

@@ -32,7 +32,7 @@ sql: |
   WHERE f.ms >= 100 AND f.age_seconds <= 86400
   GROUP BY f.node
 message: >-
-  {node:node} was blocked for up to {longest_ms:number} ms while freeing memory ({what}) because lazy freeing is
+  {node:node} was blocked for up to {longest_ms:number} ms while freeing memory for "{what}", because lazy freeing is
   disabled
 impact: "The node serves no clients while it frees a large key."
 explain: |
@@ -51,7 +51,7 @@ references:
   - "https://redis.io/docs/latest/commands/unlink/"
 fix:
   - advice:
-      - text: Make all nodes free such keys in the background.
+      - text: Make all nodes free large keys in the background.
         on: all.servers
         set: "{setting} yes"
 tests:

@@ -26,8 +26,8 @@ sql: |
   WHERE u.connections >= u.needed
   GROUP BY u.library
 message: >-
-  {library} {what} ({bug}). This version is used by {connections:plural(connection)}, for example from {host} to
-  {node:node}
+  The client library "{library}" {what} ({bug}). This version is used by {connections:plural(connection)}, for example
+  from {host} to {node:node}
 impact: >-
   The application may receive wrong data, or the server may run out of connections. No server setting prevents this.
 words:

@@ -15,8 +15,8 @@ sql: |
   -- Three connections for new replicas, operators and this scan.
   WHERE CAST(c.value AS INTEGER) < 2 * (n.known_nodes - 1) + COALESCE(p.replicas, 0) + 3
 message: >-
-  maxclients on {node:node} is only {max_clients:number}. The cluster bus needs {bus_connections} connections, and
-  replicas need {replicas}
+  maxclients on {node:node} is only {max_clients:number}. The cluster bus alone needs {bus_connections} connections, and
+  each replica needs one more
 impact: >-
   After this node or its peers restart, clients, replicas and operators can be locked out of the node permanently.
 explain: |
@@ -37,7 +37,7 @@ references:
   - "src/networking.c (acceptCommonHandler)"
 fix:
   - advice:
-      - text: Raise the limit.
+      - text: Raise maxclients.
         set: maxclients 10000
       - text: If the node refuses the connection, set maxclients to 10000 in its config file and restart the node.
 tests:

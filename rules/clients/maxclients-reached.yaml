@@ -46,7 +46,7 @@ words:
     lower: ". The limit is much lower than on other nodes"
   holder:
     host: ". Client {client_host} holds {held} of {total} connections"
-    program: ". Process {program} on {client_host} holds {held} of {total} connections"
+    program: ". The process \"{program}\" on {client_host} holds {held} of {total} connections"
 explain: |
   maxclients limits the total of client connections and, since 6.0, cluster bus links. Above the limit, a new connection
   gets "ERR max number of clients + cluster connections reached" and is closed. The node is healthy and remains in the
@@ -77,8 +77,9 @@ fix:
         shell: ss -Htn state established sport = :{port} | tr -s ' ' | cut -d' ' -f4 | sed 's/:[0-9]*$//' | sort | uniq
           -c | sort -rn | head
         read_only: true
-      - text: If the connections are needed, raise the limit. This takes one free connection, and the open file limit
-          must allow the new value.
+      - text: >-
+          If the connections are needed, raise the limit. You need a free connection to run the command, and the open
+          file limit must allow the new value.
         if: not difference = file_limit
         set: maxclients {wanted_clients}
       - text: As root, raise the open file limit of the process, and then maxclients. Also set LimitNOFILE in the
@@ -104,8 +105,9 @@ cases:
       - advice:
           - text: Find out which clients hold the connections.
             rcdoctor: why maxclients {node}
-          - text: If the connections are needed, raise the limit to NEW_MAXCLIENTS. The open file limit must allow that
-              value.
+          - text: >-
+              If the connections are needed, set NEW_MAXCLIENTS to a higher limit and apply it. The open file limit must
+              allow that value.
             set: maxclients {NEW_MAXCLIENTS}
     breaks: [redundancy, sessions]
     explains: []

@@ -64,8 +64,9 @@ cases:
       - { source: "{node:node} PUBSUB CHANNELS", text: a __keyspace or __keyevent channel }
     fix:
       - advice:
-          - text: Enable the events that the subscriber needs. EVENT_FLAGS is, for example, Ex for expired keys or KEA
-              for nearly all events.
+          - text: >-
+              Enable the events that the subscriber needs. Set EVENT_FLAGS to their flags, such as "Ex" for expired keys
+              or "KEA" for nearly all events.
             on: node.shard
             set: notify-keyspace-events {EVENT_FLAGS}
 tests:

@@ -19,7 +19,8 @@ sql: |
   )
   SELECT u.name AS module, u.version AS version, u.holders AS holders, u.holder AS holder,
     (SELECT COUNT(*) FROM asked) AS nodes, SUM(m.node IS NULL) AS lacking, SUM(m.node IS NOT NULL) AS different,
-    MIN(a.node) AS node
+    MIN(a.node) AS node,
+    CASE WHEN COUNT(m.node) = 0 THEN 'missing' WHEN COUNT(m.node) = COUNT(*) THEN 'differs' ELSE 'both' END AS how
   FROM usual AS u
   JOIN asked AS a
   LEFT JOIN module AS m ON m.name = u.name AND m.node = a.node
@@ -32,12 +33,15 @@ sql: |
     AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
       WHERE g.cluster_enabled = 0) < 2
   GROUP BY u.name
-message: >-
-  Module {module} {version} is loaded on only {holders} of {nodes} nodes (missing on {lacking}, different version on
-  {different}). One affected node is {node:node}
+message: The module "{module}" {how}
 impact: >-
   The module's commands fail on some nodes. A node without the module exits if an RDB file or full sync contains the
   module's data types.
+words:
+  how:
+    missing: "is loaded on {holders} of {nodes} nodes but missing on {node:node}"
+    differs: "has version {version} on {holders} of {nodes} nodes but a different version on {node:node}"
+    both: "is missing on {lacking:plural(node)} and has a different version on {different:plural(node)}"
 explain: |
   Modules add commands and data types. A replica without the module of its master can't read the replicated data. A
   master without the module rejects the module's commands. After a failover or resharding, keys end up on nodes that
@@ -53,10 +57,11 @@ references:
   - "https://redis.io/docs/latest/develop/reference/modules/"
 fix:
   - advice:
-      - text: Install the {module} module of {holder} on each node that differs, and add it to the config file.
-          MODULE_PATH is the path of the module file.
+      - text: >-
+          On each affected node, install the version of "{module}" that {holder} uses. Add this line to the config file,
+          with the path of the module file in place of MODULE_PATH.
         config: loadmodule {MODULE_PATH}
-      - text: Restart those nodes one at a time, replicas first. Check beforehand that each can be stopped.
+      - text: Check that each affected node can be stopped, then restart it. Restart one node at a time, replicas first.
         rcdoctor: ok-to-stop {holder} {node}
 tests:
   - name: one node lacks it

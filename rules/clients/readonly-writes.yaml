@@ -75,10 +75,12 @@ cases:
     fix:
       - advice:
           - text: Point the clients at the master, {working}.
-          - text: Make the clients ask the Sentinels for the master of {name} whenever they connect, and after a
-              READONLY error.
-          - text: If {promoted} should be the master, give it the lowest replica-priority above 0 and hand over through
-              the Sentinels. Review the plan first.
+          - text: >-
+              Make the clients ask the Sentinels for the address of the master "{name}" whenever they connect, and after
+              a READONLY error.
+          - text: >-
+              If {promoted} should be the master, give it the lowest replica-priority above 0 and fail over through the
+              Sentinels. Review the plan first.
             rcdoctor: fix {asked} --drain {master}
           - text: Identify the client by its address, name and last command.
             run: CLIENT LIST TYPE normal

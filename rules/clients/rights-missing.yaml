@@ -39,7 +39,7 @@ sql: |
     IIF(r.age_seconds > 60, 'warning', NULL) AS severity,
     CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what
   FROM refused AS r
-message: "{node:node} denied {refusals:number} requests from user {user} (most recently {age_seconds:duration} ago)"
+message: "{node:node} denied {refusals:number} requests from user \"{user}\" (last denied {age_seconds:duration} ago)"
 cause: "the user's ACL rules do not allow the requested {what}"
 impact: >-
   The requests fail with NOPERM.{#cluster} A cluster client can't start without permission to run CLUSTER
@@ -79,18 +79,18 @@ fix:
         run: ACL SETUSER {user} +cluster|slots +cluster|shards +readonly +asking
       - on: all.servers
         run: ACL SAVE
-      - text: Remove {command} from the application, because granting that command would put the server at risk.
+      - text: Remove the "{command}" command from the application, because granting it would put the server at risk.
         if:
           - what = commands
           - command = flushall flushdb swapdb shutdown debug keys monitor replicaof slaveof config config|set
             acl|setuser
-      - text: Grant access on all nodes, with a KEY_PATTERN that matches the keys that the application needs.
+      - text: Set KEY_PATTERN to a pattern that matches the application's keys, and grant access on all nodes.
         if: what = keys
         on: all.servers
         run: ACL SETUSER {user} ~{KEY_PATTERN}
       - on: all.servers
         run: ACL SAVE
-      - text: Grant access on all nodes, with a CHANNEL_PATTERN that matches the channels that the application needs.
+      - text: Set CHANNEL_PATTERN to a pattern that matches the application's channels, and grant access on all nodes.
         if: what = channels
         on: all.servers
         run: ACL SETUSER {user} &{CHANNEL_PATTERN}
@@ -132,14 +132,15 @@ cases:
       - advice:
           - text: See which commands, keys or channels were refused.
             run: ACL LOG 10
-          - text: In the next command, ACL_USER is the username shown in that log.
+          - text: Set ACL_USER to the user name shown in the ACL log.
             if: not acl_user
           - text: If the application needs these commands, grant them as an administrator. Repeat this on every node.
             if: grant
             run: ACL SETUSER {ACL_USER} {grant:words}
           - run: ACL SAVE
-          - text: As an administrator, grant the missing permission on every node. ACL_RULE is ~pattern for keys,
-              &pattern for channels, or +name for a command.
+          - text: >-
+              As an administrator, grant the missing permission on every node. Set ACL_RULE to "~pattern" for keys,
+              "&pattern" for channels, or "+name" for a command.
             if: not grant
             run: ACL SETUSER {ACL_USER} {ACL_RULE}
           - run: ACL SAVE

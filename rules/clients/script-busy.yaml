@@ -21,8 +21,8 @@ sql: |
   WHERE n.state = 'busy'
 message: "{node:node} is blocked by a script and rejects other commands with BUSY"
 impact: >-
-  The node serves no clients, and no failover starts. {kill_command} stops the script unless it has written data
-  (UNKILLABLE), in which case let it finish or run {last_resort}.
+  The node serves no clients, and no failover starts. {kill_command} stops a script that has not written data.
+  Otherwise, let the script finish or run {last_resort}.
 words:
   last_resort:
     failover: CLUSTER FAILOVER FORCE on a replica and then SHUTDOWN NOSAVE on the blocked node
@@ -67,8 +67,9 @@ fix:
         on: node
         run: SHUTDOWN NOSAVE
         optional: true
-      - text: Only if the node stays busy and you can't wait, stop it and start it again. With an AOF only
-          the script's writes are lost, and otherwise all writes since the last save.
+      - text: >-
+          Only if the node stays busy and you can't wait, stop it and start it again. Without an AOF, this loses all
+          writes since the last save. With an AOF, it loses only the script's writes.
         if: last_resort = shutdown
         on: node
         run: SHUTDOWN NOSAVE
@@ -87,7 +88,8 @@ cases:
       FROM traffic_error AS e
       WHERE e.code = 'BUSY'
       GROUP BY e.node
-    message: "{node:node} was blocked by a script and returned BUSY {count:plural(time)} to {clients:plural(client)}"
+    message: >-
+      {node:node} was blocked by a script and rejected {count:plural(request)} from {clients:plural(client)} with BUSY
     impact: >-
       The node serves no other requests. If the script runs longer than the node timeout, other nodes may mark the node
       as failed.

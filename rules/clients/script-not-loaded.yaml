@@ -13,9 +13,7 @@ sql: |
   JOIN error_stat AS e ON e.node = r.node AND e.error = 'NOSCRIPT'
   LEFT JOIN info AS i ON i.node = r.node AND i.field = 'evicted_scripts'
   WHERE r.name = 'errorstat_NOSCRIPT' AND r.difference >= 2
-message: >-
-  EVALSHA failed with NOSCRIPT on {node:node} {now:number} times within {window_ms:number} ms ({count:number} times
-  since startup){why}
+message: "{node:node} keeps rejecting EVALSHA with NOSCRIPT ({count:plural(error)} since startup){why}"
 impact: "These calls keep failing until the script is loaded on the node."
 words:
   why: { evicted: ". The node evicts scripts because clients send more than 500 different scripts with EVAL" }
@@ -32,7 +30,7 @@ references:
   - "https://redis.io/docs/latest/develop/programmability/eval-intro/"
 fix:
   - advice:
-      - text: Load each of the application's scripts, with its exact source as SCRIPT_SOURCE.
+      - text: For each of the application's scripts, set SCRIPT_SOURCE to its exact source and load it.
         run: SCRIPT LOAD {SCRIPT_SOURCE}
       - text: Make the client fall back to EVAL after NOSCRIPT, or use functions (7.0 and later), which survive restarts
           and failovers.

@@ -50,7 +50,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Find the clients whose cmd field starts with cluster.
+      - text: Find the clients whose cmd field starts with "cluster".
         run: CLIENT LIST TYPE normal
       - text: Keep one cluster client for the lifetime of the application, and refresh its slot map at most every few
           seconds.

@@ -33,7 +33,7 @@ sql: |
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
   ORDER BY s.node, SUM(s.duration_us) DESC
 message: >-
-  The {command} command{who} took up to {longest_ms:number} ms on {node:node}
+  The "{command}" command{who} took up to {longest_ms:number} ms on {node:node}
   ({times:plural(slow log entry|slow log entries)} in the last hour){why}
 impact: "A slow command delays all other clients of the node, because commands run in a single thread."
 words:

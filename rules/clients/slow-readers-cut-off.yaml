@@ -65,7 +65,7 @@ cases:
     impact: "The disconnected subscribers lose their unread messages."
     fix:
       - advice:
-          - text: Make the subscribers read without slow work between messages, or use streams instead of pub/sub.
+          - text: Move slow processing out of the subscribers' read loop, or use streams instead of pub/sub.
           - text: To absorb short bursts, raise the limit for subscribers.
             if: not pubsub_raised
             set: client-output-buffer-limit "pubsub 256mb 64mb 60"
@@ -74,7 +74,7 @@ cases:
     cause: "their replies exceeded the client-output-buffer-limit for normal clients"
     fix:
       - advice:
-          - text: Remove the limit for normal clients, which have none by default.
+          - text: Remove the output buffer limit for normal clients. By default, they have no limit.
             set: client-output-buffer-limit "normal 0 0 0"
           - text: Make the application fetch large collections in batches.
   capture:
@@ -98,8 +98,9 @@ cases:
       - advice:
           - text: Make the application on {client} read faster or fetch less at once.
             if: who = client
-          - text: Check the disk and CPU load of the replica. Raise the master's buffer limit for replicas, unless it is
-              already higher than this.
+          - text: >-
+              Check the disk and CPU load of the replica. Raise the master's buffer limit for replicas, unless it is
+              already higher than the value below.
             if: who = replica
             on: server
             set: client-output-buffer-limit "replica 1gb 512mb 300"
@@ -111,8 +112,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Make the client in the addr field of the log line read faster or fetch less at once. Otherwise, raise
-              client-output-buffer-limit for its class.
+          - text: >-
+              Find the client in the addr field of the log line, and make it read faster or fetch less at once.
+              Otherwise, raise client-output-buffer-limit for its class.
 tests:
   - name: a subscriber that does much between two messages
     given:

@@ -16,7 +16,7 @@ ask-tryagain-storm:
       impact: 在槽迁移完成之前，这些命令会一直失败。
 big-key:
   title: 存在非常大的键
-  message: "{node:node} 上有非常大的键：{what}，共 {keys} 个，最大的达到或超过 {size:number} {unit}"
+  message: "{node:node} 上有非常大的键：{what}，共 {keys:number} 个，最大的达到或超过 {size:number} {unit}"
   impact: 读取、删除、过期或迁移这样的键都会使节点停顿；迁移槽时遇到它会超时，而一个槽不能再拆分。
   words:
     unit: { items: 个元素, bytes: 字节 }
@@ -83,7 +83,7 @@ clusterdown-errors:
   explain: "节点认为集群已下线时应答 CLUSTERDOWN：某个槽没有主节点，槽的主节点被标记为 fail 而没有被接替（且要求完整覆盖），或者它看到的主节点不到一半。刚启动的节点也会这样应答两秒。计数器证明客户端遇到过它。\
     主节点宕机后，这种状态持续到从节点接管；没有从节点时则一直持续。手动查看：INFO errorstats 中的 errorstat_CLUSTERDOWN，CLUSTER INFO 中的 cluster_state。"
   fix:
-    - 先修复有关槽和主节点的问题，此问题会随之消失。查看哪些主节点已宕机。
+    - 查看哪些主节点已宕机。主节点及其槽恢复后，这些错误就会消失。
   cases:
     capture:
       message: "{node:node} 说集群已下线：拒绝了 {clients:number} 个客户端共 {count:number} 次"
@@ -144,7 +144,7 @@ commands-refused:
     - 根据地址、名称和最近执行的命令找出该客户端。
   cases:
     capture:
-      message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{calls:number} 次中的 {count} 次{lead_up}"
+      message: "{client} 的 {command} 在 {node:node} 上以 “{reason}” 失败：{count:number} 次{lead_up}"
       fix:
         - 用 Wireshark 查看第 {first_frame} 帧中的完整错误，并检查 {client} 上的应用、数据或脚本当时有何变更。
     wrong_type:
@@ -171,7 +171,8 @@ connection-churn:
     - 找出连接的 age 最小的主机，在这些主机上使用连接池或持久连接。
   cases:
     capture:
-      message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；{connections} 个连接中有 {short_lived} 个执行不超过两条命令就结束"
+      message: "{client} 每秒向 {node:node} 新建 {per_second:number} 个连接；\
+        {short_lived:number} 个连接执行不超过两条命令就结束"
       fix:
         - 在 {client} 上的应用中使用连接池或持久连接（PHP 中为 pconnect）。
     timeouts:
@@ -231,7 +232,7 @@ event-loop-blocked:
   cases:
     capture:
       message: "{client} 的 {command} 从 {at:time} 起阻塞 {node:node} 达 {ms} 毫秒，因此{outcome}"
-      impact: "在此期间节点不应答任何人，客户端和集群总线都一样：{lost:number} 个请求完全没有应答。"
+      impact: "在此期间节点不应答任何人，客户端和集群总线都一样：请求被延迟或没有应答。"
       fix:
         - 在慢日志中查看命令的参数和客户端。
         - 在应用中用 SCAN 代替 KEYS。
@@ -244,7 +245,7 @@ event-loop-blocked:
         - 用 BGSAVE 代替 SAVE。
 expire-or-evict-spikes:
   title: 过期或淘汰使节点停顿
-  message: "{node:node} 在清除键（{what}）时会停顿：{how}"
+  message: "{node:node} 在清除键时会停顿：{how}"
   impact: 期间命令只能等待，延迟一阵一阵地升高。
   words:
     what: { expire_share: 过期处理所占的时间 }
@@ -279,9 +280,13 @@ fd-limit-too-low:
         - 在 Kubernetes 节点的容器运行时中调大 nofile 上限。
 functions-drift:
   title: 函数库在各主节点上不一致
-  message: "函数库 {library} 在 {masters} 个主节点中的 {lacking} 个上缺失，\
-    在 {different} 个上代码不同（例如 {node:node} 与 {holder:node} 相比）"
+  message: "函数库“{library}”{how}"
   impact: FCALL 对某些键成功，对另一些键失败，取决于槽。
+  words:
+    how:
+      missing: "已在 {holder:node} 上加载，但在 {node:node} 上缺失（影响 {lacking:number} 个主节点）"
+      differs: "在 {node:node} 上的代码与 {holder:node} 不同（影响 {different:number} 个主节点）"
+      both: "在 {lacking:number} 个主节点上缺失，在 {different:number} 个主节点上代码不同"
   explain: "函数（7.0 起）像数据一样保存在节点上：FUNCTION LOAD 只到达一个主节点和它的从节点，其他主节点不会知道。每个主节点都需要相同的库。\
     新的主节点只能从 redis-cli --cluster add-node 得到它们。手动查看：在每个主节点上执行 FUNCTION LIST WITHCODE。redis-cli --cluster check 不检查这一点。"
   fix:
@@ -291,7 +296,7 @@ functions-drift:
     - 确定哪个版本是正确的，以其代码作为 LIBRARY_CODE 加载到所有主节点上。这会覆盖其他版本。
 hot-key-or-slot:
   title: 一个槽承担了很大比例的负载
-  message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键，该节点共有 {slots_owned} 个槽）"
+  message: "槽 {slot} 占用了 {node:node} 命令时间的 {percent}%（其中有 {keys:number} 个键）"
   impact: 节点的速度取决于这一个槽；增加节点或重新均衡都没有用，因为一个槽不能再拆分。
   explain: "哈希标签相同的键，或所有人都访问的一个键，由一个节点的一个线程服务，其他节点却空闲。CLUSTER SLOT-STATS（Valkey 8.0，Redis 8.2）统计每个槽的处理器时间。要找到这个键，\
     可以抓取一些流量（rcdoctor pcap --include-user-data），或在 LFU 策略下使用 rcdoctor keys；不要在繁忙的节点上使用 MONITOR。\
@@ -338,7 +343,7 @@ library-fault:
     - 把 {host} 上应用所用的库升级到 {fixed} 或更高版本。
 maxclients-below-cluster-need:
   title: maxclients 除集群自身的连接外几乎没有余量
-  message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，从节点需要 {replicas} 个"
+  message: "{node:node} 允许 {max_clients:number} 个连接；集群总线需要其中 {bus_connections} 个，每个从节点还需要一个"
   impact: 一旦它或其他节点重启，它的客户端、从节点和所有运维人员都将再也进不来。
   explain: "从 6.0 起，maxclients 也包括集群总线的连接：每个其他节点两个。已有的连接会保留，所以太小的值以后才会显现：重新建立连接时，总线优先。\
     留给客户端的是 maxclients 减去 2 ×（节点数 - 1）再减去从节点数。到那时 CONFIG SET 也没有用，因为没有人能连上。手动查看：CONFIG GET maxclients，\
@@ -373,8 +378,13 @@ maxclients-reached:
         - 如果确实需要这些连接，请把上限提高到 NEW_MAXCLIENTS。打开文件数上限必须允许该值。
 modules-drift:
   title: 模块没有在所有节点上加载，或版本不同
-  message: "模块 {module} {version} 存在于 {nodes} 个节点中的 {holders} 个；{lacking} 个没有，{different} 个是其他版本，例如 {node:node}"
+  message: "模块“{module}”{how}"
   impact: 它的命令在某些节点上失败；没有该模块的节点无法加载含有其数据类型的 RDB 或全量同步，会自行退出。
+  words:
+    how:
+      missing: "已在 {nodes} 个节点中的 {holders} 个上加载，但在 {node:node} 上缺失"
+      differs: "在 {nodes} 个节点中的 {holders} 个上是版本 {version}，但在 {node:node} 上是其他版本"
+      both: "在 {lacking:number} 个节点上缺失，在 {different:number} 个节点上版本不同"
   explain: "模块增加命令和数据类型。从节点如果没有主节点的模块，就读不懂收到的数据；主节点如果没有，就会拒绝它的槽上的命令。故障转移或 reshard 之后，键会落到无法理解它们的地方。手动查看：\
     在每个节点上执行 MODULE LIST。"
   fix:
@@ -485,7 +495,7 @@ script-busy:
         - 在慢日志中找到已结束的脚本，减少它每次调用的工作量。
 script-not-loaded:
   title: 客户端调用节点上没有的脚本
-  message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：{window_ms:number} 毫秒内 {now:number} 次，启动以来 {count:number} 次{why}"
+  message: "{node:node} 对 EVALSHA 应答 NOSCRIPT：启动以来 {count:number} 次{why}"
   impact: 在有人把脚本加载到那里之前，这些调用每次都会失败。
   words:
     why: { evicted: "；它在淘汰脚本，因为客户端用 EVAL 发送了超过 500 个不同的脚本" }

@@ -12,7 +12,7 @@ sql: |
   FROM user_permission AS p
   WHERE p.allowed = 0
   GROUP BY p.user
-message: "User {user} lacks permission to run {commands} on {nodes:plural(node)}. {needs}"
+message: "User \"{user}\" lacks permission to run {commands} on {nodes:plural(node)}. {needs}"
 impact: "The client fails at startup, often with an error that does not mention permissions."
 words:
   needs:

@@ -34,8 +34,9 @@ references:
   - "https://redis.io/docs/latest/commands/wait/"
 fix:
   - advice:
-      - text: Restore any missing replica. Make the application call WAIT with a timeout and no more replicas than
-          exist, and check the result.
+      - text: >-
+          Restore any missing replica. Make the application call WAIT with a timeout and check the result. WAIT must not
+          request more replicas than exist.
       - text: Release the client that has waited longest. Its WAIT returns as if it had timed out.
         run: CLIENT UNBLOCK {client_id}
 cases:
@@ -55,7 +56,8 @@ cases:
       - { source: "{client} to {node:node}", text: "WAIT: median {ms} ms, first in frame {first_frame}" }
     fix:
       - advice:
-          - text: Compare the number that the application passes to WAIT with the replicas that are online. Lower the
+          - text: >-
+              Compare the number that the application passes to WAIT with the number of online replicas. Pass a lower
               number, or add replicas.
             run: INFO replication
 tests:

@@ -16,7 +16,7 @@ sql: |
       OR EXISTS (SELECT 1 FROM log_event AS e WHERE e.node = p.node AND e.kind = 'acl-error' AND e.since_start = 1)
     )
   GROUP BY p.file, p.line
-message: "{file}:{line}: {text}"
+message: "Line {line} of {file} is invalid: {text}"
 impact: "The server will not start with this file, and ACL LOAD rejects the entire file."
 explain: |
   An aclfile holds one user per line, "user NAME RULES", and nothing else, not even comments. A server that finds any

@@ -48,8 +48,8 @@ fix:
   - advice:
       - text: Change the port at {place}. Choose client ports that are less than 10000 apart and not above 55535, such
           as 7000 to 7005.
-      - text: From 7.0 on, you can instead set the bus port to an unused port, FREE_PORT. A node that is already in a
-          cluster must then be introduced again with its new bus port.
+      - text: In 7.0 and later, you can change only the bus port instead. Set FREE_PORT to an unused port. A node that
+          is already in a cluster must then be introduced again with its new bus port.
         config: cluster-port {FREE_PORT}
 cases:
   too_high:

@@ -14,7 +14,7 @@ sql: |
   ) AS others ON others.enabled > others.disabled AND others.deployment IS f.deployment
   WHERE f.cluster_enabled = 0 AND f.readable = 1
     AND NOT EXISTS (SELECT 1 FROM config AS r WHERE r.origin = f.file AND r.name = 'replicaof' AND r.value <> '')
-message: "{file} does not set cluster-enabled yes, unlike {enabled:plural(other file)} in the same deployment"
+message: "{file} does not enable cluster mode, unlike {enabled:plural(other file)} in the same deployment"
 impact: >-
   The server starts in standalone mode, so it can't join the cluster and rejects CLUSTER commands.
 explain: |

@@ -11,7 +11,7 @@ sql: |
   FROM config_drift AS d
   WHERE d.name IN ('cluster-require-full-coverage', 'cluster-allow-reads-when-down',
     'cluster-allow-pubsubshard-when-down')
-message: "{name} is {value} on {node:node}, but {usual} on {nodes_usual} of {nodes} nodes"
+message: '{name} is set to "{value}" on {node:node}, but to "{usual}" on {nodes_usual:plural(other node)}'
 impact: "When a shard fails, some nodes keep serving requests while others reject them."
 explain: |
   cluster-require-full-coverage decides whether a node refuses all commands when any slot is down;

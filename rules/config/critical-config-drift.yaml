@@ -9,7 +9,7 @@ subjects: [node]
 topics: ["{name}"]
 sql: |
   SELECT d.node AS node, d.name AS name, d.value AS value, d.usual AS usual, d.nodes_usual AS nodes_usual,
-    d.nodes AS nodes, d.kind AS kind
+    d.nodes AS nodes, d.kind AS kind, IIF(d.value || d.usual GLOB '*[^0-9]*', '"', '') AS quote
   FROM config_drift AS d
   LEFT JOIN member AS m ON m.node = d.node AND m.role = 'replica'
   LEFT JOIN (
@@ -34,12 +34,13 @@ sql: |
   UNION ALL
   -- Applications set this on the masters of the day. A node without it is wrong, whatever the majority has.
   SELECT c.node, c.name, c.value, MAX(d.value, d.usual), CASE d.usual WHEN '' THEN COUNT(*) ELSE d.nodes_usual END,
-    d.nodes, d.kind
+    d.nodes, d.kind, '"'
   FROM config_drift AS d
   JOIN config AS c ON c.name = d.name AND c.origin = 'live' AND c.value = ''
   WHERE d.name = 'notify-keyspace-events'
   GROUP BY c.node
-message: "{name} is {value} on {node:node}, but {usual} on {nodes_usual} of {nodes} nodes"
+message: The {name} setting is {quote}{value}{quote} on {node:node}, but {nodes_usual:plural(other node uses|other nodes
+  use)} {quote}{usual}{quote}
 impact: "The node behaves differently from the others under load or during a failure. A failover can change the behavior
   of its shard."
 explain: |
@@ -61,11 +62,11 @@ fix:
     risk: disruptive
     procedure: align-setting
   - advice:
-      - text: Check the node's memory use first. A lower limit or another policy can evict keys or reject writes
-          immediately.
+      - text: Check the node's memory use before you change the setting. A lower limit or a different eviction policy
+          can evict keys or reject writes immediately.
         if: name = maxmemory maxmemory-policy
-      - text: Give the node the value that the other nodes have. If its own value is the intended one, change the other
-          nodes instead.
+      - text: Change the setting on this node to match the other nodes. If this node has the correct value, change the
+          other nodes instead.
       # Pasting must not turn persistence off.
       - if: not name = appendonly save
         set: "{name} {usual}"

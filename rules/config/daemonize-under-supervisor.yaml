@@ -16,7 +16,7 @@ sql: |
     OR s.type IN ('simple', 'exec', 'notify') AND LOWER(COALESCE(s.daemonize, c.value, 'no')) = 'yes'
       -- Under a supervisor that it knows, a server does not go into the background whatever daemonize says.
       AND NOT (s.type = 'notify' AND LOWER(COALESCE(s.supervised, v.value, 'no')) IN ('systemd', 'auto'))
-message: "{node:node} is configured with daemonize {daemonize}, which conflicts with Type={type} in {source}"
+message: '{node:node} is configured with "daemonize {daemonize}", which conflicts with Type={type} in {source}'
 impact: >-
   The service appears dead or not started to systemd, which repeatedly kills or restarts it. The server may keep running
   unsupervised.
@@ -49,7 +49,7 @@ cases:
       JOIN config AS s ON s.node = c.node AND s.name = 'daemonize' AND LOWER(s.value) = 'yes'
       WHERE c.is_main_process = 1
       GROUP BY s.file, s.line
-    message: "{place}: {node:node} sets daemonize yes, so the main process of its container exits immediately"
+    message: '{place}: {node:node} sets "daemonize yes", so the main process of its container exits immediately'
     impact: "The container exits with code 0, which stops the server."
     evidence: [{ source: "{place}", text: "daemonize yes" }]
     fix:

@@ -30,8 +30,8 @@ falsepositives:
 references: ["redis/redis#8273"]
 fix:
   - advice:
-      - text: While the server of {other_file} is stopped, give it a directory of its own, NEW_DIRECTORY. Move its RDB,
-          AOF and nodes.conf there, but not files that belong to the other node.
+      - text: Set NEW_DIRECTORY to a separate data directory for the server that uses {other_file}. While that server is
+          stopped, move its RDB, AOF and nodes.conf there. Leave the other node's files in place.
         on: other
         config: dir {NEW_DIRECTORY}
 tests:

@@ -9,7 +9,8 @@ sql: |
   FROM container AS c
   WHERE c.unread_config IS NOT NULL
   GROUP BY c.deployment, c.workload
-message: "{place}: {path} is mounted into {workload}, but the server is not started with this file, so it has no effect"
+message: '{place}: {path} is mounted into "{workload}" but has no effect, because the server is not started with this
+  file'
 impact: "All settings in the file are ignored, including passwords, limits and persistence."
 explain: |
   A server has no default path for its config file. It reads only the file passed as its first argument, and the

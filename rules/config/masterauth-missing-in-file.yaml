@@ -53,7 +53,7 @@ fix:
     risk: safe
     procedure: complete-passwords
   - advice:
-      - text: Add {absent} to the config file. SHARED_PASSWORD is the password that {present} already has.
+      - text: Set SHARED_PASSWORD to the value of {present}, and add {absent} to the config file.
         config: "{absent} {SHARED_PASSWORD}"
       - text: Set the password on the running server too.
         if: [node.pid, absent = masterauth]

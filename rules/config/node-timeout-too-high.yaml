@@ -14,8 +14,7 @@ sql: |
     -- The default is 15 s. Above a minute a dead master costs its slots for over two.
     AND CAST(c.value AS INTEGER) > 60000
   GROUP BY CAST(c.value AS INTEGER)
-message: "{nodes:plural(node waits|nodes wait)} {timeout_ms:number} ms (cluster-node-timeout) before marking an
-  unresponsive node PFAIL"
+message: cluster-node-timeout is {timeout_ms:number} ms on {nodes:plural(node)}, so failures are detected late
 impact: "When a master fails, its slots stay down for at least the node timeout, and usually twice as long."
 explain: |
   A node is marked PFAIL after cluster-node-timeout without a reply, and marked FAIL when most masters agree; only then

@@ -30,8 +30,8 @@ sql: |
   WHERE n.state = 'answered'
     -- Suspicion needs one timeout of silence; a pause of half of it leaves no room for the network and the next pause.
     AND w.pause_ms * 2 > n.node_timeout_ms
-message: "{node:node} stalled for {pause_ms:number} ms ({what}), and cluster-node-timeout is only {timeout_ms:number}
-  ms"
+message: '{node:node} stalled for {pause_ms:number} ms during "{what}", and cluster-node-timeout is only
+  {timeout_ms:number} ms'
 impact: "A similar pause can get the node marked FAIL and trigger an unnecessary failover."
 explain: |
   A server runs commands in one thread: while it runs one slow command, forks for a save or waits for the disk, it

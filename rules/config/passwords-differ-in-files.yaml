@@ -40,9 +40,7 @@ sql: |
   -- One wrong password does not fit all the others; theirs fit one another, and are right.
   WHERE m.targets * 2 > (SELECT COUNT(*) - 1 FROM stopped AS s WHERE s.part IS m.part)
   GROUP BY m.file
-message: >-
-  The {name} of {node:node} ({place}) does not match the password configured for {targets:plural(other node)},
-  such as {target:node}
+message: The {name} of {node:node} does not match the password configured for {targets:plural(other node)} (see {place})
 impact: "The nodes can't replicate from each other with these files. Replicas stay empty or stale, and failover does not
   work."
 explain: |
@@ -57,7 +55,7 @@ falsepositives: ["Files of two clusters in one directory."]
 references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice:
-      - text: Use the password of the other nodes, SHARED_PASSWORD, in both lines.
+      - text: Set SHARED_PASSWORD to the password of the other nodes, and use it for both requirepass and masterauth.
         config: masterauth {SHARED_PASSWORD}
       - config: requirepass {SHARED_PASSWORD}
 tests:

@@ -71,13 +71,13 @@ cases:
       -- Servers that have nothing to do with each other may be alternatives.
       WHERE c.conflict IS NOT NULL AND c.replicated = 1
       GROUP BY c.deployment, c.conflict
-    message: "{place}: {service} and {other} both use {kind} {claimed}"
+    message: '{place}: the services "{service}" and "{other}" both use {kind} {claimed}'
     impact: "The container that starts second fails, and there are fewer nodes than planned."
     evidence: [{ source: "{place}", text: "{claimed}" }]
     fix:
       - advice:
-          - text: Change {kind} {claimed} of {service} at {place}. If the server announces that value, change the
-              announced value too.
+          - text: Change {kind} {claimed} of the service "{service}" at {place}. If the server announces that value,
+              change the announced value too.
 tests:
   - name: two services publish one port, and two alternatives have one address
     given:

@@ -19,18 +19,18 @@ sql: |
     -- An include that is not there; the file itself has line 0.
     OR p.kind = 'unreadable' AND p.line > 0
   GROUP BY p.node, p.origin, p.file, p.line
-message: "{file}:{line}: {text}"
+message: "The server rejects line {line} of {file}: {text}"
 impact: "The server will not start with this file, so the node will stay down after its next restart."
 words:
   fault:
-    named: "unknown directive {text}{hint}"
+    named: unknown directive "{text}"{hint}
     plain_text: "this line is plain text, not a directive. Comments must begin with #"
     no_space: "a directive and its value must be separated by a space, not by \":\" or \"=\""
     invisible_character: the directive has an invisible character (a byte order mark or a non-breaking space)
     not_shown: this line does not begin with a known directive (not shown, because it may contain a password)
   hint:
     none: ""
-    nearest: ", probably a typo for {nearest}"
+    nearest: ', probably a typo for "{nearest}"'
 explain: |
   A server reads its config file line by line, and exits at the first invalid line: an unknown directive, a value of the
   wrong type or out of range, an unknown unit, an unclosed quote, or a missing include. The server also exits if lines
@@ -105,7 +105,7 @@ cases:
       JOIN server AS s ON s.origin = y.origin
       GROUP BY y.node, y.origin, y.file, y.line
       HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
-    message: "{file}:{line}: {server} does not support the directive {name}"
+    message: '{file}:{line}: {server} does not support the directive "{name}"'
     evidence:
       - { source: "{file}:{line}", text: "{name}" }
       - { source: "{name}", text: "supported since Redis {redis_since}" }

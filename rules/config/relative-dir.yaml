@@ -9,7 +9,7 @@ sql: |
   FROM config_file AS f
   JOIN config AS c ON c.origin = f.file AND c.node = f.node AND c.name = 'dir'
   WHERE f.cluster_enabled = 1 AND c.value NOT LIKE '/%' AND c.value NOT IN ('', '.', './')
-message: "{place}: dir {value} is relative to the directory in which the server is started"
+message: '{place}: the data directory "{value}" is a relative path, so it depends on where the server is started'
 impact: >-
   If the server is started from a different directory, it will not find its data or nodes.conf. It starts empty, outside
   the cluster, with a new node ID.

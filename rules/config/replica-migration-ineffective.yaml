@@ -20,7 +20,8 @@ sql: |
   LEFT JOIN config AS a ON a.node = d.master AND a.name = 'cluster-allow-replica-migration' AND a.origin = 'live'
   WHERE o.live_replicas = 0 AND o.master_alive = 1
     AND (a.value = 'no' OR CAST(b.value AS INTEGER) >= d.replicas)
-message: "{master:node} has no replica while {donor:node} has {replicas}, but replica migration is disabled or blocked"
+message: "{master:node} has no replica while {donor:node} has {replicas} replicas. Automatic replica migration is
+  disabled or blocked"
 impact: "No spare replica will move to {master:node}, so its slots will go down if it fails."
 explain: |
   A cluster can move a replica automatically to a master that lost its last replica. It does so only if

@@ -39,8 +39,8 @@ fix:
     risk: safe
     procedure: keep-running
   - advice:
-      - text: If the running values are correct, write them to the config file. Otherwise skip this command, and restore
-          the file's values on the server.
+      - text: If the running values are correct, write them to the config file. If the file is correct, apply its values
+          with CONFIG SET instead.
         run: CONFIG REWRITE
         optional: true
 tests:

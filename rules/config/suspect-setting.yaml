@@ -114,7 +114,7 @@ sql: |
   WHERE (f.harm NOT IN ('sync_wait', 'write_safety', 'defrag') OR m.node IS NOT NULL)
     AND (f.name NOT LIKE 'lfu-%' OR EXISTS (
       SELECT 1 FROM config AS c WHERE c.name = 'maxmemory-policy' AND c.node = f.node AND c.value LIKE '%lfu'))
-message: "{name} is set to {value} on {node:node}, which is probably causing problems: {effect}"
+message: 'The {name} setting of {node:node} ("{value}") is probably causing problems: {effect}'
 impact: "The problem will recur until the setting is changed."
 words:
   effect:
@@ -140,7 +140,7 @@ words:
     values_refused: "values above this size are rejected"
     closes_idle: "idle pooled connections are closed"
     min_replicas_off: "this value disables min-replicas-to-write"
-    coarse_trimming: "approximate stream trimming frees only entire macro nodes"
+    coarse_trimming: approximate stream trimming frees entries only in large blocks
     rare_acks: "replicas acknowledge only once a second, so they easily exceed this lag"
     keys_stay: "keys are never expired or evicted"
     no_final_save: "a restart loses all writes since the last save"
@@ -153,7 +153,7 @@ words:
     delayed_writes: "writes reach replicas up to 40 ms later"
     logs_connections: "every connection is logged"
     others_evict: "this node does not evict keys, unlike the other nodes"
-    open_default_user: "requirepass is ignored, and this file gives the default user no password"
+    open_default_user: requirepass is ignored, and the ACL file gives the default user no password
     loopback_address: "the cluster was created on 127.0.0.1 and redirects remote clients to that address"
     too_many_threads: "the server has more I/O threads than CPUs"
 explain: |

@@ -40,7 +40,7 @@ cluster-mode-off:
     - 确认服务器只在数据库 0 中有键，因为集群模式不提供其他数据库。然后加入这一行并重启服务器。
 coverage-or-reads-when-down-drift:
   title: 各节点对槽下线时是否继续服务的设置不一致
-  message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
+  message: "{node:node} 的 {name} 为“{value}”，而其他 {nodes_usual:number} 个节点为“{usual}”"
   impact: 一个分片失效时，有的节点继续服务，有的拒绝一切：客户端看到的是半个集群。
   explain: "cluster-require-full-coverage 决定只要有槽下线，节点是否就拒绝所有命令；cluster-allow-reads-when-down 和 \
     cluster-allow-pubsubshard-when-down 则分别对读取和分片频道放宽限制。每个节点只看自己的设置。集群完整时看不出差别；\
@@ -50,7 +50,7 @@ coverage-or-reads-when-down-drift:
     - 写盘，使 {node} 重启后仍然有效
 critical-config-drift:
   title: 某个节点的配置与其他节点不同
-  message: "{node:node} 的 {name} 为 {value}，{nodes} 个节点中有 {nodes_usual} 个为 {usual}"
+  message: "{node:node} 的 {name} 为 {quote}{value}{quote}，而其他 {nodes_usual:number} 个节点为 {quote}{usual}{quote}"
   impact: 这个节点在负载高或出故障时表现不同；故障转移之后，它所在的分片也会如此。
   explain: "集群不会同步设置：每个节点的设置都来自它自己的配置文件，以及只对它执行过的 CONFIG SET。紧急情况下只在一个节\
     点上改过的值，或者修改之前就复制走的文件，会一直与其他节点不同，直到有人发现。这很重要，因为角色会变。内存更小、淘\
@@ -180,7 +180,7 @@ node-timeout-too-low:
     - 如果这样的停顿属于正常情况，在每个节点上把超时调到最长停顿的两倍以上。故障转移也会相应推迟。
 passwords-differ-in-files:
   title: 各节点配置文件中的密码不一致
-  message: "{node:node} 在 {place} 中的 {name} 与其他 {targets:number} 个节点的密码不匹配，例如 {target:node}"
+  message: "{node:node} 的 {name} 与其他 {targets:number} 个节点配置的密码不一致（见 {place}）"
   impact: 这样启动后它们无法互相跟随：副本保持为空或陈旧，故障转移也不起作用。
   explain: "masterauth 是节点发送给主节点的密码，requirepass 是主节点要求的密码。集群中任何节点都可能成为另一个节点的从\
     节点，所以所有文件都需要相同的这两行。集群总线不使用密码：CLUSTER NODES 和 cluster_state 看起来正常，只有日志反复出\
@@ -280,8 +280,9 @@ running-differs-from-file:
     - 如果运行中的值是正确的，把它们写入配置文件。否则跳过这条命令，在服务器上恢复文件中的值。
 wrong-unit:
   title: 某项设置的单位可能有误
-  message: "{name} 为 {value} {unit}。有 {nodes:number} 个节点使用该值，包括 {node:node}"
+  message: "{node:node} {more}的 {name} 为 {value} {unit}"
   words:
+    more: { none: "", some: "和其他 {others:number} 个节点" }
     unit:
       milliseconds: 毫秒，但本意可能是秒
       bytes: 字节（不足 1 MB），可能漏写或写错了单位

@@ -9,7 +9,7 @@ sql: |
   FROM container AS c
   WHERE c.ignored_variable IS NOT NULL
   GROUP BY c.deployment, c.workload
-message: "{place}: {workload} sets {variable}, which the official image does not read"
+message: '{place}: "{workload}" sets the environment variable {variable}, which the official image does not read'
 impact: "The server starts without the password or master address set in the variable."
 explain: |
   Bitnami's images turn variables such as REDIS_PASSWORD into settings. The official images of Redis and Valkey do not:
@@ -19,8 +19,8 @@ falsepositives: ["The variable is meant for something else, such as a health che
 references: ["https://hub.docker.com/_/redis"]
 fix:
   - advice:
-      - text: Pass the setting as an option in the command of {workload}, such as --requirepass or --replicaof, or mount
-          a config file.
+      - text: Pass the setting as an option in the command of "{workload}", such as --requirepass or --replicaof, or
+          mount a config file.
 cases:
   undefined:
     title: An argument refers to a variable that the pod does not define

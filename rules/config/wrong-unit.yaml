@@ -13,15 +13,16 @@ tables:
 sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, c.name AS name, CAST(c.value AS INTEGER) AS value, m.unit AS unit,
     COALESCE(c.file || ':' || c.line, 'CONFIG GET ' || c.name) AS place, m.unit AS "case",
-    GROUP_CONCAT(c.node, ' ') AS affected,
+    GROUP_CONCAT(c.node, ' ') AS affected, COUNT(*) - 1 AS others, IIF(COUNT(*) > 1, 'some', 'none') AS more,
     CASE m.unit WHEN 'milliseconds' THEN MIN(MAX(c.value * 1000, 5000), 60000)
       WHEN 'seconds' THEN MIN(MAX(c.value / 1000, 60), 3600) END AS wanted
   FROM config AS c
   JOIN implausible AS m ON m.name = c.name AND CAST(c.value AS INTEGER) BETWEEN m.low AND m.high
   WHERE c.shadowed IS NULL AND c.value NOT GLOB '*[^0-9]*'
   GROUP BY c.name, c.value
-message: "{name} on {node:node} is {value} {unit} ({nodes:plural(node)} affected)"
+message: "{name} on {node:node}{more} is set to {value} {unit}"
 words:
+  more: { none: "", some: " and {others:plural(other node)}" }
   unit:
     milliseconds: "milliseconds, but was probably meant as seconds"
     bytes: "bytes (less than 1 MB), so the unit is probably missing or wrong"
@@ -43,8 +44,8 @@ fix:
           instead.
         on: affected
         set: "{name} {wanted}"
-      - text: Set MEMORY_LIMIT, the intended limit with its unit, such as 4gb. On a stopped node, change the
-          config file instead.
+      - text: Set MEMORY_LIMIT to the intended limit with its unit, such as 4gb. On a stopped node, change the config
+          file instead.
         if: name = maxmemory
         on: affected
         set: maxmemory {MEMORY_LIMIT}

@@ -13,7 +13,7 @@ sql: |
   -- A server that has come up since the containers were listed is fine.
   LEFT JOIN node AS n ON n.node = p.node AND n.state = 'answered'
   WHERE p.state <> 'running' AND n.node IS NULL
-message: "{pod} exited with code {exit_code} and is not being restarted"
+message: The container "{pod}" exited with code {exit_code} and is not being restarted
 impact: "The server and its dataset are unavailable to clients."
 explain: |
   Kubernetes and Docker report why a container is not running: it can't be scheduled, its image or a Secret is missing,
@@ -39,14 +39,14 @@ fix:
 cases:
   keeps_ending:
     title: A server's container exits after every start
-    message: "{pod} exits repeatedly ({restarts:plural(restart)}, last exit code {exit_code})"
+    message: The container "{pod}" exits repeatedly ({restarts:plural(restart)}, last exit code {exit_code})
     fix:
       - advice:
           - text: Read the log of the last run, and correct the error that it reports.
             server: previous_log
   not_started:
     title: A server's container can't be started
-    message: "{pod} can't be started ({waiting})"
+    message: The container "{pod}" can't be started ({waiting})
     cause: "{detail}"
     symptom_of: []
     fix:
@@ -55,14 +55,14 @@ cases:
             server: status
   starting:
     severity: warning
-    message: "{pod} has not started yet"
+    message: The container "{pod}" has not started yet
     fix:
       - advice:
           - text: If the container does not start soon, check its status for the reason.
             server: status
   paused:
     title: A server's container is paused
-    message: "{pod} is paused"
+    message: The container "{pod}" is paused
     symptom_of: []
     breaks: [responses]
     fix:

@@ -20,12 +20,12 @@ sql: |
     m.node IN (SELECT t.node FROM stopped_server AS t) AS stopped
   FROM missing AS m
   GROUP BY m.node
-message: "{node:node} runs as user {user}, which has no permission to {permission} {path}"
+message: '{node:node} runs as user "{user}", which has no permission to {permission} {path}'
 impact: >-
   A server exits on startup if it can't open its log, data files or nodes.conf. A running node can't save, and exits at
   the next cluster change.
 words:
-  permission: { read: read, write: write }
+  permission: { read: read, write: "write to" }
 explain: |
   A cluster node writes nodes.conf whenever a role, an address or an epoch changes, and exits if the write fails. Its
   RDB file and AOF go into the same directory. Usually the server was started once as root, or the directory was

@@ -55,9 +55,9 @@ fix:
         rcdoctor: fix {all.seed} --drain {node}
 cases:
   errors:
-    message: "The data disk of {node:node} ({path} on {machine}) has errors"
+    message: The data disk of {node:node} ({path} on host {machine}) has errors
   unmounted:
-    message: "The data disk of {node:node} ({path} on {machine}) is not mounted"
+    message: The data disk of {node:node} ({path} on host {machine}) is not mounted
     evidence: [{ source: "{machine} /proc/mounts", text: "/etc/fstab expects a disk on {mount_point}" }]
     fix:
       - advice:
@@ -65,12 +65,12 @@ cases:
             if: stopped
             shell: mount {mount_point}
             where: host
-          - text: Stop the server before you mount {mount_point}, or it may overwrite the real data files. Check first
-              that the server can be stopped.
+          - text: Check that the server can be stopped safely, stop it, and only then mount {mount_point}. A running
+              server may overwrite the real data files.
             if: not stopped
             rcdoctor: ok-to-stop {all.seed} {node}
   read_only:
-    message: "The data disk of {node:node} ({path} on {machine}) is mounted read-only"
+    message: The data disk of {node:node} ({path} on host {machine}) is mounted read-only
     evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]
     fix:
       - advice:
@@ -81,7 +81,7 @@ cases:
             where: host
           - text: "{node.volume_advice}"
   sandboxed:
-    message: "The data disk of {node:node} ({path} on {machine}) is read-only inside the sandbox of its service"
+    message: The data disk of {node:node} ({path} on host {machine}) is read-only inside the sandbox of its service
     fix:
       - advice:
           - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, reload systemd, and

@@ -17,7 +17,7 @@ sql: |
       'stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
-message: "The OOM killer on {machine} killed {node:node}"
+message: The OOM killer on host {machine} killed {node:node}
 cause: "{why}"
 impact: "The node is down until it is restarted, and will be killed again unless the memory shortage is fixed."
 words:
@@ -27,7 +27,7 @@ words:
     machine: the host ran out of memory
   place:
     cgroup: in its cgroup
-    machine: on its host, where another node has been up much longer
+    machine: on its host
 explain: |
   When memory runs out on the host or in the server's cgroup, the kernel kills a process, usually the largest, and often
   during a save. The server's log ends abruptly; only the kernel logs the reason. If a supervisor restarts the server at
@@ -53,7 +53,7 @@ fix:
         if: why = cgroup
       - text: Free or add memory on the host.
         if: why = machine
-      - text: Start the server. Keep maxmemory above the size of the dataset, and at no more than 60% of the available
+      - text: Start the server. Its maxmemory should be larger than the dataset, but at most 60% of the available
           memory.
         server: start
 cases:

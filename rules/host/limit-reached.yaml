@@ -31,7 +31,7 @@ sql: |
   JOIN host_process AS p ON p.node = f.node
   WHERE amount IS NOT NULL
   GROUP BY p.node, f.resource
-message: "{node:node} on {machine} is limited to {amount:number} {resource}"
+message: "{node:node} is limited to {amount:number} {resource}"
 impact: "The affected operations will keep failing or stalling at this limit."
 words:
   resource:
@@ -161,7 +161,7 @@ cases:
     fix: *raise
   cpu_earlier:
     severity: warning
-    message: "{node:node} on {machine} is limited to {amount:number}% of one CPU and was throttled under earlier load"
+    message: "{node:node} is limited to {amount:number}% of one CPU and was throttled under earlier load"
     impact: "Clients are not affected now, but the same load will delay requests again."
     breaks: [speed]
     explains: []
@@ -213,9 +213,8 @@ cases:
             shell: ss -tanp
             read_only: true
   ports_leaked:
-    message: >-
-      {node:node} can't open connections, because a client on {machine} leaks connections and has used all
-      {amount:number} local ports (ip_local_port_range). Use ss -tnp to find the client
+    message: "{node:node} can't open connections, because a client on host {machine} leaks connections and has used all
+      {amount:number} local ports (ip_local_port_range). Use ss -tnp to find the client"
     fix:
       - advice:
           - text: As root, find the client that holds the connections. Restart that client, and make it close or reuse

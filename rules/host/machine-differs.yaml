@@ -61,7 +61,7 @@ sql: |
   -- Its own firewall is the better explanation.
   WHERE r.node NOT IN (SELECT c.filter_node FROM broken_connection AS c WHERE c.filter_node IS NOT NULL)
   GROUP BY r.node
-message: "{node:node} {how}, probably because {what}. Its host differs from the others in this respect: {text}"
+message: "{node:node} {how}, probably because {what}"
 impact: "The node is slow or unreachable for clients, replicas or other nodes."
 words:
   how:
@@ -74,15 +74,15 @@ words:
     address: its IP address is not configured on the host
     start-error: its binary can't be started
     nat: a NAT rule rewrites or diverts its traffic
-    netmask: its netmask is different
+    netmask: its host has a different netmask than the other hosts
     route: a routing rule diverts its packets
-    resolver: it uses a different DNS server
+    resolver: it uses a different DNS server than the other nodes
     io-limit: its disk I/O is throttled
     memory-high: its cgroup throttles it above a memory limit
-    cpu-hog: another process is using the CPU
+    cpu-hog: another process on its host uses too much CPU
     disk-wait: it is blocked on disk I/O
-    sysctl: a kernel setting is different
-    unit-limit: it runs with a resource limit
+    sysctl: its host has different kernel settings than the other hosts
+    unit-limit: its systemd unit sets a resource limit
 explain: |
   The hosts of a cluster are normally set up alike. With --ssh, rcdoctor compares their NAT rules, routing rules,
   netmasks, kernel settings, I/O limits and busy processes. A difference is reported only for a node that shows symptoms

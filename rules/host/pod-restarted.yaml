@@ -10,7 +10,7 @@ sql: |
   WHERE p.restarts > 0 AND p.reason NOT IN ('Completed', 'OOMKilled') AND COALESCE(p.age_seconds, 0) < 86400
     AND COALESCE(p.state, 'running') = 'running'
 message: "The server in {pod} was restarted {restarts:plural(time)}"
-cause: "the last termination reason was {reason}"
+cause: the last termination reason was "{reason}"
 impact: "Clients were disconnected, and the server lost any data that it had not saved to disk."
 explain: |
   Kubernetes and Docker restart a container when it exits, and keep only the last reason. The reason "Error" means that

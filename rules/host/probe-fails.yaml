@@ -16,7 +16,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = p.node
   WHERE p.probe_age_seconds < :within
     AND IIF(p.probe IN ('readiness', 'health'), p.ready = 0 AND n.state = 'answered', p.probe_kills > 0)
-message: "{pod} was killed {kills:plural(time)} because its {probe} probe fails"
+message: The container "{pod}" was killed {kills:plural(time)} because its {probe} probe fails
 cause: "{why}"
 impact: "The server is restarted repeatedly, which disconnects its clients each time."
 words:
@@ -49,7 +49,7 @@ cases:
   not_ready:
     title: A server responds, but its container probe fails
     severity: warning
-    message: "{pod} is marked not ready because its {probe} probe fails"
+    message: The container "{pod}" is marked not ready because its {probe} probe fails
     impact: "Services route no clients to the pod, and anything that depends on its readiness is blocked."
     symptom_of: [service, replication]
     breaks: []

@@ -29,7 +29,7 @@ sql: |
   -- A traced process stops at each system call, and still answers.
   WHERE p.stopped = 1 AND n.state IS NOT 'answered' OR p.frozen = 1 OR k.how IS NOT NULL
 message: "{node:node} is frozen"
-cause: "process {pid} on {machine} is {how}"
+cause: process {pid} on host {machine} is {how}
 impact: "Requests to the node hang, and the other nodes mark it as failed. A master is failed over if it has an eligible
   replica."
 words:
@@ -58,11 +58,11 @@ fix:
       - text: As root, unfreeze the file system, unless a snapshot is still in progress.
         if: how = fsfreeze
         shell: findmnt -fno TARGET -T /proc/{pid}/cwd/ | xargs fsfreeze --unfreeze
-      - text: Resume the container. A master that was replaced in the meantime becomes a replica.
+      - text: Resume the container. If a failover has happened in the meantime, the server rejoins as a replica.
         if: [in container, how = cgroup]
         server: resume
-      - text: As root, thaw the server's systemd unit, or unpause its container if it has one. A master that was
-          replaced in the meantime becomes a replica.
+      - text: As root, thaw the server's systemd unit, or unpause its container if it has one. If a failover has
+          happened in the meantime, the server rejoins as a replica.
         if: [not in container, how = cgroup]
         shell: ps -o unit= -p {pid} | xargs systemctl thaw
       - text: Restart the process that reads the server's log from the pipe.
@@ -88,18 +88,18 @@ cases:
     evidence: [{ source: "{machine} /proc/{pid}/status", text: "State: T (stopped)" }]
     fix:
       - advice:
-          - text: Detach any debugger, and resume the process. A master that was replaced in the meantime becomes a
-              replica.
+          - text: Detach any debugger, and resume the process. If a failover has happened in the meantime, the server
+              rejoins as a replica.
             server: resume
   cgroup:
     evidence: [{ source: "{machine} /proc/{pid}/cgroup", text: its cgroup is frozen }]
     fix:
       - advice:
-          - text: Resume the container. A master that was replaced in the meantime becomes a replica.
+          - text: Resume the container. If a failover has happened in the meantime, the server rejoins as a replica.
             if: in container
             server: resume
-          - text: As root, thaw the server's systemd unit, or unpause its container if it has one. A master that was
-              replaced in the meantime becomes a replica.
+          - text: As root, thaw the server's systemd unit, or unpause its container if it has one. If a failover has
+              happened in the meantime, the server rejoins as a replica.
             if: not in container
             shell: ps -o unit= -p {pid} | xargs systemctl thaw
 tests:

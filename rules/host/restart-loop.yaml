@@ -45,8 +45,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/signals/"
 fix:
   - advice:
-      - text: Find out what stops the server. If systemd does, TimeoutStartSec must allow enough time to load the
-          dataset.
+      - text: Find out what stops the server. If it is systemd, raise TimeoutStartSec so that the dataset has time to
+          load.
         if: not in container
         shell: journalctl --since -10min | grep -iE 'redis|valkey'
         where: host

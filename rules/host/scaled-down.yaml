@@ -17,7 +17,7 @@ sql: |
   WHERE m.node NOT IN (SELECT p.node FROM pod AS p) AND members > (SELECT SUM(o.wanted) FROM workload AS o)
   GROUP BY m.node
 message: "Cluster member {node:node} has no pod"
-cause: "the StatefulSet {workload} is scaled to {wanted:plural(pod)}, but the cluster has {members} members"
+cause: the StatefulSet "{workload}" is scaled to {wanted:plural(pod)}, but the cluster has {members} members
 impact: "Data that was stored only on the removed pods is unavailable. Their volumes still exist."
 explain: |
   Kubernetes removes the pods with the highest ordinals, regardless of their roles, and the cluster is not notified. The

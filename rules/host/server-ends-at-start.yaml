@@ -44,7 +44,7 @@ sql: |
     AND (NOT e.ran OR e.kind = 'last-word')
     -- Pasted logs have the case `reported`, unless the reason has advice of its own.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
-message: "{node:node} is not running on {machine} because it exits on startup. Last log message: {text}"
+message: "{node:node} is not running because it exits on startup. Last log message: {text}"
 impact: "The server will fail on every start until the cause is fixed."
 words:
   machine: { not_known: its host }
@@ -68,8 +68,8 @@ fix:
         server: start
 cases:
   port_used:
-    message: "{node:node} is not running on {machine}"
-    cause: "port {port} is already in use by {program} (PID {pid})"
+    message: "{node:node} is not running"
+    cause: port {port} is already in use by the process "{program}" (PID {pid})
     fix:
       - advice:
           - text: Stop the process that uses the port, or give that process another port.
@@ -79,8 +79,8 @@ cases:
           - text: Then start the server.
             server: start
   port_used_by_connection:
-    message: "{node:node} is not running on {machine}"
-    cause: "port {port} is already in use by an outgoing connection of {program} (PID {pid})"
+    message: "{node:node} is not running"
+    cause: port {port} is already in use by an outgoing connection of the process "{program}" (PID {pid})
     fix:
       - advice:
           - text: As root, reserve the server's ports so that outgoing connections don't use them. Add the setting to
@@ -93,7 +93,7 @@ cases:
           - text: Restart the process that holds the connection, then start the server.
             server: start
   address_missing:
-    message: "{node:node} is not running on {machine}"
+    message: "{node:node} is not running"
     cause: "a bind address did not exist on the host at startup. The server logged \"{text}\""
     fix:
       - advice:
@@ -109,7 +109,7 @@ cases:
           - text: Then start the server.
             server: start
   unixsocket:
-    message: "{node:node} is not running on {machine}"
+    message: "{node:node} is not running"
     cause: "it can't create its Unix socket. The server logged \"{text}\""
     fix:
       - advice:
@@ -123,10 +123,10 @@ cases:
           - text: Then start the server.
             server: start
   file_permissions:
-    message: "{node:node} is not running on {machine}"
+    message: "{node:node} is not running"
     cause: "its data file has the wrong owner or permissions. The server logged \"{text}\""
   while_running:
-    message: "{node:node} on {machine} started successfully but exited later. Last log message: {text}"
+    message: "{node:node} started successfully but exited later. Last log message: {text}"
     fix:
       - { title: "start the server again after the cause is fixed", risk: disruptive, procedure: recover-nodes }
       - advice: *steps
@@ -139,8 +139,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Correct the error in the message. If it concerns a data file, back up that file first; reading it may
-              need the server version that wrote it, or a later one.
+          - text: Correct the error in the message. If it concerns a data file, back up that file first. An older server
+              may be unable to read a file from a newer version.
           - text: Then start the server.
             server: start
   no_threads:

@@ -11,7 +11,7 @@ sql: |
   JOIN host_process AS p ON p.machine = h.machine
   WHERE h.clocksource IN ('xen', 'hpet', 'acpi_pm', 'jiffies')
   GROUP BY h.machine, h.clocksource, h.clocksources
-message: "{machine} uses clocksource {clocksource}, which costs a system call per clock read"
+message: Host {machine} uses the clock source "{clocksource}", which costs a system call per clock read
 impact: "Every command reads the clock several times, so throughput drops by 10% or more."
 explain: |
   A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter, a read takes a
@@ -24,7 +24,8 @@ references:
   - "src/syscheck.c"
 fix:
   - advice:
-      - text: As root, switch to {faster}. To persist the change, add clocksource={faster} to the kernel command line.
+      - text: As root, switch to the clock source "{faster}". To persist the change, add clocksource={faster} to the
+          kernel command line.
         shell: echo {faster} > /sys/devices/system/clocksource/clocksource0/current_clocksource
         where: host
       - text: Move the servers to a host or instance type that offers the clock source tsc or kvm-clock.

@@ -154,7 +154,7 @@ server-not-started:
     - 以 root 身份启用该单元，使服务器开机自启。
 server-ends-at-start:
   title: 服务器一启动就退出
-  message: "{node:node} 没有在 {machine} 上运行：它一启动就退出；最后的输出是：{text}"
+  message: "{node:node} 启动时即退出。最后一条日志：{text}"
   impact: 在问题解决之前，无论启动多少次，该节点都不可用。
   words:
     machine: { not_known: 它的主机 }
@@ -164,20 +164,20 @@ server-ends-at-start:
     - 然后启动服务器。
   cases:
     port_used:
-      message: "{node:node} 没有在 {machine} 上运行"
+      message: "{node:node} 没有在运行"
       cause: "另一个程序占用了它的端口：{program}，进程 {pid}，端口 {port}"
       fix:
         - 停止占用该端口的进程，或让它改用其他端口。
         - 然后启动服务器。
     port_used_by_connection:
-      message: "{node:node} 没有在 {machine} 上运行"
+      message: "{node:node} 没有在运行"
       cause: "另一个程序的对外连接占用了它的端口：{program}，进程 {pid}，端口 {port}"
       fix:
         - 以 root 身份保留服务器的端口，使出站连接不再使用它们。同时把该设置写入 /etc/sysctl.d。
         - 在容器或 Pod 的 sysctls 中，把 {ports} 加入 net.ipv4.ip_local_reserved_ports。
         - 重启持有该连接的进程，然后启动服务器。
     address_missing:
-      message: "{node:node} 没有在 {machine} 上运行"
+      message: "{node:node} 没有在运行"
       cause: "启动时，bind 中的某个地址还不在这台主机上；最后的输出是：{text}"
       fix:
         - "确认主机现在已有 bind 指定的地址。要在开机时等待该地址，\
@@ -185,7 +185,7 @@ server-ends-at-start:
         - 容器的地址会变化，因此请绑定所有网络接口。
         - 然后启动服务器。
     unixsocket:
-      message: "{node:node} 没有在 {machine} 上运行"
+      message: "{node:node} 没有在运行"
       cause: "它无法创建 unixsocket；最后的输出是：{text}"
       fix:
         - "创建套接字所在的目录，属主为服务器的用户。/run 下的目录还需要在 systemd 单元中设置 RuntimeDirectory=，\
@@ -193,14 +193,14 @@ server-ends-at-start:
         - 在套接字所在的目录挂载一个可写的卷。
         - 然后启动服务器。
     file_permissions:
-      message: "{node:node} 没有在 {machine} 上运行"
+      message: "{node:node} 没有在运行"
       cause: "它的数据文件的属主或权限不对；最后的输出是：{text}"
     while_running:
       fix:
         - 在没有障碍后重新启动它
         - 查看日志的末尾，并排除其中报告的错误。
         - 然后启动服务器。
-      message: "{node:node} 没有在 {machine} 上运行：它在运行中退出了；最后的输出是：{text}"
+      message: "{node:node} 启动成功，但随后退出。最后一条日志：{text}"
     reported:
       message: "{node:node} 自行退出；最后的消息：{text}"
       fix:
@@ -289,7 +289,7 @@ process-stopped:
           在此期间已被取代的主节点会成为从节点。"
 limit-reached:
   title: 系统的某项限制使服务器无法工作
-  message: "{machine} 只允许 {node:node} 使用 {amount:number} {resource}"
+  message: "{node:node} 只能使用 {amount:number} {resource}"
   impact: "受影响的操作会一再失败或等待。"
   words:
     resource:
@@ -331,7 +331,7 @@ limit-reached:
     cpu_now:
       fix: *raise
     cpu_earlier:
-      message: "{machine} 只允许 {node:node} 使用 {amount:number}% 的单个 CPU 时间，它曾在负载下被限流"
+      message: "{node:node} 只能使用一个 CPU 的 {amount:number}%，在之前的负载下曾被限流"
       impact: 目前没有客户端在等待；同样的负载再出现时，它们又会等待。
       fix: *raise
     conntrack:
@@ -396,7 +396,7 @@ kernel-complains:
     - 以 root 身份在内核日志中查看详情。
 machine-differs:
   title: 出问题的节点所在的主机与其他主机不同
-  message: "{node:node} {how}，很可能是因为{what}，而其他主机并非如此：{text}"
+  message: "{node:node} {how}，很可能是因为{what}"
   impact: "客户端、从节点或其他节点在等待该节点，或者连不上它。"
   words:
     how:

@@ -44,7 +44,7 @@ words:
     pubsub: one subscriber does not read its messages
     normal: one client does not read its replies
   master_link:
-    "0": no single client was found to hold most of the buffer memory
+    "0": no single client stands out
     "1": the replication link from its master holds most of the buffer memory
 explain: |
   Replies that a client has not read are buffered in the server's memory. Normal clients have no limit by default

@@ -31,7 +31,7 @@ sql: |
   WHERE r.difference > 0
     -- A cache may evict; it is too small if 10 keys go each second, and most reads miss or its peers have more memory.
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
-message: "{node:node} evicts {rate:plural(key)} per second ({policy}, {evicted:number} since startup){why}"
+message: "{node:node} evicts {rate:plural(key)} per second under the policy {policy}{why}"
 impact: >-
   With a volatile policy, keys are evicted before they expire. If most reads miss, the cache is too small for its
   workload.
@@ -61,8 +61,9 @@ fix:
           containers have that much memory available.
         on: node.shard
         set: maxmemory {new_maxmemory}
-      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
-          NEW_MAXMEMORY, a value above the used memory.
+      - text: >-
+          If the hosts of the master and its replicas have no memory to spare, add memory. Then raise maxmemory,
+          replacing NEW_MAXMEMORY with a value above the used memory.
         if: not new_maxmemory
         on: node.shard
         set: maxmemory {NEW_MAXMEMORY}

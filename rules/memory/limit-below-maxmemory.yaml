@@ -11,7 +11,8 @@ sql: |
   WHERE c.memory_limit <= c.maxmemory
   GROUP BY c.deployment, c.workload
 message: >-
-  {place}: {workload} has a memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of {maxmemory:bytes}
+  The workload "{workload}" has a memory limit of {limit_bytes:bytes}, which is too low for its maxmemory of
+  {maxmemory:bytes} (see {place})
 impact: "The kernel will kill the server before it starts to evict keys or reject writes."
 explain: |
   maxmemory limits the size of the dataset. The process needs additional memory for fragmentation, replication buffers,

@@ -18,8 +18,8 @@ sql: |
   GROUP BY h.machine, h.memory_bytes
   HAVING SUM(m.limit_bytes) > h.memory_bytes
 message: >-
-  maxmemory totals {sum_bytes:bytes} for {nodes:plural(server)} on {machine}, but the host has only {memory_bytes:bytes}
-  of RAM
+  Host {machine} has only {memory_bytes:bytes} of RAM, but runs {nodes:plural(server)} with a total maxmemory of
+  {sum_bytes:bytes}
 impact: "As the datasets grow, the kernel will swap or kill a server before maxmemory takes effect."
 explain: |
   Each server enforces its own maxmemory, regardless of other servers or its cgroup. A server also needs memory beyond

@@ -43,11 +43,14 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/admin/"
 fix:
   - advice:
-      - text: Set maxmemory to the server's share of 70% of the memory. The current dataset fits in this limit.
+      - text: >-
+          Set maxmemory so that the servers together use at most 70% of the memory. The current dataset fits in this
+          limit.
         if: share_fits
         set: maxmemory {share_bytes}
-      - text: Choose a limit NEW_MAXMEMORY above the {used_bytes:bytes} in use, or the server evicts keys or refuses
-          writes. Add memory first if the limits would total more than 70% of the host or container.
+      - text: >-
+          If the servers need more than 70% of the available memory, add memory first. Then set maxmemory, replacing
+          NEW_MAXMEMORY with a value above the {used_bytes:bytes} in use. A lower value causes evictions or OOM errors.
         if: not share_fits
         set: maxmemory {NEW_MAXMEMORY}
 tests:

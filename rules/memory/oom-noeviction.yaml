@@ -45,11 +45,9 @@ sql: |
       OR m.policy LIKE 'volatile%' AND (SELECT TOTAL(k.expires) FROM keyspace AS k WHERE k.node = m.node) = 0
     )
 message: >-
-  {node:node} has reached maxmemory ({used_bytes:bytes} of {limit_bytes:bytes}) and rejects writes with OOM. The policy
-  {policy} {evicts}{how}
-impact: >-
-  Every command that needs memory fails ({refused:plural(write)} rejected since startup).{#cluster} No failover happens,
-  and cluster_state stays ok.{/cluster}
+  {node:node} has reached maxmemory ({used_bytes:bytes} used, limit {limit_bytes:bytes}) and rejects writes with OOM.
+  The policy {policy} {evicts}{how}
+impact: Every command that needs memory fails.{#cluster} No failover happens, and cluster_state stays ok.{/cluster}
 words:
   evicts:
     none: does not allow evicting keys
@@ -57,7 +55,7 @@ words:
     volatile: evicts only keys with a TTL, and no key has one
   how:
     no_unit: . The limit is below 1 MB, so its unit may be missing or wrong
-    long_ttl: ". The TTLs are decades long, so a client passes a timestamp as a duration"
+    long_ttl: ". The TTLs are decades long, which suggests that a client passes a timestamp as a duration"
     idle_master: . Another master has free memory, but owns no slots
     full: ""
 explain: |
@@ -85,8 +83,9 @@ fix:
           containers have that much memory available.
         on: node.shard
         set: maxmemory {new_maxmemory}
-      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
-          NEW_MAXMEMORY, a value above the used memory.
+      - text: >-
+          If the hosts of the master and its replicas have no memory to spare, add memory. Then raise maxmemory,
+          replacing NEW_MAXMEMORY with a value above the used memory.
         if: not new_maxmemory
         on: node.shard
         set: maxmemory {NEW_MAXMEMORY}
@@ -116,7 +115,9 @@ cases:
     evidence: [{ source: "{node:node}", text: "-OOM for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
       - advice:
-          - text: If the host has memory to spare, raise maxmemory to NEW_MAXMEMORY, a value above the used memory.
+          - text: >-
+              If the host has memory to spare, raise maxmemory, replacing NEW_MAXMEMORY with a value above the used
+              memory.
             on: node.shard
             set: maxmemory {NEW_MAXMEMORY}
           - text: See which keys use the memory, and delete those that are not needed. If the data is only a cache,

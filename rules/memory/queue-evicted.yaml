@@ -55,8 +55,9 @@ fix:
           containers have that much memory available.
         on: node.shard
         set: maxmemory {new_maxmemory}
-      - text: The master and its replicas may have no memory to spare. Add memory if necessary, then raise maxmemory to
-          NEW_MAXMEMORY, a value above the used memory.
+      - text: >-
+          If the hosts of the master and its replicas have no memory to spare, add memory. Then raise maxmemory,
+          replacing NEW_MAXMEMORY with a value above the used memory.
         if: not new_maxmemory
         on: node.shard
         set: maxmemory {NEW_MAXMEMORY}

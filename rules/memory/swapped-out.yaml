@@ -8,7 +8,7 @@ sql: |
   FROM host_process AS p
   -- Pages that were used at the start and never again may stay in swap forever, and harm nobody.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
-message: "{node:node} has {swap_bytes:bytes} of memory swapped out on {machine}"
+message: "{node:node} has {swap_bytes:bytes} of memory swapped out on host {machine}"
 impact: >-
   Each access to swapped memory stalls the server for milliseconds. A save reads all of it, and may stall the node until
   it is flagged FAIL.

@@ -35,7 +35,7 @@ cow-oom-risk:
     - 查看哪些键占用了内存。
 evictions-running:
   title: 节点正在丢弃键以腾出内存
-  message: "{node:node} 每秒淘汰 {rate:number} 个键（{policy}，启动以来共 {evicted:number} 个）{why}"
+  message: "{node:node} 按 {policy} 策略每秒淘汰 {rate:number} 个键{why}"
   impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小。
   words:
     why: { lower_limit: ，因为它的 maxmemory 比其他节点小, unknown: "" }
@@ -101,8 +101,7 @@ maxmemory-unset:
 oom-noeviction:
   title: 节点内存已满，拒绝写入
   message: "{node:node} 已使用 {limit_bytes:bytes} 中的 {used_bytes:bytes}，{evicts}（{policy}）：{how}"
-  impact: "所有需要内存的命令都会失败；启动以来已拒绝 {refused:number} 次写入{#cluster}。cluster_state 仍为 ok，没有从\
-    节点会接管{/cluster}。"
+  impact: "所有需要内存的命令都会失败。{#cluster}不会发生故障转移，cluster_state 仍为 ok。{/cluster}"
   words:
     evicts:
       none: 又不允许淘汰任何键
@@ -206,7 +205,7 @@ swapped-out:
     - 重启可以把数据集重新载入内存。先检查现在能否停止服务器。
 volatile-policy-without-ttl:
   title: 淘汰策略几乎找不到可以淘汰的键
-  message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中只有 {expires} 个设了"
+  message: "{node:node} 只允许淘汰设有过期时间的键（{policy}），而它的 {keys:number} 个键中这样的键不足 5%"
   impact: 达到 maxmemory 时（已使用 {percent}%），它先淘汰这些键，然后以 OOM 拒绝写入：效果等同于 noeviction。
   explain: "volatile 策略只淘汰设置了过期时间的键。如果客户端写入时不设置（SET 忘记了 EX，或覆盖键时去掉了过期时间），就没有可淘汰的键。手动查看：INFO keyspace 中的 expires 与 keys。"
   fix:

@@ -15,7 +15,7 @@ sql: |
   WHERE m.policy LIKE 'volatile%' AND m.limit_bytes > 0 AND k.keys >= 100 AND k.expires * 20 < k.keys
     AND m.used_bytes * 2 > m.limit_bytes
 message: >-
-  {node:node} can evict only keys with a TTL ({policy}), but a TTL is set on {expires} of its {keys:number} keys
+  {node:node} can evict only keys with a TTL (policy {policy}), but fewer than 5% of its {keys:number} keys have one
 impact: >-
   The node is at {percent}% of maxmemory. At the limit, it will run out of keys to evict and reject writes with OOM.
 explain: |

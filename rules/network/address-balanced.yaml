@@ -13,8 +13,7 @@ sql: |
   JOIN node AS n ON n.node = p.node
   -- Replicas may share an address for reads, and a managed service has proxies of its own.
   WHERE p.kind = 'same-server' AND p.ok = 0 AND 'master' IN (n.role, p.detail) AND n.service IS NULL
-message: >-
-  A load balancer, Kubernetes Service or DNS distributes connections to {node:node} across a master and its replicas
+message: Connections to {node:node} are load-balanced across a master and its replicas
 impact: "Writes fail with READONLY on connections that reach a replica."
 explain: |
   Every server process has its own run_id, and new connections to this address returned different run_id values. Servers
@@ -33,8 +32,7 @@ fix:
         if: case = masters
 cases:
   masters:
-    message: >-
-      A load balancer, Kubernetes Service or DNS distributes connections to {node:node} across independent masters
+    message: Connections to {node:node} are load-balanced across independent masters
     impact: "Keys written on one connection may be missing on the next."
 tests:
   - name: a Service in front of three masters

@@ -24,22 +24,17 @@ sql: |
   WHERE m.elsewhere = 1
     AND (SELECT COUNT(*) FROM broken_connection AS b
       WHERE b.purpose = 'bus' AND b.target = m.node AND b.origin <> 'rcdoctor') * 2 > m.observers
-message: >-
-  {observers:plural(node)} can't redirect clients to {node} ({role}, {slot_count:plural(slot)}). That node announces
-  {address}, {how}
+message: The {role} {node} appears to be running, but the other nodes can't reach it at its announced address. {how}
 impact: "Clients and replicas are sent to the wrong address. There is no failover, and cluster_state stays ok."
 words:
   how:
-    bound_elsewhere: "but the server on its host is bound to a different address"
-    refused: >-
-      where the client and bus ports refuse connections. The address is wrong or missing from the bind setting
-    unreachable: >-
-      where the client and bus ports are unreachable. Either bind or the address is wrong, or a firewall blocks both
-      ports
-    loopback: "a loopback address that other hosts can't reach"
-    duplicate: "but the host of another node has the same IP address"
-    other_node: "but a different node responds there, or two hosts have the same IP address"
-    forwarded: "but that port is forwarded to a different node"
+    bound_elsewhere: The server is bound to a different address
+    refused: Connections are refused, so the address is wrong or missing from the bind setting
+    unreachable: The address or the bind setting is wrong, or a firewall blocks the client and bus ports
+    loopback: The node announces a loopback address
+    duplicate: The host of another node has the same IP address
+    other_node: The node announces {address}, where a different node responds
+    forwarded: The port is forwarded to a different node
   address:
     unknown_address: "another node's address"
 explain: |
@@ -58,18 +53,19 @@ falsepositives:
 references: ["redis/redis#2527", "redis/redis#7460"]
 fix:
   - advice:
-      - text: On the host of the node with the ID {id}, check which addresses the server listens on. If the announced
-          address is correct but missing there, add it to bind in the config file.
+      - text: Check which addresses the node (ID {id}) listens on. If the announced address is correct but not among
+          them, add it to bind in the config file.
         if: how = bound_elsewhere refused unreachable
       - if: not in container
         shell: ss -ltnp
         where: local
         read_only: true
-      - text: If the announced address is wrong, make the node announce REAL_IP, the IP address at which the other nodes
-          reach it. REAL_NODE is the host and port at which it answers.
+      - text: If the announced address is wrong, correct it. Set REAL_IP to the node's actual IP address, and REAL_NODE
+          to the host and port at which it responds.
         on: REAL_NODE
         set: cluster-announce-ip {REAL_IP}
-      - text: If the other nodes don't find the node within a minute, introduce it again. REAL_PORT is its client port.
+      - text: If the other nodes don't find the node within a minute, introduce it again. Set REAL_PORT to its client
+          port.
         on: all.seed
         run: CLUSTER MEET {REAL_IP} {REAL_PORT}
 cases:
@@ -112,7 +108,7 @@ cases:
       - { source: "{twin} ip address", text: "{twin_address}" }
     fix:
       - advice:
-          - text: On {twin}, find the interface that has the duplicate address, and remove the address from it.
+          - text: On host {twin}, find the interface that has the duplicate address, and remove the address from it.
             shell: ip -br address show to {twin_address}
             where: local
             read_only: true

@@ -53,8 +53,8 @@ fix:
     check: { gone_within: 15s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice:
-      - text: Make the node announce the bus port on which it listens. Behind NAT or a port mapping, replace 0 with the
-          external port that is forwarded to {listening}.
+      - text: Make the node announce the bus port on which it listens. Behind NAT or a port mapping, replace the 0 in
+          the command with the external port that is forwarded to {listening}.
         set: cluster-announce-bus-port 0
 cases:
   # Redis 6.2.6 to 8.8.0 and Valkey 9.1.0 open the bus port at startup, but derive the announced port from the current
@@ -99,8 +99,8 @@ cases:
       JOIN probe AS p ON p.kind = 'bus-port' AND p.node = n.node AND p.result = 'open'
       WHERE (n.bus_port - 10000, n.listening_bus_port - 10000)
         IN (VALUES (n.plain_port, n.tls_port), (n.tls_port, n.plain_port))
-    message: "{node:node} announces bus port {announced}, but will listen on port {next_port} after a restart because
-      tls-cluster is set to {tls}"
+    message: '{node:node} announces bus port {announced}, but will listen on port {next_port} after a restart, because
+      tls-cluster is set to "{tls}"'
     impact: "After CONFIG REWRITE and a restart, the other nodes will be unable to connect to this node."
     evidence: [{ node: node, config: cluster-announce-bus-port }, { node: node, config: tls-cluster }]
     fix:

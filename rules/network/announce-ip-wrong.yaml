@@ -50,8 +50,8 @@ fix:
     check: { gone_within: 20s }
   - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
   - advice:
-      - text: Make the node announce its actual address. Behind NAT or a port mapping, replace the empty value with the
-          IP address at which clients reach the node.
+      - text: Make the node announce its actual address. Behind NAT or a port mapping, replace the empty value in the
+          command with the IP address at which clients reach the node.
         set: cluster-announce-ip ""
       - text: Scan again to check that the replicas have reconnected.
         rcdoctor: scan {node}
@@ -67,8 +67,8 @@ cases:
         check: { gone_within: 20s }
       - { title: "persist the change on {node}", risk: safe, on: node, run: [CONFIG, REWRITE] }
       - advice:
-          - text: Make the node announce the port on which it listens. Behind NAT or a port mapping, replace 0 with the
-              port on which clients reach the node.
+          - text: Make the node announce the port on which it listens. Behind NAT or a port mapping, replace the 0 in
+              the command with the port on which clients reach the node.
             set: cluster-announce-port 0
           - text: Scan again to check that the replicas have reconnected.
             rcdoctor: scan {node}
@@ -120,9 +120,8 @@ cases:
             SELECT 1 FROM flow AS f WHERE f.server = m.node AND f.kind <> 'bus' AND f.last_frame > c.first_frame
           )
       GROUP BY m.node
-    message: >-
-      {node:node} announces {announced}, but its actual address is {real:address}. {client} can't connect to the
-      announced address ({count:plural(attempt)}, first in frame {first_frame})
+    message: A node announces {announced}, but its actual address is {real:address}. Connections from {client} to the
+      announced address fail (first in frame {first_frame})
     impact: "Nodes and clients that use the announced address can't reach the node."
     evidence:
       - { source: "{node:node}", text: "announces {announced} but sends from {host}: frame {frame}" }
@@ -159,8 +158,8 @@ cases:
       - { source: "connect to {claimed}", text: "{result}" }
     fix:
       - advice:
-          - text: If the clients can't reach that address either, set {setting} to NEW_VALUE, the address or port that
-              they can reach.
+          - text: If the clients can't reach that address either, change {setting}. Set NEW_VALUE to an address or port
+              that they can reach.
             set: "{setting} {NEW_VALUE}"
 tests:
   - name: nothing answers there

@@ -35,13 +35,13 @@ sql: |
   WHERE n.state = 'refused' AND n.host NOT IN ('127.0.0.1', '::1', 'localhost')
     AND NOT EXISTS (SELECT 1 FROM listener AS x WHERE x.machine = l.machine AND x.port = n.port AND x.address = n.host)
   GROUP BY n.node
-message: "{node:node} listens only on {value}, so nodes on other hosts, such as {other:node}, can't reach it"
+message: "{node:node} listens only on {value}, so it is unreachable from nodes on other hosts, such as {other:node}"
 impact: >-
   Other hosts can't connect to the node.{#cluster} Its outgoing cluster bus connections also fail, because they use the
   loopback address.{/cluster}
 words:
   source:
-    sockets: "sockets of {machine}"
+    sockets: sockets of host {machine}
 explain: |
   bind sets the addresses on which a server listens, and since 3.2 the default redis.conf sets it to 127.0.0.1. A node
   also makes its bus connections from the first of these addresses, so it can't connect to other hosts. The log repeats
@@ -57,8 +57,8 @@ falsepositives:
 references: ["redis/redis#2648", "redis/redis#4790"]
 fix:
   - advice:
-      - text: Put the address that the other hosts use first in bind, and restart the server. Make sure that a password
-          or a firewall protects the server before you do.
+      - text: Make sure that a password or a firewall protects the server. Then add the host's network address at the
+          start of the bind setting, and restart the server.
         config: bind {HOST_IP} 127.0.0.1
       - text: If bind already lists that address with a leading "-", the host did not have it yet at startup, and a
           restart is enough.

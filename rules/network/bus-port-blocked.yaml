@@ -119,8 +119,7 @@ cases:
               FROM flow AS f WHERE f.server = c.node), 0)
         ))
       GROUP BY c.node, c.server
-    message: >-
-      The cluster bus port of {node:node} ({server:node}) did not respond to {count:plural(SYN)} from
+    message: The cluster bus port of {node:node} did not respond to {count:plural(connection attempt)} from
       {hosts:plural(host)} (first in frame {first_frame}). {itself}
     impact: "The other nodes can't ping this node, and consider it failed after cluster-node-timeout."
     evidence:

@@ -26,8 +26,8 @@ falsepositives:
 references: ["src/cluster.c"]
 fix:
   - advice:
-      - text: Choose a free client port NEW_PORT of 55535 or less. From 7.0 on, you can keep the client port and set
-          cluster-port instead.
+      - text: Set NEW_PORT to a free client port no higher than 55535. In 7.0 and later, you can keep the client port
+          and set cluster-port instead.
         config: port {NEW_PORT}
       - text: Then start the server.
         server: start

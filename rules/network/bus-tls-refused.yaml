@@ -24,7 +24,7 @@ sql: |
   LEFT JOIN log_event AS e ON e.node = l.node AND e.kind = 'accept-failed' AND e.age_seconds < 600
   GROUP BY l.node
   HAVING COUNT(*) * 2 > m.observers
-message: "{node:node} can't communicate with {peers} of {observers:plural(other node)} on the cluster bus"
+message: "{node:node} can't communicate with {peers:plural(other node)} on the cluster bus"
 cause: "bus port {bus_port} is open, but TLS connections fail"
 impact: "The node and its peers consider each other down. An affected master is failed over, and an affected replica
   can't be promoted."
@@ -44,8 +44,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
-      - text: Verify the node's certificate against PEER_CA, the CA file of the other nodes. The certificate must allow
-          clientAuth, and the node's own CA file must accept the certificates of the others.
+      - text: Set PEER_CA to the CA file of the other nodes, and verify this node's certificate against it. The
+          certificate must allow client authentication. Also check that this node trusts the other nodes' certificates.
         shell: openssl verify -purpose sslclient -CAfile {PEER_CA} -untrusted {CERT_FILE} {CERT_FILE}
         read_only: true
       - text: Replace the wrong files in place. Then set the certificate path again, which reloads all TLS files.

@@ -14,9 +14,8 @@ sql: |
   WHERE c.purpose = 'bus' AND (m.fail_votes + m.pfail_votes) * 2 <= m.observers
   GROUP BY c.origin
   HAVING COUNT(*) * 2 > m.observers
-message: >-
-  {node:node} can't reach the cluster bus ports of {peers} of {observers:plural(other node)}, although its incoming bus
-  connections work
+message: "{node:node} can't open cluster bus connections to {peers:plural(other node)}, although its incoming bus
+  connections work"
 impact: >-
   The node depends on incoming connections. If one of those also fails, healthy nodes will be considered down.
 explain: |

@@ -32,7 +32,7 @@ sql: |
     AND (f.text LIKE '%connlimit%' OR f.text LIKE '%hashlimit%' OR f.text LIKE '%ct count%'
       OR f.text LIKE '%limit rate%')
     AND NOT EXISTS (SELECT 1 FROM broken_connection AS c WHERE c.filter = f.text)
-message: "{node:node} is affected by a firewall rule on {machine} that drops {what}"
+message: A firewall rule on the host of {node:node} drops {what}
 impact: "Blocked nodes consider healthy peers down, blocked replicas receive no data, and blocked clients can't
   connect."
 words:

@@ -14,7 +14,7 @@ sql: |
   WHERE p.kind = 'announced-address' AND p.result IN ('other_node', 'refused', 'unreachable')
     AND h.value <> '' AND p.target LIKE h.value || ':%'
   GROUP BY p.node
-message: "{node:node} announces the host name {name}, but {how}"
+message: '{node:node} announces the host name "{name}", but {how}'
 impact: "Clients that connect by host name, as is common with TLS, do not reach the node."
 words:
   how:
@@ -38,7 +38,7 @@ fix:
         shell: getent hosts {name}
         where: local
         read_only: true
-      - text: If the name itself is wrong, announce NEW_HOSTNAME, a name that resolves to the node.
+      - text: If the name itself is wrong, set NEW_HOSTNAME to the node's correct host name, and announce that instead.
         set: cluster-announce-hostname {NEW_HOSTNAME}
 cases:
   preferred:

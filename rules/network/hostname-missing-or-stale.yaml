@@ -29,7 +29,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:
-      - text: Announce NEW_HOSTNAME, a name that resolves to {node}. Another node uses {example}, for example.
+      - text: Set NEW_HOSTNAME to the host name of {node}, and make the node announce it. For comparison, another node
+          announces "{example}".
         set: cluster-announce-hostname {NEW_HOSTNAME}
 tests:
   - name: one without a name

@@ -33,11 +33,11 @@ falsepositives:
 references: ["https://redis.io/docs/latest/commands/cluster-slots/"]
 fix:
   - advice:
-      - text: Add the name to the DNS that the clients use. If the name is wrong, announce NEW_HOSTNAME, a name that
-          resolves to {node}.
+      - text: Add the name to the DNS that the clients use. If the name is wrong, set NEW_HOSTNAME to the correct host
+          name of {node}, and announce that instead.
         set: "{setting} {NEW_HOSTNAME}"
       - text: If clients don't need host names for TLS or routing, you can instead change
-          cluster-preferred-endpoint-type to ip on all nodes.
+          cluster-preferred-endpoint-type to "ip" on all nodes.
         if: setting = cluster-announce-hostname
 cases:
   reported:
@@ -52,7 +52,7 @@ cases:
       SELECT r.node AS node, r.peer AS peer, IIF(r.peer LIKE '%:%', host_of(r.peer), r.peer) AS name,
         r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'name-unresolved'
-    message: "{node:node} can't resolve the name {name}"
+    message: "{node:node} can't resolve the host name \"{name}\""
     impact: "The node can't reach the server with that name. A Sentinel also stalls during each lookup, which may
       prevent a failover."
     evidence: [{ source: "{source}", text: "{text}" }]

@@ -59,7 +59,8 @@ fix:
       - on: other
         shell: ip link set dev {other_device} mtu {usual_mtu}
         where: host
-      - text: Find the largest packet that gets through by varying the size 1472. The path MTU is that size plus 28.
+      - text: Find the largest packet that gets through by varying the ping size, starting at 1472 bytes. The path MTU
+          is that size plus 28.
         if: why = path
       - if: other
         shell: ping -c 3 -M do -s 1472 {host}
@@ -93,16 +94,14 @@ cases:
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))
       GROUP BY f.client_host
       HAVING COUNT(*) >= 2 OR COUNT(f.unheard_frame) > 0
-    message: >-
-      Full-size packets are dropped between {host} and {servers:plural(server)} (for example {server:node}): the path
-      MTU is too small
+    message: "Full-size packets are dropped between {host} and {server:node}: the path MTU is too small"
     evidence:
       - { source: "{host} to {server:node}",
           text: "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}" }
     fix:
       - advice:
-          - text: From {host}, find the largest packet that gets through by varying the size 1472. The path MTU is that
-              size plus 28.
+          - text: From {host}, find the largest packet that gets through by varying the ping size, starting at 1472
+              bytes. The path MTU is that size plus 28.
             shell: ping -c 3 -M do -s 1472 {server.host}
             where: local
             read_only: true

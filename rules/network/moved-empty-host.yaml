@@ -9,7 +9,8 @@ sql: |
   SELECT c.node AS node, c.value AS value
   FROM config AS c
   WHERE c.origin = 'live' AND c.name = 'cluster-preferred-endpoint-type' AND c.value = 'unknown-endpoint'
-message: "{node:node} sends redirects with an empty host, because cluster-preferred-endpoint-type is unknown-endpoint"
+message: '{node:node} sends redirects with an empty host, because cluster-preferred-endpoint-type is set to
+  "unknown-endpoint"'
 impact: "Clients that do not support this redirect format try to connect to an empty host."
 explain: |
   With unknown-endpoint a redirection reads "MOVED 3300 :6379", and CLUSTER SLOTS has no address: the client must use

@@ -68,9 +68,8 @@ cases:
         -- Where most have a name, the missing one is the mistake.
         AND (SELECT SUM(o.name <> '') * 2 > COUNT(*) FROM hostname AS o)
       GROUP BY h.node
-    message: >-
-      {node:node} announces no host name, but {nodes:plural(node redirects|nodes redirect)} clients by host name, so
-      clients are sent to "?"
+    message: '{node:node} announces no host name, so {nodes:plural(node redirects|nodes redirect)} clients to the
+      invalid host "?" instead'
     impact: >-
       Requests to other nodes for keys on {node:node} get a MOVED redirect to "?" and fail.
     evidence:
@@ -78,7 +77,8 @@ cases:
       - { node: other, config: cluster-preferred-endpoint-type }
     fix:
       - advice:
-          - text: Announce NEW_HOSTNAME, a name that resolves to {node}. Another node uses {example}, for example.
+          - text: Set NEW_HOSTNAME to the host name of {node}, and make the node announce it. For comparison, another
+              node announces "{example}".
             set: cluster-announce-hostname {NEW_HOSTNAME}
   capture:
     subjects: { node: node, client: about }

@@ -9,7 +9,8 @@ sql: |
   FROM container AS c
   WHERE c.cluster_enabled = 1 AND c.published_at IS NOT NULL AND c.announces = 'nothing'
   GROUP BY c.deployment
-message: "{place}: the client port is published for {nodes:plural(node)}, but no external address is announced"
+message: "{place}: {nodes:plural(node publishes its client port|nodes publish their client ports)} without announcing an
+  external address"
 impact: "Clients outside the container network are redirected to an internal address and time out."
 explain: |
   A cluster client asks one node for the addresses of all nodes, and then connects to them. A node in a container knows

@@ -32,8 +32,8 @@ sql: |
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
-message: "{machine} misroutes packets addressed to {peers:plural(other node)}: {how}"
-impact: "Connections between {machine} and these nodes fail in both directions, because replies are misrouted too."
+message: "Host {machine} misroutes packets addressed to {peers:plural(other node)}: {how}"
+impact: Connections between host {machine} and these nodes fail in both directions, because replies are misrouted too.
 words:
   how:
     blackhole: "a route discards the packets"

@@ -15,7 +15,7 @@ sql: |
       AND s.node IN (SELECT c.target FROM broken_connection AS c WHERE c.origin <> 'rcdoctor' AND c.layer = 'packets')
   GROUP BY s.node
 message: "{node:node} is unreachable at its announced address {address}"
-cause: "the Service {service} {fault}"
+cause: the Service "{service}" {fault}
 impact: "Clients and other nodes can't open new connections to the node. Existing connections keep working."
 words:
   fault:

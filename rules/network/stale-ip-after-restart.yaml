@@ -56,8 +56,8 @@ fix:
         if: living
         on: living
         run: CLUSTER MEET {host} {port}
-      - text: If the other nodes have new addresses too, introduce each of them. PEER_IP and PEER_PORT are the new
-          address and the client port of such a node.
+      - text: If the other nodes have new addresses too, introduce each of them. Set PEER_IP and PEER_PORT to the new
+          address and client port of each node in turn.
         if: not living
         run: CLUSTER MEET {PEER_IP} {PEER_PORT}
       - text: Give the nodes stable addresses, so that they find each other after a restart.
@@ -77,8 +77,9 @@ cases:
       WHERE v.health = 'noaddr'
         AND NOT EXISTS (SELECT 1 FROM address_claim AS o WHERE o.address = n.node AND o.id <> n.id)
       GROUP BY n.node
-    message: "{observers:plural(node has|nodes have)} no address for {node:node} (noaddr)"
-    impact: "Clients are redirected to :0 for any slots of the node, and failover votes can't be exchanged with it."
+    message: '{observers:plural(node has|nodes have)} no address for {node:node} (flagged "noaddr" in CLUSTER NODES)'
+    impact: Clients are redirected to an empty address for any slots of the node, and failover votes can't be exchanged
+      with it.
     evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
     fix:
       - { title: "reconnect {node} to the cluster", risk: safe, procedure: meet-node }

@@ -13,18 +13,17 @@ address-balanced:
       impact: 一个连接写入的数据，下一个连接读不到。
 address-lost:
   title: 一个活着的节点宣告了错误的地址，谁也找不到它
-  message: "{observers:number} 个节点无法把人引到 {node}（{role}，{slot_count:number} 个槽）：它宣告的是 \
-    {address}，{how}"
+  message: "{node}（{role}）似乎仍在运行，但其他节点无法通过它宣告的地址访问它。{how}"
   impact: 客户端和从节点被引向错误的地方，而 cluster_state 仍是 ok，也没有人进行故障转移。
   words:
     how:
-      bound_elsewhere: 那里没有人；它的主机上有一个服务器绑定在另一个地址上
-      refused: 那里的两个端口都拒绝连接，而节点还活着：它的 bind 设置缺少这个地址，或者地址有误
-      unreachable: 那里的客户端端口和总线端口都不通：它绑定了别的地址、通告了错误的地址，或防火墙挡住了两者
-      loopback: 每个节点在那里找到的是自己
-      duplicate: 另一个节点的主机也有这个地址
-      other_node: 那里应答的是另一个节点，或者两台主机有这个地址
-      forwarded: 客户端在那里连到的是另一个节点：它的端口被转发了
+      bound_elsewhere: "服务器绑定的是另一个地址"
+      refused: "连接被拒绝，说明地址有误，或者不在 bind 设置中"
+      unreachable: "地址或 bind 设置有误，或者防火墙拦截了客户端端口和总线端口"
+      loopback: "该节点宣告的是回环地址"
+      duplicate: "另一个节点的主机使用了相同的 IP 地址"
+      other_node: "该节点宣告的是 {address}，但在该地址应答的是另一个节点"
+      forwarded: "该端口被转发到了另一个节点"
     address:
       unknown_address: 另一个节点的地址
   explain: "节点在每条消息中都把自己的地址告诉其他节点，它们再转告客户端。错误的 cluster-announce-ip、复制来的配置\
@@ -106,8 +105,8 @@ announce-ip-wrong:
         - 让节点宣告它实际监听的端口。如果经过 NAT 或端口映射，把 0 换成客户端能连到该节点的端口。
         - 再次扫描，确认从节点已重新连接。
     capture:
-      message: "{node:node} 宣告 {announced}，{client} 在那里连接不上；节点本身在 {real:address}：{count:number} 次尝\
-        试，首次在第 {first_frame} 帧"
+      message: "某个节点宣告的是 {announced}，但实际地址是 {real:address}。{client} 无法连接宣告的地址（首次在第 \
+        {first_frame} 帧）"
       impact: 得知这个地址的节点和客户端都连不上该节点。
       fix:
         - 让节点宣告它的实际地址。
@@ -171,8 +170,8 @@ bus-port-blocked:
   cases:
     capture:
       title: 节点的总线端口无法到达
-      message: "{node:node} 的总线端口 {server:node} 没有应答：来自 {hosts:number} 台主机的 {count:number} 个 \
-        SYN，{itself}，首次在第 {first_frame} 帧"
+      message: "{node:node} 的集群总线端口没有响应来自 {hosts:number} 台主机的 {count:number} 次连接尝试（首次在第 \
+        {first_frame} 帧）。{itself}"
       impact: 其他节点无法 ping 它；超过 cluster-node-timeout 后就认为它已失效。
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
@@ -210,7 +209,7 @@ bus-pubsub-flood:
       message: "总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，{bytes:bytes}"
 bus-tls-refused:
   title: 总线端口是开放的，但其他节点通过 TLS 得不到应答
-  message: "{node:node} 与其他 {observers:number} 个节点中的 {peers} 个在总线上无法沟通"
+  message: "{node:node} 无法通过集群总线与其他 {peers:number} 个节点通信"
   cause: "端口 {bus_port} 开放，但 TLS 失败"
   impact: 该节点和其他节点互相认为对方已失效：主节点会被取代，从节点起不到保障作用。
   explain: "启用 tls-cluster 后，建立每条总线连接都要使用双方的证书。这里端口能接受连接，ping 却得不到应答，而且只有这\
@@ -222,7 +221,7 @@ bus-tls-refused:
     - 在原路径替换有误的文件。然后重新设置证书路径，服务器会重新加载所有 TLS 文件。
 bus-way-out-blocked:
   title: 节点连不到其他节点的总线端口，而它们能连到它
-  message: "{node:node} 连不上其他 {observers:number} 个节点中 {peers} 个的总线端口，而它们能收到它的消息"
+  message: "{node:node} 无法向其他 {peers:number} 个节点建立集群总线连接，但入站的总线连接正常"
   impact: 它只靠其他节点发起的连接；一旦其他节点自己的连接也断开，健康的节点就会被当成已失效。
   explain: "每个节点都主动与其他所有节点建立自己的总线连接。其他节点到这个节点的连接正常，因此大家都认为彼此活着；它自\
     己发起的连接却得不到应答。所以被阻断的是从这台主机出去的流量：出站过滤规则，或者没有放行总线端口的安全组。手动查\
@@ -486,7 +485,7 @@ unreachable-from-here:
         - 让节点宣告客户端连接它时所用的地址。在其他每个节点上，用各自的地址重复此操作。
 firewall-drops:
   title: 某台主机的防火墙丢弃集群或客户端的数据包
-  message: "{machine} 的防火墙为 {node:node} 丢弃{what}"
+  message: "{node:node} 所在主机上的一条防火墙规则丢弃了{what}"
   impact: 互相听不到的节点会把正常的节点当作失败，被隔开的从节点得不到数据，客户端得不到连接。
   words:
     what:
@@ -542,8 +541,7 @@ large-packets-lost:
     from_here:
       message: "{node:node} 与本机之间的大数据包丢失（MTU）：{why}"
     capture:
-      message: "{host} 能连接到 {servers:number} 个服务器，之后每个满尺寸的数据包都丢失，例如发往 \
-        {server:node} 的：途中的 MTU 太小"
+      message: "{host} 与 {server:node} 之间的大数据包被丢弃：路径 MTU 过小"
       fix:
         - 在 {host} 上调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
         - 把两台主机的 MTU 降到路径 MTU，或者在两者之间放行 ICMP“需要分片”消息。

@@ -22,7 +22,7 @@ sql: |
   JOIN node AS s ON s.node = c.target
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = c.target
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client'
-message: "{node:node} looks healthy to {observers:plural(other node)}, but is unreachable from this host"
+message: "{node:node} looks healthy to {observers:plural(other node)}, but rcdoctor can't reach it"
 cause: "{how}"
 impact: "Clients on the same network as rcdoctor can't connect when they are redirected to the node. The cluster itself
   is not affected."
@@ -63,8 +63,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/config/"
 fix:
   - advice:
-      - text: Test the port from here and from another node. If only the test from here fails, correct the firewall or
-          the route in between.
+      - text: Test the port from the host that runs rcdoctor, and then from another node. If only the first test fails,
+          correct the firewall or the route in between.
         if: how = client_port no_answer
         shell: nc -vz -w 3 {host} {port}
         where: local
@@ -86,8 +86,8 @@ fix:
 cases:
   name:
     title: The host name of a node does not resolve on this host
-    message: "{node:node} looks healthy to the other nodes, but is unreachable from this host"
-    cause: "the name {host} does not resolve"
+    message: "{node:node} looks healthy to the other nodes, but rcdoctor can't reach it"
+    cause: the host name {host} does not resolve
     impact: "Clients that use the same DNS as rcdoctor can't connect to the node by this name."
     evidence: [{ source: "{source}", text: "{result}" }]
     fix:

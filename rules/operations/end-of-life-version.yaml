@@ -23,8 +23,8 @@ sql: |
     -- Cloud services fix their servers without a new number.
     AND n.service IS NULL
   GROUP BY n.version
-message: "Redis {version} has reached end of life and runs on {nodes:plural(node)}, including {node:node}. The last
-  {line} release was {last}, in {since}"
+message: "{nodes:plural(node runs|nodes run)} Redis {version}, which has reached end of life. The last {line} release
+  was in {since}"
 impact: "Bugs and vulnerabilities are no longer fixed in this release series."
 explain: |
   The project maintains only its newest release series. Distributions may backport fixes to an old version without
@@ -39,8 +39,8 @@ references:
   - "https://github.com/valkey-io/valkey/blob/unstable/SECURITY.md"
 fix:
   - advice:
-      - text: Plan a rolling upgrade to a maintained release, NEW_VERSION, such as redis-8.2 or valkey-9.1. Back up the
-          data first, because older versions cannot read newer files.
+      - text: Plan a rolling upgrade to a maintained release. Set NEW_VERSION to that release, such as redis-8.2 or
+          valkey-9.1. Back up the data first, because older versions cannot read newer files.
         rcdoctor: upgrade {node} --to {NEW_VERSION}
 tests:
   - name: two nodes with Redis 7.0

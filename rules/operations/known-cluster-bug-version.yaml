@@ -20,10 +20,11 @@ sql: |
   JOIN known AS k ON k.flavour = n.flavour AND n.version_num BETWEEN k.low AND k.high
   WHERE EXISTS (SELECT 1 FROM placement AS l WHERE l.loopback = 0)
   GROUP BY n.version, n.flavour, k.bug
-message: "{nodes:plural(node runs|nodes run)} {flavour} {version} (for example {node:node}), which has a known bug:
-  {what} ({bug}, fixed in {fixed})"
+message: "{nodes:plural(node runs|nodes run)} {flavour} {version}, which has a known bug ({bug}). Before version
+  {fixed}, {what}"
 impact: "Nothing fails yet. A failover, resharding or a restart can trigger the bug."
 words:
+  flavour: { redis: Redis, valkey: Valkey }
   what:
     slot_map: an incorrect slot map on one node is never corrected automatically
     shard_ids: a replica and its master may get different shard IDs, which makes the next restart fail

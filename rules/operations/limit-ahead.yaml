@@ -54,9 +54,8 @@ cases:
       FROM growth AS g
       JOIN output_limit AS l ON l.node = g.node AND l.kind = g.client_kind AND l.hard_bytes > 0
       WHERE g.seconds >= 30 AND (l.hard_bytes - g.amount) * 60 / g.per_minute < :within
-    message: "{node:node} will disconnect the {kind} client on {client_host} within {seconds_left:duration}: the
-      client's output buffer is growing toward its limit by {per_minute:bytes} per
-      minute"
+    message: "{node:node} will disconnect a {kind} client on host {client_host} within {seconds_left:duration}: the
+      client's output buffer is growing toward its limit by {per_minute:bytes} per minute"
     impact: "A disconnected subscriber loses the buffered messages. A disconnected replica may need a full sync."
     symptom_of: []
     fix:

@@ -6,7 +6,8 @@ key: []
 subjects: []
 sql: |
   SELECT REPLACE(GROUP_CONCAT(DISTINCT c.command), ',', ', ') AS commands, COUNT(DISTINCT c.node) AS nodes,
-    MIN(c.node) AS node, SUM(c.calls - COALESCE(c.rejected, 0) - COALESCE(c.failed, 0)) AS calls
+    MIN(c.node) AS node, SUM(c.calls - COALESCE(c.rejected, 0) - COALESCE(c.failed, 0)) AS calls,
+    UPPER(REPLACE(REPLACE(GROUP_CONCAT(DISTINCT c.command), ',', ', '), '|', ' ')) AS names
   FROM command_stat AS c
   WHERE c.calls > COALESCE(c.rejected, 0) + COALESCE(c.failed, 0)
     AND c.command IN (
@@ -20,7 +21,7 @@ sql: |
         OR EXISTS (SELECT 1 FROM slot_conflict AS f) OR EXISTS (SELECT 1 FROM slot_disagreement AS t)
     END
   HAVING COUNT(*) > 0
-message: "The cluster configuration was changed manually with {commands} on {nodes:plural(node)}, including {node:node}"
+message: "The cluster configuration was changed manually with {names} on {nodes:plural(node)}"
 impact: "These commands may have caused the inconsistency, and the person or script that ran them may do so again."
 explain: |
   The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
@@ -38,8 +39,8 @@ fix:
       - text: Find out who ran the commands and whether that work is finished. Then review the repair plan for the
           inconsistency.
         rcdoctor: fix {node}
-      - text: Deny administrative commands to APP_USER, the application's ACL user. Do not choose a user that replicas
-          or operators also use.
+      - text: Deny administrative commands to the application. Set APP_USER to its ACL user, which must not be shared
+          with replicas or operators.
         on: all.servers
         run: ACL SETUSER {APP_USER} -@admin
       - on: all.servers

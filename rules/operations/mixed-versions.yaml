@@ -26,9 +26,8 @@ sql: |
     AND (o.number, o.flavour) <> (w.number, w.flavour)
     -- A rolling upgrade restarts nodes: as long as one is younger than a day it may be under way.
     AND (SELECT MIN(s.youngest) FROM seen AS s) > 86400
-message: "{old_nodes:plural(node runs|nodes run)} {old_version} (for example {old_node:node}), while
-  {new_nodes:plural(node runs|nodes run)} {new_version} (for example
-  {new_node:node})"
+message: "{old_nodes:plural(node runs|nodes run)} version {old_version} (for example {old_node:node}), while
+  {new_nodes:plural(node runs|nodes run)} {new_version} (for example {new_node:node})"
 impact: "An older replica may be unable to sync with a newer master. Older nodes may also lack commands and cluster bus
   features."
 explain: |
@@ -50,7 +49,7 @@ references: ["redis/redis#13128", "redis/redis#12761", "redis/redis#13401"]
 fix:
   - advice:
       - text: List the remaining steps of the upgrade and complete them. Never restart a master before a replica has
-          taken over.
+          been promoted.
         rcdoctor: upgrade {old_node} --to {upgrade_to}
 cases:
   capture:

@@ -9,8 +9,7 @@ config-file-gone:
     - 重新添加原有的 include 和 rename-command 行，因为服务器不会恢复它们。
 end-of-life-version:
   title: 已无人维护的服务器版本
-  message: "{nodes:number} 个节点运行 Redis {version}，例如 {node:node}：{line} 的最后一个版本是 {last}，发布于 \
-    {since} 年"
+  message: "{nodes:number} 个节点运行的 Redis {version} 已停止维护。{line} 系列的最后一个版本发布于 {since} 年"
   impact: 以后发现的缺陷和安全漏洞不会在这个系列中修复。
   explain: "项目只为最新的几个版本系列提供修复。发行版可能把修复移植到旧版本而不改变版本号：这时以软件包的版本为准。\
     Valkey 是独立的项目，有自己的版本号：它的 7.2 仍在维护。"
@@ -19,9 +18,10 @@ end-of-life-version:
       件。"
 known-cluster-bug-version:
   title: 服务器版本的集群代码有已知缺陷
-  message: "{nodes:number} 个节点运行 {flavour} {version}，例如 {node:node}：{what}（{bug}，已在 {fixed} 中修复）"
+  message: "{nodes:number} 个节点运行的 {flavour} {version} 有已知缺陷（{bug}）。在 {fixed} 之前，{what}"
   impact: 现在还没有出问题；缺陷会在故障转移、槽迁移或重启时显现。
   words:
+    flavour: { redis: Redis, valkey: Valkey }
     what:
       slot_map: 某个节点上不同的槽映射不会自行修复
       shard_ids: 从节点与主节点的分片 ID 可能不同，下次重启会失败
@@ -44,7 +44,7 @@ libc-malloc-or-32bit:
     - 逐个重启节点，从节点优先。每次重启前，先确认该节点可以停止。
 manual-slot-edit-in-history:
   title: 有人手动修改过槽或成员，而现在各节点并不一致
-  message: "有人在 {nodes:number} 个节点上执行过 {commands}，例如在 {node:node} 上"
+  message: "{nodes:number} 个节点上的集群配置被人用 {names} 手动修改过"
   impact: 混乱可能就是这样造成的；做过的人可能还会再做。
   explain: "服务器按子命令统计调用（7.0 起）。DELSLOTS、FLUSHSLOTS、FORGET、RESET 和 BUMPEPOCH 只改变一个节点的认识，其\
     他节点只能通过 gossip 得知，而 gossip 不一定一致。每个命令都必须一次性发给所有相关的节点。redis-cli --cluster 和 \

@@ -25,7 +25,7 @@ sql: |
     )
   ))
   GROUP BY o.node, o.name
-message: "{node:node} reports an abnormal status: {text}"
+message: "{node:node} reports an abnormal status, \"{text}\""
 impact: "The impact is unknown. No rule covers this status, so it needs manual review."
 words:
   times:
@@ -62,8 +62,8 @@ cases:
         AND e.code NOT IN ('(null)', 'BUSYGROUP', 'NOSCRIPT')
         AND e.command NOT IN ('HELLO', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS') AND e.optional IS NOT 1
       GROUP BY e.node, e.code
-    message: "{command} failed with {name} on {node:node} {count:plural(time)} and was still failing when the capture
-      ended (first in frame {first_frame})"
+    message: "{node:node} rejected {command} with {name} {count:plural(time)}, starting in frame {first_frame}. The
+      command was still failing when the capture ended"
     impact: "These requests fail."
     evidence: [{ source: "{node:node}", text: "-{name}: first in frame {first_frame}" }]
     fix:
@@ -91,7 +91,7 @@ cases:
           AND COALESCE(w.topic, '') NOT IN (SELECT topic FROM asked)
       )
       ORDER BY w.last_at DESC
-    message: "{node:node} logged this warning {times}: {text}"
+    message: "{node:node} logged this warning {times}: \"{text}\""
     impact: "The impact is unknown. These log lines are not enough to determine the cause."
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:
@@ -102,7 +102,7 @@ cases:
     title: A server had a problem earlier
     severity: notice
     key: [node, form]
-    message: "{node:node} had an earlier problem, logged {times}: {text}"
+    message: "{node:node} had an earlier problem, logged {times}: \"{text}\""
     impact: "The end of the log shows no remaining impact."
     evidence: [{ source: "{node:node}", text: "{text}" }]
     fix:

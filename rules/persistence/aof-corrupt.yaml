@@ -42,7 +42,7 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM data_file AS d WHERE d.node = e.node AND d.kind LIKE 'aof%' AND d.state IN ('corrupt', 'truncated')
     )
-message: "The append-only file {path} of {node:node} is corrupt: {problem}"
+message: "{node:node} has a corrupt append-only file ({path}): {problem}"
 impact: "{effect}. Writes after the point of corruption are lost on this node."
 words:
   problem: { not_loaded: the server could not load it }
@@ -73,10 +73,10 @@ fix:
         if: [effect = no_start, live_master]
         shell: mv -n {aof_path} {aof_path}.damaged
       - rcdoctor: fix {all.seed} --apply
-      - text: If another node has taken over with the data, move the AOF aside and start this server as its replica.
-          Keep the other files in the data directory.
+      - text: If another node has been promoted and has the data, move the AOF aside and start this server as its
+          replica. Keep the other files in the data directory.
         if: [effect = no_start, not live_master]
-      - text: Otherwise, check the AOF; "diff" is the number of bytes that truncating it at the damage would discard. If
+      - text: Otherwise, check the AOF. In the output, "diff" is the number of bytes that a repair would discard. If
           that is more than one command, or a file is missing, restore a backup.
         if: [effect = no_start, not live_master]
       - if: check_path
@@ -91,14 +91,14 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-corrupt'
-    message: "{node:node} can't load its append-only file: {text}"
+    message: "{node:node} can't load its append-only file. The error is \"{text}\""
     impact: "The server can't start."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
           - text: If a replica has the data, promote that replica.
-          - text: Otherwise, back up the AOF before any repair, which discards everything after the damage. Examine the
-              data directory DATA_DIR to see how much would be lost.
+          - text: Otherwise, back up the AOF before any repair, which discards everything after the damage. Set DATA_DIR
+              to the data directory, and check how much would be lost.
             rcdoctor: scan {DATA_DIR}
 tests:
   - name: junk at the end, nothing running

@@ -42,7 +42,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-rewrite-failed'
-    message: "{node:node} can't rewrite its AOF: {text}"
+    message: "{node:node} can't rewrite its AOF. The error is \"{text}\""
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

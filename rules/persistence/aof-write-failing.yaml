@@ -52,7 +52,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'aof-write-failed'
-    message: "{node:node} can't write its AOF: {text}"
+    message: "{node:node} can't write its AOF. The error is \"{text}\""
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

@@ -9,7 +9,7 @@ sql: |
   FROM config AS c
   JOIN persistence AS p ON p.node = c.node AND p.aof_enabled = 1
   WHERE c.origin = 'live' AND c.name = 'appendfsync' AND c.value = 'always'
-message: "{node:node} runs with appendfsync always, so every write waits for an fsync"
+message: '{node:node} has appendfsync set to "always", so every write waits for an fsync'
 impact: "Disk speed limits writes, and one slow fsync blocks the whole node. The server exits if the disk is full."
 explain: |
   appendfsync controls when the AOF is flushed to disk: before each reply (always), once a second in a background thread

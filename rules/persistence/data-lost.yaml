@@ -47,7 +47,7 @@ sql: |
   -- Otherwise its keys may have expired, or never been written.
   WHERE how IS NOT NULL
   GROUP BY e.node
-message: "{node:node} has lost its data ({keys:plural(key is|keys are)} left)"
+message: "{node:node} has lost data and now holds {keys:plural(key)}"
 cause: "{how}"
 impact: "The keys are lost on the replicas too. Clients see missing keys rather than errors."
 words:
@@ -81,14 +81,14 @@ fix:
       - text: Suspend AOF rewrites until you have a backup. The AOF holds the flushed data only until the next rewrite.
         if: [how = flushed, logged_on]
         run: CONFIG SET auto-aof-rewrite-percentage 0
-      - text: Copy the data directory to a new directory BACKUP_DIR before a save overwrites the files.
+      - text: Set BACKUP_DIR to a new directory, and copy the data directory there before a save overwrites the files.
         if: how = flushed
         shell: cp -a {node.dir} {BACKUP_DIR}
       - text: In the backup, truncate the last AOF file just before the FLUSHALL or FLUSHDB. Load the backup into a
           separate server, and restore the keys from there.
         if: [how = flushed, logged_on]
       - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync overwrites
-          them. Restore the newest file or earlier backup that has the data on the current master.
+          them. Then find the newest file or backup that still has the data, and restore it on the current master.
         if: not how = flushed
       - text: Stop writes, and restore the data from a backup or from a replica that was disconnected. Copy the files of
           such a replica before it syncs.
@@ -149,7 +149,8 @@ cases:
     fix:
       - advice:
           - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync
-              overwrites them. Restore the newest file or earlier backup that has the data on the current master.
+              overwrites them. Then find the newest file or backup that still has the data, and restore it on the
+              current master.
           - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
               persistent storage.
           - text: If the master must run without persistence, set RestartSec in its systemd unit well above the time
@@ -218,8 +219,8 @@ cases:
       FROM sequence AS s
       -- A log that somebody brings is about its whole time, a scan of running nodes about now.
       WHERE s.kind = 'empty-copy' AND (COALESCE(s.age_seconds, 0) < 86400 OR (SELECT kind FROM run) = 'pasted')
-    message: "{replica:node} synced an empty dataset at {at:time} from {node:node}, which had a new replication ID and
-      no keys"
+    message: "{replica:node} synced an empty dataset from {node:node} at {at:time}. That master had a new replication ID
+      and no keys"
     impact: "The previous data exists only in backups, and in RDB or AOF files that have not been overwritten yet."
     evidence:
       - { source: "{node:node} to {replica:node}", text: "+FULLRESYNC with an empty file: frame {frame}" }
@@ -227,7 +228,8 @@ cases:
     fix:
       - advice:
           - text: Stop writes, and back up the RDB and AOF files of every node of the shard before a save or sync
-              overwrites them. Restore the newest file or earlier backup that has the data on the current master.
+              overwrites them. Then find the newest file or backup that still has the data, and restore it on the
+              current master.
           - text: After the restore, enable the AOF on the master and its replicas, and keep their data directories on
               persistent storage.
 tests:

@@ -89,7 +89,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'disk-full'
-    message: "The disk of {node:node} is full: {text}"
+    message: The disk of {node:node} is full. The error is "{text}"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

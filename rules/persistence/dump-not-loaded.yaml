@@ -42,11 +42,11 @@ cause: "{why}"
 impact: "The data in that file is not served, and may be overwritten."
 words:
   why:
-    relative_dir: dir is a relative path, and the server was started in a different directory
+    relative_dir: the dir setting is a relative path, and the server was started in a different directory
     dbfilename: dbfilename points to a different file
-    aof_missing: with appendonly yes, the server loads only the AOF, and the AOF or its manifest is missing
-    aof_empty: with appendonly yes, the server loads only the AOF, which was empty
-    aof_off: with appendonly no, the server loads only the RDB file, which is older or missing
+    aof_missing: appendonly is enabled, so the server loads only the AOF, but the AOF or its manifest is missing
+    aof_empty: appendonly is enabled, so the server loads only the AOF, which was empty
+    aof_off: appendonly is disabled, so the server loads only the RDB file, which is older or missing
 explain: |
   A server reads one file when it starts: the AOF with appendonly yes, otherwise the RDB file set by dir and dbfilename.
   If that file is missing, the server starts empty without a warning. With appendonly yes it never reads the RDB file.

@@ -15,9 +15,8 @@ sql: |
   JOIN clock AS c ON c.node = p.node
   WHERE p.changes_since_save >= e.changes AND COALESCE(p.saving, 0) = 0 AND p.save_status IS NOT 'err'
     AND c.unix_seconds - p.saved_at > 3 * e.seconds + 3600
-message: >-
-  {node:node} last saved its RDB file {age_seconds:duration} ago and has {changes:plural(change)} unsaved, although a
-  save is due after {seconds:duration}
+message: "{node:node} last saved its RDB file {age_seconds:duration} ago, although a save is due after
+  {seconds:duration}. The node has {changes:plural(unsaved change)}"
 impact: "Without an AOF, the unsaved changes may be lost in a restart."
 explain: |
   Each save point (save SECONDS CHANGES) starts a background save once both thresholds are reached. If a save is long

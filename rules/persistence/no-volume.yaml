@@ -11,7 +11,8 @@ sql: |
   FROM container AS c
   WHERE c.nodes_kept = 0 OR c.persists = 1 AND c.data_kept = 0 OR c.unused_volume IS NOT NULL
   GROUP BY c.deployment, what
-message: "{place}: {path} is not on a persistent volume for {node:node} ({nodes:plural(server)} affected)"
+message: "{place}: {node:node} stores its data in {path}, which is not on a persistent volume ({nodes:plural(server)}
+  affected)"
 impact: "A recreated container {what}."
 words:
   what:

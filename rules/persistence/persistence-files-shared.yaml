@@ -56,9 +56,8 @@ cases:
     title: Two nodes use the same RDB file path
     severity: warning
     harm: later
-    message: >-
-      {node:node} and {other:node} have no save points, but would both write to {real_path} during a full sync or a
-      manual save
+    message: "{node:node} and {other:node} have automatic saves disabled, but would both write to {real_path} during a
+      full sync or a manual save"
 tests:
   - name: one directory for two
     given:

@@ -27,7 +27,7 @@ sql: |
   LEFT JOIN data_file AS f ON f.node = e.node AND f.kind = 'rdb'
   WHERE e.text NOT LIKE '%permission denied%' AND v.kind IS NULL AND e.node NOT IN (SELECT r.node FROM running AS r)
     AND COALESCE(f.state, 'ok') NOT IN ('corrupt', 'empty')
-message: "The RDB file {path} of {node:node} can't be loaded: {problem}"
+message: "{node:node} can't load its RDB file {path}: {problem}"
 impact: "{effect}. If the file is corrupt, its data can be recovered only from a replica or a backup."
 words:
   problem: { empty: the file is empty, not_loaded: the server rejected it at startup }
@@ -61,8 +61,8 @@ fix:
         if: [effect = no_start, not live_master]
         shell: "{node.flavour}-check-rdb {path}"
         read_only: true
-      - text: If another node has taken over with the data, move the file aside and start this server as its replica.
-          Otherwise, restore a backup, because a master that starts empty also empties its replicas.
+      - text: If another node has been promoted and has the data, move the file aside and start this server as its
+          replica. Otherwise, restore a backup, because a master that starts empty also empties its replicas.
         if: [effect = no_start, not live_master]
 cases:
   reported:
@@ -70,14 +70,14 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'rdb-corrupt'
-    message: "{node:node} can't load its RDB file: {text}"
+    message: "{node:node} can't load its RDB file. The error is \"{text}\""
     impact: "The server can't start."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
           - text: If a replica has the data, promote that replica before this server starts empty. Otherwise, restore a
               backup.
-          - text: Keep the damaged file RDB_FILE, and check how much of it is readable.
+          - text: Keep the damaged file. Set RDB_FILE to its path, and check how much of the file is readable.
             shell: "{node.flavour}-check-rdb {RDB_FILE}"
             read_only: true
 tests:

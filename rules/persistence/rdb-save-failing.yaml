@@ -196,7 +196,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('save-failed', 'fork-failed')
-    message: "{node:node} can't save: {text}"
+    message: "{node:node} can't save. The error is \"{text}\""
     impact: "By default, the node refuses writes with MISCONF until a save succeeds. Replicas can't complete a full
       sync."
     evidence: [{ source: "{source}", text: "{text}" }]

@@ -35,7 +35,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice:
-      - text: Check the state of the child process. T means that it is stopped, and D that it waits for the disk.
+      - text: Check the state of the child process. State T means stopped, and state D means blocked on disk I/O.
         shell: ps -o pid,stat,wchan,args --ppid {node.pid}
         read_only: true
       - text: Resume the child process if it is stopped. Don't kill it, because the server may refuse writes after a

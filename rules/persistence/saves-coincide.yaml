@@ -24,9 +24,8 @@ sql: |
   )
   GROUP BY s.machine
   HAVING COUNT(*) >= 2 AND SUM(s.used_bytes) * 4 > MAX(s.host_bytes)
-message: >-
-  {nodes:plural(node)} on {machine} save at the same time ({used_bytes:bytes} of data, {host_bytes:bytes} of host
-  memory)
+message: "{nodes:plural(node)} on host {machine} save at the same time ({used_bytes:bytes} of data, {host_bytes:bytes}
+  of host memory)"
 impact: >-
   Copy-on-write memory and disk load peak on all these nodes at once, which can trigger the OOM killer.
 explain: |
@@ -42,8 +41,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice:
-      - text: Give the servers on this host different intervals in the setting save, or schedule their saves one after
-          another with cron.
+      - text: Give the servers on this host different save intervals, or schedule their saves one after another with
+          cron.
 tests:
   - name: two large ones in the same second
     given:

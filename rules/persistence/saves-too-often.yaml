@@ -18,9 +18,8 @@ sql: |
     -- A save that takes no time may come often.
     AND (s.seconds <= 2 OR p.save_seconds * CAST(i.value AS INTEGER) * 4 > n.uptime_seconds)
   GROUP BY s.node
-message: >-
-  {node:node} has saved its {dataset_bytes:bytes} dataset {saves} times in {uptime_seconds:duration}, because a save
-  point triggers after only {seconds:duration} and {changes:plural(change)}
+message: '{node:node} has saved its {dataset_bytes:bytes} dataset {saves} times in {uptime_seconds:duration}. Its "save"
+  setting triggers a save after only {seconds:duration} and {changes:plural(change)}'
 impact: >-
   Each fork blocks clients, copy-on-write uses extra memory, and the disk is constantly busy.
 explain: |

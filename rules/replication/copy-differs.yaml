@@ -23,8 +23,8 @@ sql: |
     -- Writes in transit make a small difference.
     AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
 message: >-
-  {replica:node} has {keys:plural(key)} and its master {master:node} has {master_keys}, although the replication link is
-  up
+  The replica {replica:node} is connected, but has {keys:plural(key)} while its master {master:node} has
+  {master_keys:plural(key)}
 cause: "{how}"
 impact: "If the replica is promoted, deleted keys may reappear and other keys may be missing."
 words:

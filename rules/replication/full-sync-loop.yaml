@@ -44,13 +44,13 @@ impact: "The replica has no usable dataset. For each attempt, the master forks a
 words:
   how:
     repeats: ", and the link is still down"
-    cut_off: ", and disconnects the replica because the writes during a sync exceed client-output-buffer-limit"
+    cut_off: ". Each time, the writes during the sync overflow the replica output buffer"
   last: { synced: ". The last sync succeeded" }
   why:
     synced: ""
     dropped: the replica disconnects after each transfer without an ACK, possibly because it cannot load the RDB file
     timeout: each sync exceeds repl-timeout
-    buffer: the master disconnects the replica each time at the output buffer limit
+    buffer: the master disconnects the replica each time its output buffer overflows
 explain: |
   While a full sync runs, the master keeps all new writes for the replica in a buffer. If the buffer exceeds
   client-output-buffer-limit for replicas, the master disconnects the replica, and the sync starts over. Under a heavy
@@ -120,7 +120,7 @@ cases:
         AND (s.file IS NULL OR NOT EXISTS (SELECT 1 FROM node AS n WHERE n.origin = 'observed'))
       ORDER BY s.reason IS NULL, s.text IS NULL
     message: >-
-      {replica:node} started a full sync from {master:node} {count:plural(time)} between {first_at:time} and
+      {replica:node} started {count:plural(full sync)} from {master:node} between {first_at:time} and
       {last_at:time}{last}
     cause: "{why}"
     impact: "For each full sync, the master forks and sends its entire dataset."

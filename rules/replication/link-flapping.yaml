@@ -21,9 +21,7 @@ impact: "A replica falls behind at each disconnect, and needs a full sync if the
 words:
   why:
     master: the master closes the connection
-    timeout: >-
-      the replica disconnects when the link is idle, because its repl-timeout is too short for the master's
-      repl-ping-replica-period
+    timeout: the idle link times out, because repl-timeout is too short for the master's ping interval
     network: the connection is interrupted
 explain: |
   A replication link normally stays up for months. If it reconnects every minute, possible causes are a timeout in a

@@ -34,8 +34,8 @@ sql: |
       OR (n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers)
     )
   GROUP BY m.node
-message: "{node:node}, the master of {replicas:plural(replica)}, {how}"
-impact: "Clients cannot write. {living:plural(replica is|replicas are)} available for promotion."
+message: "The master {node:node} {how}"
+impact: "Clients cannot write until the master is back or a replica is promoted."
 words:
   how:
     never_answered: "has never responded. A client set this address with REPLICAOF, either by mistake or in an attack"
@@ -64,8 +64,9 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Add the master's host name to DNS. If the name is wrong, point the replica at the correct host,
-          MASTER_HOST.
+      - text: >-
+          Add the master's host name to DNS. If the name is wrong, point the replica at the correct host (MASTER_HOST in
+          the command).
         if: misled
         on: misled
         run: REPLICAOF {MASTER_HOST} {port}
@@ -81,11 +82,13 @@ fix:
       - text: Start the master.
         if: [how = down, not replicas]
         server: start
-      - text: Start the master only if it has an AOF. Otherwise it comes back with old data or no data, and overwrites
+      - text: >-
+          Start the master only if it has an AOF. Without an AOF, it comes back with old data or no data, and overwrites
           the datasets of its replicas.
         if: [how = down silent, replicas]
-      - text: If the master has no AOF or is permanently lost, review the plan to replace it, with all its replicas as
-          targets. Writes that were not yet replicated will be lost.
+      - text: >-
+          If the master has no AOF or is permanently lost, review the plan to replace it. Pass all its replicas to the
+          command. Writes that were not yet replicated will be lost.
         if: [replica, not how = never_answered]
         rcdoctor: fix {all.servers:words} --gone {node}
 cases:
@@ -98,8 +101,9 @@ cases:
     fix:
       - advice:
           - text: If {node} is the correct address, start the master there.
-          - text: Otherwise, point the replica at the real master, MASTER_HOST and MASTER_PORT. The sync replaces the
-              replica's dataset.
+          - text: >-
+              Otherwise, point the replica at the real master. Replace MASTER_HOST and MASTER_PORT with its address. The
+              sync replaces the replica's dataset.
             on: replica
             run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
           - on: replica

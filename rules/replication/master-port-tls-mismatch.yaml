@@ -14,7 +14,7 @@ sql: |
   WHERE right_port IS NOT NULL
 message: >-
   {replica:node} connects to port {port} of its master, but must use port {right_port} because tls-replication is set to
-  {tls}
+  "{tls}"
 impact: "An existing replication link keeps working, but the replica cannot reconnect."
 explain: |
   CONFIG SET tls-replication changes the protocol of the next connection to the master, but not its port (Redis 7.2.11
@@ -27,8 +27,9 @@ falsepositives: ["A proxy between the two servers adds or removes TLS."]
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
-      - text: Persist the setting, and restart the replica so that it uses port {right_port}. Before 7.2, first set
-          tls-cluster to {tls} as well.
+      - text: >-
+          On versions before 7.2, first set tls-cluster to "{tls}" as well. Persist tls-replication, and restart the
+          replica so that it uses port {right_port}.
         on: replica
         run: CONFIG REWRITE
       - on: replica
@@ -37,8 +38,9 @@ cases:
   standalone:
     fix:
       - advice:
-          - text: Point the replica at port {right_port}. Any Sentinels must also monitor that port, with
-              tls-replication {tls}.
+          - text: >-
+              Point the replica at port {right_port}. Any Sentinels must also monitor that port, with tls-replication
+              set to "{tls}".
             on: replica
             run: REPLICAOF {host} {right_port}
           - on: replica

@@ -43,8 +43,7 @@ sql: |
     AND r.target <> s.node AND r.target IS NOT s.lost_master
   GROUP BY s.node
 message: >-
-  {node:node} would fail to replicate from {targets:plural(node)}, such as {target:node}, because its masterauth does
-  not match
+  {node:node} would fail to replicate from {target:node}, because its masterauth does not match that node's password
 impact: "Nothing is failing yet. The node will stop replicating after the next failover or restart."
 explain: |
   masterauth is the password that a node sends when it connects to its master. An established replication link is not
@@ -72,7 +71,7 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice:
-      - text: Set masterauth to MASTER_PASSWORD, the password that the other nodes require.
+      - text: Set masterauth. Replace MASTER_PASSWORD with the password that the other nodes require.
         set: masterauth {MASTER_PASSWORD}
       - text: Make sure that all nodes have the same requirepass. If no node requires a password, remove masterauth
           instead.

@@ -51,8 +51,9 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice:
-      - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,
-          because a failover changes the roles.
+      - text: >-
+          Set masterauth, replacing MASTER_PASSWORD with the master's password. Every node of the shard needs this
+          setting, because a failover changes the roles.
         on: replica.shard
         set: masterauth {MASTER_PASSWORD}
 cases:
@@ -80,8 +81,9 @@ cases:
         text: "PSYNC returned -NOAUTH: frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
-          - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,
-              because a failover changes the roles.
+          - text: >-
+              Set masterauth, replacing MASTER_PASSWORD with the master's password. Every node of the shard needs this
+              setting, because a failover changes the roles.
             on: replica.shard
             set: masterauth {MASTER_PASSWORD}
 tests:

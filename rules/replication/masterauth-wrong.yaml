@@ -57,7 +57,8 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice:
-      - text: Set masterauth to MASTER_PASSWORD, the password that the master requires. In a config file and its
+      - text: >-
+          Set masterauth, replacing MASTER_PASSWORD with the password that the master requires. In a config file and its
           includes, the last masterauth line takes effect.
         if: why = wrong_password
         on: replica
@@ -92,8 +93,9 @@ cases:
       - { source: "{replica:node} to {master:node}", text: "{attempts:plural(attempt)} in {seconds:duration}" }
     fix:
       - advice:
-          - text: Set masterauth to the master's password, MASTER_PASSWORD. Every node of the shard needs this setting,
-              because a failover changes the roles.
+          - text: >-
+              Set masterauth, replacing MASTER_PASSWORD with the master's password. Every node of the shard needs this
+              setting, because a failover changes the roles.
             on: replica.shard
             set: masterauth {MASTER_PASSWORD}
 tests:

@@ -36,12 +36,14 @@ references:
 fix:
   - { title: "restore a single master for the shard", risk: disruptive, procedure: choose-master }
   - advice:
-      - text: Compare the datasets of the two servers, and back up the one that you will give up.
+      - text: Compare the datasets of the two servers, and back up the one that you will discard.
         on: one
         run: INFO keyspace
       - on: other
         run: INFO keyspace
-      - text: Promote the server with the correct data, NEW_MASTER. Its dataset replaces that of the other server.
+      - text: >-
+          Promote the server with the correct data, replacing NEW_MASTER with its address. The other server's dataset
+          will be overwritten.
         on: NEW_MASTER
         run: REPLICAOF NO ONE
       - on: NEW_MASTER

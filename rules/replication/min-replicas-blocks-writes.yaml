@@ -21,8 +21,8 @@ sql: |
   WHERE r.role = 'master' AND r.good_replicas < CAST(c.value AS INTEGER)
     AND CAST(COALESCE(g.value, '10') AS INTEGER) > 0
 message: >-
-  {node:node} rejects all writes with NOREPLICAS: min-replicas-to-write is {wanted}, but the master has
-  {good:plural(replica)} in sync
+  {node:node} rejects all writes with NOREPLICAS, because it has too few replicas in sync (min-replicas-to-write is
+  {wanted})
 impact: "Clients cannot write to this master, although the server itself is healthy."
 words:
   why:
@@ -73,8 +73,7 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM config_file AS f JOIN node AS o ON o.node = f.node WHERE f.role_unknown = 1)
       GROUP BY n.node
     message: >-
-      {node:node} will reject all writes: min-replicas-to-write is {wanted}, but the files configure
-      {replicas:plural(replica)}
+      {node:node} will reject all writes, because too few replicas are configured (min-replicas-to-write is {wanted})
     evidence: [{ node: node, config: min-replicas-to-write }]
     fix:
       - advice:

@@ -16,7 +16,7 @@ sql: |
   -- 0 is the default and a choice; where most masters have another value it is an omission.
   WHERE s.least = 0 AND (SELECT COUNT(*) FROM setting AS o WHERE o.least > 0) * 2 > (SELECT COUNT(*) FROM setting)
 message: >-
-  {node:node} has min-replicas-to-write 0, while {masters_with} of {masters} masters require at least
+  min-replicas-to-write is 0 on {node:node}, while {masters_with} of {masters} masters require at least
   {usual:plural(replica)} to accept writes
 impact: "During a network partition, the master keeps accepting writes. They are lost if its replica is promoted."
 explain: |

@@ -56,8 +56,8 @@ fix:
     risk: disruptive
     procedure: promote-best-copy
   - advice:
-      - text: Don't repair the replication link yet, because a sync would overwrite the replica's dataset. Save the
-          dataset first.
+      - text: >-
+          Save the replica's dataset before you repair the replication link, because a sync would overwrite the data.
         on: replica
         run: BGSAVE
       - text: When rdb_bgsave_in_progress is 0 and rdb_last_bgsave_status is ok, copy the RDB file to another directory.

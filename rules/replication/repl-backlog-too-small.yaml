@@ -82,8 +82,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Set the backlog to BACKLOG_SIZE, the volume of writes in two minutes. Then find out why the replica
-              was disconnected.
+          - text: >-
+              Enlarge the backlog, replacing BACKLOG_SIZE with the volume of writes in two minutes. Then find out why
+              the replica was disconnected.
             set: repl-backlog-size {BACKLOG_SIZE}
 tests:
   - name: sixteen kilobytes

@@ -80,7 +80,7 @@ cases:
     sql: |
       SELECT r.node AS replica, r.peer AS master, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'rdb-version-too-new'
-    message: "{replica:node} cannot load the RDB file from its master {master:node}: {text}"
+    message: "{replica:node} cannot load the RDB file from its master {master:node}, because the RDB format is too new"
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:

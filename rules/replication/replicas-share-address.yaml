@@ -31,8 +31,9 @@ fix:
       - text: List the hosts that the replicas really connect from.
         on: master
         run: CLIENT LIST TYPE slave
-      - text: Clear the announced address on WRONG_REPLICA, the replica that is not at {address}. The change takes
-          effect when the replica reconnects.
+      - text: >-
+          Clear the announced address on the replica that is not at {address}. Replace WRONG_REPLICA with its real
+          address. The change takes effect when the replica reconnects.
         on: WRONG_REPLICA
         set: replica-announce-ip ""
       - on: WRONG_REPLICA

@@ -28,6 +28,10 @@ sql: |
       WHEN c.layer = 'tls' THEN 'tls' WHEN c.result = 'refused_step' THEN c.result ELSE 'down' END AS how,
     COALESCE((SELECT k.candidates FROM known AS k WHERE c.layer || ' ' || c.result || ' ' || c.text LIKE k.pattern),
       'unknown') AS candidates,
+    CASE WHEN c.text LIKE '% port 0, %' THEN 'tls_only' WHEN c.text LIKE '% no tls-port' THEN 'no_tls_port'
+      WHEN c.text LIKE '% no network in common' THEN 'no_network'
+      WHEN c.text LIKE '% a published port %' THEN 'published_port'
+      WHEN c.text LIKE '% listens on port %' THEN 'wrong_port' ELSE c.text END AS obstacle,
     c.text AS logged, c.count AS attempts,
     COALESCE((SELECT 'predicted' FROM node AS n WHERE n.node = c.origin AND n.origin = 'predicted'),
       (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source)) AS "case"
@@ -41,9 +45,15 @@ sql: |
 message: "{replica:node} is not connected to its master {master:node}"
 cause: "{how}"
 impact: >-
-  The replica's data becomes stale.{#cluster} After cluster-node-timeout x cluster-replica-validity-factor, the replica
-  is no longer eligible for automatic failover.{/cluster}
+  The replica's data becomes stale.{#cluster} After a long outage, the replica is no longer eligible for automatic
+  failover (cluster-replica-validity-factor).{/cluster}
 words:
+  obstacle:
+    tls_only: the master accepts only TLS, but tls-replication is disabled on the replica
+    no_tls_port: the replica uses TLS, but the master has no tls-port
+    no_network: the two services have no network in common
+    published_port: replicaof uses a published port, which works only outside the container network
+    wrong_port: replicaof uses a port that the master does not listen on
   how:
     timed_out: the connection times out
     silent: no traffic passes between them, possibly because a firewall or the network drops packets
@@ -106,14 +116,15 @@ fix:
       - text: Make tls-replication on the replica match the master's port, and check that each server trusts the other's
           certificate.
         if: how = tls
-      - text: Remove the master's rename-command lines for PSYNC, SYNC and REPLCONF. This needs a restart, so save the
-          master's dataset and check that it can be stopped safely.
+      - text: >-
+          Remove the master's rename-command lines for PSYNC, SYNC and REPLCONF. Save the dataset, check that the master
+          can be stopped safely, and then restart it.
         if: how = refused_step
         rcdoctor: ok-to-stop {replica} {master}
 cases:
   predicted:
     title: A replica will not reach its master
-    message: "As configured, {replica:node} cannot replicate from its master {master:node}: {text}"
+    message: "As configured, {replica:node} cannot replicate from its master {master:node}: {obstacle}"
     impact: "Once started, the replica will stay empty or stale, and cannot be promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

@@ -11,9 +11,7 @@ sql: |
   LEFT JOIN replica_link AS l ON l.node = t.node AND l.master = t.target AND l.status = 'down'
   WHERE t.user IS NOT NULL AND t.result IN ('unknown_user', 'no_permission') AND l.node IS NULL
   GROUP BY t.node
-message: >-
-  {node:node} replicates as user {user}, but that user {result} on {targets:plural(node)} in its shard, such as
-  {target:node}
+message: "{node:node} would fail to replicate from {target:node}, where the replication user \"{user}\" {result}"
 impact: "Nothing is failing yet. The node will stop replicating after the next failover or reconnect."
 words:
   result:
@@ -46,7 +44,7 @@ fix:
         run: ACL SETUSER {user} on +psync +sync +replconf +ping
       - on: node.shard
         run: ACL SAVE
-      - text: Create the user on every node of the shard. MASTER_PASSWORD is the password in masterauth.
+      - text: Create the user on every node of the shard. Replace MASTER_PASSWORD with the password in masterauth.
         if: result = unknown_user
         on: node.shard
         run: ACL SETUSER {user} on >{MASTER_PASSWORD} +psync +sync +replconf +ping

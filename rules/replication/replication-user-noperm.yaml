@@ -15,7 +15,7 @@ sql: |
   FROM broken_connection AS c
   LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
-message: "{replica:node} cannot sync: the user \"{account}\" {result} on its master {master:node}"
+message: "{replica:node} cannot sync: the user \"{account}\" {result} on the master {master:node}"
 impact: "Replication has stopped. The replica's data becomes stale, so promoting it is not safe."
 words:
   result:
@@ -53,13 +53,16 @@ fix:
         run: ACL SETUSER {account} +psync +sync +replconf +ping
       - on: master.shard
         run: ACL SAVE
-      - text: Create or enable the user on every node of the shard. MASTER_PASSWORD is the password in masterauth.
+      - text: >-
+          Create or enable the user on every node of the shard. Replace MASTER_PASSWORD with the password in masterauth.
         if: [not result = no_permission, not account = default]
         on: master.shard
         run: ACL SETUSER {account} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
       - on: master.shard
         run: ACL SAVE
-      - text: Create a dedicated replication user with the password MASTER_PASSWORD on every node of the shard.
+      - text: >-
+          Create a dedicated replication user on every node of the shard. Replace MASTER_PASSWORD with a password of
+          your choice.
         if: account = default
         on: master.shard
         run: ACL SETUSER {wanted} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
@@ -91,8 +94,9 @@ cases:
         text: "rejected with -NOPERM: frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
-          - text: Allow REPLICATION_USER, the replica's masteruser, to replicate. Every node that can become a master
-              needs these permissions.
+          - text: >-
+              Allow the user to replicate. Replace REPLICATION_USER with the replica's masteruser. Every node that can
+              become a master needs these permissions.
             on: master.shard
             run: ACL SETUSER {REPLICATION_USER} +psync +sync +replconf +ping
           - on: master.shard
@@ -102,8 +106,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Allow REPLICATION_USER, the replica's masteruser, to replicate. Every node that can become a master
-              needs these permissions.
+          - text: >-
+              Allow the user to replicate. Replace REPLICATION_USER with the replica's masteruser. Every node that can
+              become a master needs these permissions.
             on: master.shard
             run: ACL SETUSER {REPLICATION_USER} +psync +sync +replconf +ping
           - on: master.shard

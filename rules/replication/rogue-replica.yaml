@@ -33,8 +33,9 @@ fix:
   - advice:
       - text: Find out who runs {replica}. It may be a backup or migration tool.
         run: CLIENT LIST TYPE slave
-      - text: If the replica is unauthorized, change the password on all nodes, and then close its connection. CLIENT_ID
-          is its id in that list.
+      - text: >-
+          If the replica is unauthorized, change the password on all nodes, and then close its connection. Replace
+          CLIENT_ID with the connection's ID from CLIENT LIST.
         run: CLIENT KILL ID {CLIENT_ID}
 tests:
   - name: a foreign replica

@@ -1,6 +1,7 @@
 copy-differs:
   title: 从节点的数据与主节点不同，而链路正常
-  message: "{replica:node} 有 {keys:number} 个键，它的主节点 {master:node} 有 {master_keys} 个，而链路正常"
+  message: "从节点 {replica:node} 的复制连接正常，但它有 {keys:number} 个键，而主节点 {master:node} 有 \
+    {master_keys:number} 个"
   cause: "{how}"
   impact: 故障转移之后以另一份数据为准：已删除的键会回来，或者有键缺失。
   words:
@@ -96,8 +97,8 @@ link-flapping:
         - 排查两台主机之间是否丢包，以及是否有防火墙或代理关闭连接。
 master-down:
   title: 主节点宕机
-  message: "{node:node} {how}，它是 {replicas:number} 个从节点的主节点"
-  impact: 无法写入任何数据；{living:number} 个从节点可以接管。
+  message: "主节点 {node:node} {how}"
+  impact: 在主节点恢复或从节点被提升之前，客户端无法写入。
   words:
     how:
       never_answered: 自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击
@@ -165,7 +166,7 @@ master-restart-wipes-replicas:
     - 如果主节点不能开启持久化，请改为把其 systemd 单元的 RestartSec 设得明显大于 cluster-node-timeout。
 masterauth-latent:
   title: 节点将无法认证到新的主节点
-  message: "{node:node} 的 masterauth 不匹配，将无法从 {targets:number} 个节点复制，例如 {target:node}"
+  message: "{node:node} 的 masterauth 与 {target:node} 的密码不匹配，将无法从该节点复制"
   impact: 现在还没有失败；下次故障转移或重启之后，这个节点的副本就不再跟随主节点。
   explain: "masterauth 是节点连接主节点时发送的密码，只在建立连接的那一刻使用：已经建立的复制连接不受之后修改密码的影\
     响。所以 masterauth 错误或缺失时，问题会一直潜伏，直到连接断开、从节点重启，或者故障转移后换了主节点。集群中任何节\
@@ -256,7 +257,7 @@ masters-follow-each-other:
         - 沿着 master_host 逐台查看，直到发现宕机的主节点或循环。提升某台服务器之前，先比较复制偏移量。
 min-replicas-blocks-writes:
   title: 已同步的从节点太少，主节点拒绝写入
-  message: "{node:node} 拒绝所有写入（NOREPLICAS）：min-replicas-to-write 为 {wanted}，而已同步的从节点有 {good:number} 个"
+  message: "{node:node} 拒绝所有写入（NOREPLICAS）：已同步的从节点太少（min-replicas-to-write 为 {wanted}）"
   impact: 虽然服务器本身正常，但无法写入。
   words:
     why:
@@ -271,7 +272,7 @@ min-replicas-blocks-writes:
   cases:
     in_files:
       title: 主节点的从节点少于接受写入所需的数量
-      message: "{node:node} 将拒绝所有写入：min-replicas-to-write 为 {wanted}，而文件中它有 {replicas:number} 个从节点"
+      message: "{node:node} 将拒绝所有写入：配置的从节点太少（min-replicas-to-write 为 {wanted}）"
       fix:
         - 除非运行时还会接入其他从节点，否则请添加从节点或降低要求。
     capture:
@@ -398,7 +399,7 @@ replica-older-rdb-version:
     - 在不带 RDB 和 AOF 文件的情况下启动升级后的从节点，通过全量同步补回被拒绝的写入。
   cases:
     reported:
-      message: "{replica:node} 无法加载其主节点 {master:node} 的数据：{text}"
+      message: "{replica:node} 无法加载主节点 {master:node} 的 RDB 文件：RDB 格式太新"
       fix:
         - 让从节点运行与主节点相同的服务器和版本。Valkey 无法加载 Redis 7.4 及以上版本的 RDB 格式。
 replica-refuses-stale-reads:
@@ -470,6 +471,12 @@ replication-link-down:
   impact: "它的副本越来越旧{#cluster}；一旦超过 cluster-node-timeout × cluster-replica-validity-factor 所允许的时间，\
     就不能接管{/cluster}。"
   words:
+    obstacle:
+      tls_only: 主节点只接受 TLS，而从节点没有启用 tls-replication
+      no_tls_port: 从节点使用 TLS，而主节点没有设置 tls-port
+      no_network: 两个服务没有共同的网络
+      published_port: replicaof 使用了发布的端口，该端口只在容器网络之外有效
+      wrong_port: 主节点没有监听 replicaof 中的端口
     candidates:
       refused: 主节点没有运行，或监听在别的地址或端口
       no_answer: 主节点的主机宕机或换了地址，或者防火墙丢弃了数据包
@@ -497,7 +504,7 @@ replication-link-down:
         - 如果主节点有应答，请从它的日志中查明同步中断的原因，并检查从节点的磁盘空间。
     predicted:
       title: 从节点将无法连上主节点
-      message: "按照这些文件，{replica:node} 无法从它的主节点 {master:node} 复制：{text}"
+      message: "按照这些文件，{replica:node} 无法从它的主节点 {master:node} 复制：{obstacle}"
       impact: 启动之后，从节点将一直为空或数据过期，也不能接管。
       fix:
         - 让从节点的 replicaof 与主节点的 bind 地址和端口一致，并让两台服务器使用相同的 TLS 配置。
@@ -513,7 +520,7 @@ replication-link-down:
       以安全停止。"
 replication-user-latent:
   title: 节点将无法用它的复制用户认证到新的主节点
-  message: "{node:node} 会以用户 {user} 认证到本分片的 {targets:number} 个节点，而在那里{result}，例如 {target:node}"
+  message: "{node:node} 会以用户 {user} 向 {target:node} 认证，而在那里{result}"
   impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随。
   words:
     result:

@@ -68,11 +68,14 @@ fix:
         run: INFO keyspace
       - on: other
         run: INFO keyspace
-      - text: Back up the other server, DEMOTED_SERVER, because the next step deletes its dataset.
+      - text: >-
+          Back up the server that you will demote, because the next step deletes its dataset. Replace DEMOTED_SERVER
+          with its address.
         on: DEMOTED_SERVER
         cli: --rdb demoted-master.rdb
-      - text: Once the backup is complete, make that server a replica of the master that you keep, MASTER_HOST and
-          MASTER_PORT.
+      - text: >-
+          Once the backup is complete, make that server a replica of the master that you keep. Replace MASTER_HOST and
+          MASTER_PORT with that master's address.
         on: DEMOTED_SERVER
         run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
       - on: DEMOTED_SERVER
@@ -130,11 +133,14 @@ cases:
     fix:
       - advice:
           - text: Decide which dataset to keep, and move all clients to that server.
-          - text: Back up the other server, DEMOTED_SERVER, because the next step deletes its dataset.
+          - text: >-
+              Back up the server that you will demote, because the next step deletes its dataset. Replace DEMOTED_SERVER
+              with its address.
             on: DEMOTED_SERVER
             cli: --rdb demoted-master.rdb
-          - text: Once the backup is complete, make that server a replica of the master that you keep, MASTER_HOST and
-              MASTER_PORT.
+          - text: >-
+              Once the backup is complete, make that server a replica of the master that you keep. Replace MASTER_HOST
+              and MASTER_PORT with that master's address.
             on: DEMOTED_SERVER
             run: REPLICAOF {MASTER_HOST} {MASTER_PORT}
           - on: DEMOTED_SERVER

@@ -14,7 +14,8 @@ sql: |
   -- It counts from its own start, as it does for one that it has never heard.
   WHERE m.down = 1 AND m.replicas = 0 AND m.ok_reply_age_ms + 5000 > s.uptime_seconds * 1000
 message: >-
-  The Sentinel {node:node} monitors {name} at {master:node}, but has had no response from that address since startup
+  The Sentinel {node:node} monitors the master "{name}" at {master:node}, but has had no response from that address
+  since startup
 impact: The Sentinel sends clients to an address with no master, and does not take part in failovers of the real master.
 explain: |
   A Sentinel keeps the address configured with sentinel monitor until it learns of a failover. A Sentinel that never
@@ -33,8 +34,9 @@ references:
 fix:
   - advice:
       - text: If {master} is the correct address, check that the master is running and that no firewall blocks its port.
-      - text: Otherwise, monitor the master at its real address, MASTER_HOST and MASTER_PORT. Afterwards, set auth-pass
-          and any other options for this master again.
+      - text: >-
+          Otherwise, monitor the master at its real address. Replace MASTER_HOST and MASTER_PORT with that address.
+          Afterwards, set auth-pass and any other options for this master again.
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 cases:
@@ -48,7 +50,9 @@ cases:
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
     fix:
       - advice:
-          - text: Monitor {master} in {place}, and connect both services to the same network.
+          - text: >-
+              Make the Sentinel monitor {master} by editing {place}. Connect the Sentinel and the master to the same
+              network.
 tests:
   - name: the replicas are in its configuration file, so there was a master once
     given:

@@ -39,7 +39,7 @@ sql: |
   WHERE l.node IS NOT NULL OR (g.node IS NOT NULL AND (v.node IS NOT NULL OR m.node IS NOT NULL OR r.node IS NOT NULL))
   GROUP BY n.node
 message: "{server:node} rejects commands that Sentinels need"
-cause: "their ACL user \"{user}\" lacks {permissions}"
+cause: "the Sentinels' ACL user \"{user}\" needs \"{permissions}\" in its rules"
 impact: "The Sentinels cannot promote a replica, so every failover is aborted."
 explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC. If any of these
@@ -77,8 +77,9 @@ cases:
               time, replicas first.
           - text: If the master is down, also remove the replicaof line of exactly one replica, so that it starts as the
               master.
-          - text: To keep a command renamed instead, tell the Sentinels its new name, NEW_NAME. Repeat this for each
-              renamed command.
+          - text: >-
+              To keep a command renamed instead, tell the Sentinels its new name (NEW_NAME in the command). Repeat this
+              for each renamed command.
             on: all.sentinels
             run: SENTINEL SET {name} rename-command {command} {NEW_NAME}
 tests:

@@ -41,8 +41,9 @@ fix:
   - advice:
       - text: Give the user that runs the process write access to the config file and its directory.
         if: not in container
-      - text: Copy the config file to a writable volume at startup, and start from that file. A ConfigMap or a file that
-          is mounted on its own can't be rewritten.
+      - text: >-
+          Copy the config file to a writable volume at startup, and start from that file. A ConfigMap or a single-file
+          mount can't be rewritten.
         if: in container
       - text: Then save the Sentinel's configuration.
         if: sentinel
@@ -59,7 +60,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'config-rewrite-failed'
-    message: "{node:node} cannot rewrite its config file: {text}"
+    message: "{node:node} cannot rewrite its config file. The error is \"{text}\""
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
@@ -71,7 +72,7 @@ cases:
     sql: |
       SELECT m.node AS node, m.source AS place FROM sentinel_monitor AS m WHERE m.file_mounted_alone = 1
     message: "{node:node} will not be able to save its config file"
-    cause: "the file is mounted on its own, so it cannot be replaced"
+    cause: "the file itself is mounted into the container, so the server cannot replace it"
     evidence: [{ source: "{place}", text: "the volume mounts this file instead of its directory" }]
     fix:
       - advice:

@@ -29,8 +29,8 @@ sql: |
   LEFT JOIN happened AS h ON h.node = m.node
   GROUP BY m.name
 message: >-
-  {command} blocked {server:node} for {pause_ms:number} ms, but the Sentinels consider {name} down after
-  {down_after_ms:number} ms (down-after-milliseconds)
+  The command "{command}" blocked {server:node} for {pause_ms:number} ms, but the Sentinels consider the master "{name}"
+  down after {down_after_ms:number} ms (down-after-milliseconds)
 impact: "Each such command may cause an unnecessary failover, which loses writes."
 explain: |
   A server runs one command at a time and does not reply to PING meanwhile. If a command takes longer than

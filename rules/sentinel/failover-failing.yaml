@@ -24,16 +24,16 @@ sql: |
   GROUP BY m.name, m.master
 message: >-
   The master {master:node} has been down for {seconds:duration}, but the Sentinels have not completed a failover: {why}.
-  They retry only every {pause_seconds:duration}
-impact: "Clients cannot write to {name}."
+  The Sentinels retry only every {pause_seconds:duration}
+impact: "Clients cannot write to the master \"{name}\"."
 words:
   why:
     no_replica: no replica can be promoted
     not_promoted: the selected replica did not become a master
     not_elected: no Sentinel won a majority of the votes
-    unknown: see their logs for the reason
+    unknown: see the Sentinel log for the reason
   reason:
-    no_majority: too many Sentinels are also down to form a majority
+    no_majority: too few Sentinels are still running to form a majority
     election: no Sentinel won a majority, or no replica is eligible (replica-priority 0 or stale data)
     no_quorum: too few Sentinels consider it down to reach the quorum
 explain: |
@@ -118,9 +118,7 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM flow AS f
           WHERE f.server = s.master AND f.handshake = 'answered' AND f.first_frame > g.frame)
       GROUP BY s.master
-    message: >-
-      The master {master:node} is down and has not been failed over: {reason}. The capture shows
-      {sentinels:plural(Sentinel)}, including {sentinel:node}
+    message: "The master {master:node} is down, and the Sentinels have not replaced it: {reason}"
     evidence:
       - source: "{sentinel:node}"
         text: "still reports {master} as the master in frame {last_frame}: epoch {epoch}, config epoch {config_epoch}"
@@ -130,8 +128,9 @@ cases:
           - text: Start any Sentinels that are down, and check that they can reach the quorum.
             on: sentinel
             run: SENTINEL CKQUORUM {name}
-          - text: Check that the Sentinel knows a replica to promote. A replica that announces a host name is listed
-              only with resolve-hostnames yes.
+          - text: >-
+              Check that the Sentinel knows a replica to promote. A replica that announces a host name is listed only if
+              resolve-hostnames is enabled.
             if: reason = election
             on: sentinel
             run: SENTINEL SLAVES {name}
@@ -145,7 +144,7 @@ cases:
         CASE WHEN r.text LIKE '%no-good-slave%' THEN 'no_replica' WHEN r.text LIKE '%slave-timeout%' THEN 'not_promoted'
           WHEN r.text LIKE '%not-elected%' THEN 'not_elected' ELSE 'unknown' END AS why
       FROM reported_fault AS r WHERE r.kind = 'sentinel-failover-aborted'
-    message: "The Sentinel {node:node} aborted {count:plural(failover attempt)}: {text}"
+    message: "The Sentinel {node:node} aborted {count:plural(failover attempt)}: {why}"
     impact: "No replica is promoted to replace the master."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

@@ -12,7 +12,7 @@ sql: |
   JOIN sentinel_master AS m ON m.node = l.node
   WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600 AND l.recent_count >= 3
   GROUP BY m.master
-message: "The Sentinels have failed over {name} {times} times within ten minutes"
+message: "The Sentinels performed {times} failovers of the master \"{name}\" within ten minutes"
 impact: "Each failover causes a few seconds of downtime, and loses the writes that were not yet replicated."
 explain: |
   Repeated failovers mean that healthy servers appear to be down. Typical causes are pauses (slow commands, fork,

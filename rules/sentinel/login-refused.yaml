@@ -43,7 +43,7 @@ sql: |
     AND (s.role = 'master'
       OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master'))
   GROUP BY s.server
-message: "{sentinels:plural(Sentinel)}, including {node:node}, cannot authenticate to the {role} {server:node}"
+message: "{sentinels:plural(Sentinel)} cannot authenticate to the {role} {server:node}"
 cause: "the password is wrong, or permissions are missing"
 impact: >-
   The Sentinels consider a healthy server down. They may fail over unnecessarily, or be unable to fail over when needed.
@@ -71,13 +71,15 @@ fix:
     risk: safe
     procedure: tell-sentinels
   - advice:
-      - text: Give the Sentinels the master's password, MASTER_PASSWORD. If the default user is disabled, set auth-user
-          in the same way.
+      - text: >-
+          Give the Sentinels the master's password (MASTER_PASSWORD in the command). If the default user is disabled,
+          set auth-user in the same way.
         if: role = master
         on: nodes
         run: SENTINEL SET {name} auth-pass {MASTER_PASSWORD}
-      - text: Give the replica the master's password, MASTER_PASSWORD, because Sentinels use one password for both. The
-          replica's clients will need that password, too.
+      - text: >-
+          Give the replica the master's password (MASTER_PASSWORD in the command), because Sentinels use one password
+          for both. The replica's clients will need that password, too.
         if: role = replica
         on: server
         set: masterauth {MASTER_PASSWORD}
@@ -85,14 +87,15 @@ fix:
         set: requirepass {MASTER_PASSWORD}
 cases:
   no_user:
-    message: "{sentinels:plural(Sentinel)}, including {node:node}, cannot authenticate to the {role} {server:node}"
+    message: "{sentinels:plural(Sentinel)} cannot authenticate to the {role} {server:node}"
     cause: "the Sentinel user does not exist on that server"
     evidence:
       - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} was rejected and does not exist" }
     fix:
       - advice:
-          - text: Create the user on the master and its replicas. AUTH_PASS is the password in the Sentinels' auth-pass
-              setting.
+          - text: >-
+              Create the user on the master and its replicas. Replace AUTH_PASS with the password in the Sentinels'
+              auth-pass setting.
             on: server.shard
             run: ACL SETUSER {user} on >{AUTH_PASS} allchannels +multi +slaveof +ping +exec +subscribe +config|rewrite
               +role +publish +info +client|setname +client|kill +script|kill
@@ -134,7 +137,9 @@ cases:
           - text: Look up the master's name on a Sentinel. These commands assume the default Sentinel port.
             on: likely_sentinels
             run: SENTINEL MASTERS
-          - text: Give each Sentinel the master's password, MASTER_PASSWORD. MASTER_NAME is the name that you looked up.
+          - text: >-
+              Set auth-pass on each Sentinel. Replace MASTER_NAME and MASTER_PASSWORD with the master's name and
+              password.
             on: likely_sentinels
             run: SENTINEL SET {MASTER_NAME} auth-pass {MASTER_PASSWORD}
   in_files:
@@ -144,11 +149,12 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.login IN ('no_password', 'wrong_password')
       GROUP BY m.master, m.name
-    message: "{place}: sentinel auth-pass does not match the password of {server:node} on {sentinels:plural(Sentinel)}"
+    message: >-
+      The auth-pass setting of {sentinels:plural(Sentinel)} does not match the password of {server:node} (see {place})
     evidence: [{ source: "{place}", text: "sentinel auth-pass {name} is missing or differs from requirepass" }]
     fix:
       - advice:
-          - text: Add the master's password, MASTER_PASSWORD, to the config file of every Sentinel.
+          - text: Add the master's password (MASTER_PASSWORD in the line below) to the config file of every Sentinel.
             config: sentinel auth-pass {name} {MASTER_PASSWORD}
 tests:
   - name: NOAUTH for a minute

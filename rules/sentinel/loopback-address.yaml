@@ -14,8 +14,8 @@ sql: |
   WHERE m.host LIKE '127.%' OR m.host IN ('::1', 'localhost')
   GROUP BY m.node, m.name
 message: >-
-  The Sentinel {node:node} reports the loopback address {host}:{port} for the master {name}, so clients connect to their
-  own host
+  The Sentinel {node:node} reports the loopback address {host}:{port} for the master "{name}", so clients connect to
+  their own host
 impact: "Clients, replicas and Sentinels on other hosts cannot reach the master at that address."
 explain: |
   A Sentinel gives clients the exact address that it was configured with. sentinel monitor with a loopback address works
@@ -32,8 +32,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Monitor the master at MASTER_HOST, an address that all clients and Sentinels can reach. Afterwards, set
-          auth-pass and any other options for this master again.
+      - text: >-
+          Monitor the master at an address that all clients and Sentinels can reach. Replace MASTER_HOST with that
+          address. Afterwards, set auth-pass and any other options for this master again.
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {port} {quorum}
 cases:
@@ -44,7 +45,8 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.looks_at_itself = 1
     message: >-
-      {place}: the Sentinel {node:node} monitors {name} at {master}, which points to the Sentinel's own container
+      The Sentinel {node:node} looks for the master "{name}" at {master}, which is the Sentinel's own container (see
+      {place})
     impact: "The Sentinel never reaches the master, and gives clients a loopback address."
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
     fix:

@@ -12,7 +12,7 @@ sql: |
   FROM sentinel_master AS a
   GROUP BY a.name
   HAVING COUNT(DISTINCT a.master) > 1
-message: "The Sentinels report different masters for {name}: {views}"
+message: "The Sentinels disagree about whether the master \"{name}\" is at {one:address} or at {other:address}"
 impact: "Clients may be sent to either server, and writes to the wrong one will be lost."
 explain: |
   A Sentinel learns of a failover from the others and adopts the higher config epoch within seconds. If a Sentinel keeps
@@ -35,8 +35,10 @@ fix:
         run: ROLE
       - on: other
         run: ROLE
-      - text: Point each Sentinel that has the wrong master, WRONG_SENTINEL, at MASTER_HOST and MASTER_PORT. Afterwards,
-          set auth-pass and any other options for this master again.
+      - text: >-
+          Correct each Sentinel that reports the wrong master. Replace WRONG_SENTINEL with the Sentinel's address, and
+          MASTER_HOST and MASTER_PORT with the real master's address. Afterwards, set auth-pass and any other options
+          for this master again.
         on: WRONG_SENTINEL
         run: SENTINEL REMOVE {name}
       - on: WRONG_SENTINEL

@@ -53,11 +53,11 @@ sql: |
     AND NOT (COUNT(r.replica) = 0
       AND COALESCE((SELECT y.policy FROM memory AS y WHERE y.node = m.master), '') LIKE 'allkeys%')
     AND COALESCE(MIN(r.down), 0) = 0
-message: "The Sentinels have no replica to promote for {name} ({master:node}): {why}"
+message: "The Sentinels have no replica to promote for the master \"{name}\" ({master:node}): {why}"
 impact: "If the master fails, there is no failover, and the outage continues until the master recovers."
 words:
   why:
-    unannounced: the connected replicas are hidden by replica-announced no
+    unannounced: the connected replicas are hidden, because replica-announced is disabled
     none: the master has no replicas
     priority: all replicas have replica-priority 0
     running_priority: all running replicas have replica-priority 0
@@ -97,7 +97,7 @@ fix:
         if: never
         on: never
         set: replica-priority 100
-      - text: Give the replica the master's password, MASTER_PASSWORD.
+      - text: Give the replica the master's password (MASTER_PASSWORD in the command).
         if: obstacle = wrong_password no_password
         on: shut_out
         set: masterauth {MASTER_PASSWORD}

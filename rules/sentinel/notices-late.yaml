@@ -12,8 +12,8 @@ sql: |
   WHERE m.down_after_ms > 120000 OR (m.down_after_ms > 30000 AND n.state = 'refused' AND m.down = 0)
   GROUP BY m.name, m.master
 message: >-
-  The Sentinels take {seconds:duration} to detect a failure of the master {master:node} (down-after-milliseconds of
-  {name})
+  The Sentinels take {seconds:duration} to detect a failure of the master "{name}" at {master:node}
+  (down-after-milliseconds)
 impact: "If the master fails, clients cannot write for at least that long."
 explain: |
   down-after-milliseconds is the time without a reply after which a server is considered down. The default is 30

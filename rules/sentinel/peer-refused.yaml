@@ -20,13 +20,13 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id))
   WHERE p.down = 1
   GROUP BY p.peer
-message: "{observers:plural(other Sentinel)} cannot communicate with the Sentinel {node:node}"
-cause: "it {why}"
+message: "The Sentinel {node:node} is unreachable from {observers:plural(other Sentinel)}"
+cause: "{why}"
 impact: "A Sentinel that is considered down cannot vote, so a failover may not get enough votes."
 words:
   why:
-    blocked: is running, but a firewall blocks its port or it announces the wrong address
-    password: requires a different password
+    blocked: a firewall blocks its port, or it announces the wrong address
+    password: the Sentinels use different passwords
 explain: |
   A Sentinel with its own requirepass requires that password from the other Sentinels, too. Sentinels authenticate to
   each other with sentinel sentinel-pass (and sentinel-user), or else their own requirepass. The simplest setup is one
@@ -46,8 +46,9 @@ fix:
           Sentinels.
         if: why = blocked
         firewall: "{blocked}"
-      - text: Use the same requirepass on all Sentinels. On 6.2 and later, also set that password, SENTINEL_PASSWORD,
-          for the connections between them.
+      - text: >-
+          Use the same requirepass on all Sentinels. On 6.2 and later, also set that password for the connections
+          between them (SENTINEL_PASSWORD in the command).
         if: why = password
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
@@ -61,9 +62,7 @@ cases:
       SELECT s.node AS node, s.peer AS peer, s.count AS peers, s.file AS file
       FROM sequence AS s
       WHERE s.kind = 'peers-unanswered' AND NOT EXISTS (SELECT 1 FROM sentinel AS r WHERE r.node = s.node)
-    message: >-
-      The Sentinel {node:node} discovered {peers:plural(other Sentinel)}, such as {peer}, but apparently never received
-      a reply
+    message: The Sentinel {node:node} discovered the Sentinel {peer}, but apparently never received a reply from it
     evidence: [{ source: "{file}", text: "each +sentinel is followed by +sdown after the same delay" }]
     fix:
       - advice:

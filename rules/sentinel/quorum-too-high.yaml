@@ -13,7 +13,7 @@ sql: |
     AND NOT (MAX(m.sentinels) = 1 AND EXISTS (
       SELECT 1 FROM broken_connection AS c WHERE c.purpose = 'watch' AND c.layer = 'login' AND c.target = m.master
     ))
-message: "{name} has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)}"
+message: "The master \"{name}\" has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)}"
 impact: "If {master:node} fails, no replica will be promoted."
 explain: |
   The quorum is the number of Sentinels that must agree that a master is down before a failover begins. It is set with
@@ -43,7 +43,8 @@ cases:
       -- A single file says nothing about how many there are.
       WHERE m.quorum > m.sentinels AND (m.sentinels > 1 OR m.all_known)
       GROUP BY m.deployment, m.name
-    message: "{place}: {name} has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)}"
+    message: >-
+      The master "{name}" has a quorum of {quorum}, but is monitored by only {sentinels:plural(Sentinel)} (see {place})
     evidence: [{ source: "{place}", text: "quorum {quorum}" }]
     fix:
       - advice:

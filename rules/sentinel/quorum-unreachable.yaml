@@ -40,13 +40,13 @@ sql: |
   WHERE m.has_quorum = 0
   GROUP BY m.name, m.master
 message: >-
-  A failover of {name} needs {needed} votes, but only {usable} of {sentinels:plural(Sentinel)} can be reached. {why}
+  A failover of the master "{name}" needs {needed:plural(vote)}, but only {usable:plural(Sentinel)} can vote. {why}
 impact: "If the master fails, the outage continues until a replica is promoted manually."
 words:
   why:
     quorum: The quorum is set higher than a majority
     two: With only two Sentinels, both must be up
-    down: Sentinels that are down or unreachable still count toward the total
+    down: The other Sentinels are down or unreachable
     unaware: Too few Sentinels have discovered each other
   missing:
     none: none of the known Sentinels
@@ -82,8 +82,9 @@ fix:
           yet replicated will be lost.
         if: [replica, not why = quorum]
         rcdoctor: fix {node} --gone {master}
-      - text: Only if the missing Sentinels are permanently lost, reset each Sentinel that is left,
-          30 seconds apart. The master must be up.
+      - text: >-
+          Only if the master is up and the missing Sentinels are permanently lost, reset the remaining Sentinels, 30
+          seconds apart.
         if: [reset_on, not missing = none]
         on: nodes
         run: SENTINEL RESET {name}
@@ -97,13 +98,14 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'no-quorum'
-    message: "{node:node} cannot reach enough Sentinels for a failover: {text}"
+    message: "The Sentinel {node:node} cannot reach enough other Sentinels for a failover (NOQUORUM)"
     impact: "If the master fails, no replica will be promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: List the Sentinels, and start those that are flagged s_down. MASTER_NAME is the name under which they
-              monitor the master.
+          - text: >-
+              List the Sentinels, and start those that are flagged s_down. Replace MASTER_NAME with the name under which
+              they monitor the master.
             run: SENTINEL SENTINELS {MASTER_NAME}
   no_majority:
     key: [node]
@@ -112,16 +114,15 @@ cases:
       SELECT r.node AS node, r.peer AS master, r.count AS votes, r.count * 2 AS known, r.source AS source,
         r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'no-majority'
-    message: >-
-      The Sentinel {node:node} ran unopposed for failover leader, but got only {votes:plural(vote)}, which is not a
-      majority
-    cause: "it lists at least {known} Sentinels, and the rest are down or not responding"
+    message: The Sentinel {node:node} got only {votes:plural(vote)} to start a failover, which is not a majority
+    cause: "it lists at least {known} Sentinels, and those that did not vote are down or not responding"
     impact: "The master is down, and no replica is being promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: List the Sentinels, and start those that are flagged s_down. MASTER_NAME is the name under which they
-              monitor the master.
+          - text: >-
+              List the Sentinels, and start those that are flagged s_down. Replace MASTER_NAME with the name under which
+              they monitor the master.
             run: SENTINEL SENTINELS {MASTER_NAME}
           - text: If those Sentinels are permanently lost and the master is still down, force a failover. Once a master
               is up, reset the Sentinels 30 seconds apart, so that they forget the lost ones.

@@ -29,12 +29,13 @@ sql: |
   WHERE m.down = 1
   GROUP BY m.node, m.name
   HAVING MIN(k.down) = 1 AND SUM(k.is_replica) BETWEEN 1 AND COUNT(*) - 1
-message: "The Sentinel {node:node} cannot reach any of the {others} servers and Sentinels of {name}"
+message: >-
+  The Sentinel {node:node} cannot reach any of the {others} servers and Sentinels that it knows for the master "{name}"
 cause: "{how}"
 impact: "The Sentinel cannot discover the current master, and may give clients an outdated address."
 words:
   how:
-    cut_off: they respond to rcdoctor, so this Sentinel is isolated from the network
+    cut_off: rcdoctor can reach them, so this Sentinel is isolated from the network
     gone: they are all down, or their addresses have changed
 explain: |
   Sentinels learn of each other, and of new addresses, only through the servers that they monitor. If all servers change
@@ -57,9 +58,10 @@ fix:
         if: how = cut_off
         shell: nc -zv -w 3 {master.host} {master.port}
         read_only: true
-      - text: No Sentinel monitors the master {free}, so that may be the new address.
-      - text: If the servers have moved, monitor the master at its new address, MASTER_HOST and MASTER_PORT. Afterwards,
-          set auth-pass and any other options for this master again.
+      - text: Check whether the master has moved to {free}, where a master runs that no Sentinel monitors.
+      - text: >-
+          If the servers have moved, monitor the master at its new address. Replace MASTER_HOST and MASTER_PORT with
+          that address. Afterwards, set auth-pass and any other options for this master again.
         if: how = gone
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}

@@ -46,8 +46,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Connect to the replica at its real address, REAL_ADDRESS. Make it announce a host and port that the
-          Sentinels can reach, REPLICA_HOST and REPLICA_PORT.
+      - text: >-
+          Make the replica announce a reachable address. Replace REAL_ADDRESS with the address where you can connect to
+          it, and REPLICA_HOST and REPLICA_PORT with an address that the Sentinels can reach.
         on: REAL_ADDRESS
         set: replica-announce-ip {REPLICA_HOST}
       - on: REAL_ADDRESS
@@ -70,7 +71,7 @@ cases:
       FROM container AS c JOIN sentinel_monitor AS m ON m.deployment = c.deployment
       WHERE c.closed_address IS NOT NULL
       GROUP BY c.node
-    message: "{place}: a replica announces {address}, but listens at {replica}"
+    message: "A replica announces {address}, but listens at {replica} (see {place})"
     evidence: [{ source: "{place}", text: "replica-announce-ip and replica-announce-port: {address}" }]
     fix:
       - advice:

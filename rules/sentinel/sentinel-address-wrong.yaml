@@ -26,8 +26,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Make the Sentinel announce an address that the other Sentinels can reach, and restart it after the edit.
-          Behind NAT, use the external host and port instead of these.
+      - text: >-
+          Make the Sentinel announce an address that the other Sentinels can reach, and restart it after the edit.
+          Behind NAT, use the external host and port instead of the values shown.
         config: sentinel announce-ip {node.host}
       - config: sentinel announce-port {node.port}
 cases:

@@ -17,7 +17,7 @@ sql: |
     -- One that answers elsewhere announces a wrong address.
     AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
-message: "{node:node}, one of {sentinels:plural(Sentinel)} that monitor {name}, is down"
+message: "The Sentinel {node:node}, which monitors the master \"{name}\", is down"
 impact: "The Sentinel cannot vote but still counts toward the total, so a majority for a failover is harder to reach."
 explain: |
   Sentinels never remove each other automatically. A Sentinel that is down counts as a vote against every failover. A

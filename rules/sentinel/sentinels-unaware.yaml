@@ -14,13 +14,13 @@ sql: |
     SELECT 1 FROM sentinel_peer AS p WHERE p.node = a.node AND p.name = a.name AND (p.peer = b.node OR p.peer_id = s.id)
   )
   GROUP BY a.node, a.name, a.master
-message: "The Sentinel {node:node} has not discovered {other:node}, although both monitor {master:node}"
+message: "The Sentinel {node:node} has not discovered the Sentinel {other:node}, although both monitor the same master"
 cause: "{why}"
 impact: "The Sentinels count votes separately. They may never agree on a failover, or may perform it twice."
 words:
   why:
-    names: "they use different master names, {name} and {other_name}"
-    no_hello: their hello messages are not delivered
+    names: "they use different master names, \"{name}\" and \"{other_name}\""
+    no_hello: their pub/sub discovery messages are not delivered
 explain: |
   Every two seconds each Sentinel publishes a hello message on the channel __sentinel__:hello of the master and its
   replicas, with its address and the name of the master. A Sentinel is not discovered if it uses a different master
@@ -43,7 +43,9 @@ fix:
         if: why = no_hello
         on: master
         run: ACL LOG
-      - text: If access is denied, allow the Sentinels' user, SENTINEL_USER, to publish and subscribe.
+      - text: >-
+          If access is denied, allow the Sentinels' user to publish and subscribe. Replace SENTINEL_USER with the name
+          of that user.
         if: why = no_hello
         on: master.shard
         run: ACL SETUSER {SENTINEL_USER} allchannels +publish +subscribe

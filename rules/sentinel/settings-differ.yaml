@@ -27,7 +27,7 @@ sql: |
   FROM counted AS o
   JOIN counted AS u ON u.name = o.name AND u.master = o.master AND u.setting = o.setting AND u.place = 1
   WHERE o.place = 2
-message: "{setting} for {name} is {value} on the Sentinel {node:node}, but {usual} on {other:node}"
+message: "{setting} for the master \"{name}\" is {value} on the Sentinel {node:node}, but is {usual} on {other:node}"
 impact: "A failover may start late or not at all, depending on which Sentinel detects the failure first."
 explain: |
   SENTINEL SET changes only the Sentinel that receives it. With different timeouts, one Sentinel considers the master

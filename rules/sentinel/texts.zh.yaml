@@ -94,13 +94,13 @@ failover-failing:
     - 如果 Sentinel 仍然无法替换主节点，请查看提升从节点的计划。
   cases:
     capture:
-      message: 主节点 {master:node} 已消失，而 Sentinel 没有替换它：{reason}；有 {sentinels:number} 个 Sentinel 发言，其中有 {sentinel:node}
+      message: 主节点 {master:node} 已宕机，而 Sentinel 没有替换它：{reason}
       fix:
         - 启动已宕机的 Sentinel，并确认能够达到 quorum。
         - 确认 Sentinel 知道可以提升的从节点。通告主机名的从节点只有在 resolve-hostnames yes 时才会列出。
         - 如果主节点仍未恢复，请查看恢复或替换它的计划。
     reported:
-      message: "{node:node} 尝试了 {count:number} 次，仍未替换主节点：{text}"
+      message: "{node:node} 尝试了 {count:number} 次，仍未替换主节点：{why}"
       impact: "主节点没有被替换。"
       fix:
         - 确认有从节点在运行、保持同步，且 replica-priority 大于 0。masterauth 或通告地址有误也会导致无法提升。
@@ -119,7 +119,7 @@ failovers-often:
     - 给主节点更长的应答时间。
 login-refused:
   title: 服务器拒绝监视它的 Sentinel 认证
-  message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}），例如 {node:node}"
+  message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}）"
   cause: "密码错误，或者缺少权限"
   impact: 它们会把正常的服务器当作已宕机：发起不必要的故障转移，而真正需要时却无法进行。
   words:
@@ -141,7 +141,7 @@ login-refused:
       fix:
         - 把主节点的密码 MASTER_PASSWORD 写入每个 Sentinel 的配置文件。
     no_user:
-      message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}），例如 {node:node}"
+      message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}）"
       cause: "它们的用户在那里不存在"
       fix:
         - 在主节点及其从节点上创建该用户。AUTH_PASS 是 Sentinel 的 auth-pass 配置中的密码。
@@ -166,7 +166,7 @@ loopback-address:
         - 把 {place} 处的回环地址改为主节点的服务名，并启用主机名解析。
 masters-differ:
   title: 多个 Sentinel 用同一个名称监视不同的服务器
-  message: 各个 Sentinel 对 {name} 的主节点看法不一：{views}
+  message: Sentinel 对主节点 {name} 的地址意见不一：有的报告 {one:address}，有的报告 {other:address}
   impact: 客户端有的被引到这个，有的被引到那个；写到错误一方的数据会丢失。
   explain: "Sentinel 会从其他 Sentinel 得知故障转移，并在几秒之内采用配置纪元较高的结果。一直使用另一个地址的 Sentinel，要么设置时就是如此（sentinel monitor \
     指定了不属于这一组的服务器），要么收不到其他 Sentinel 的消息。手动查看：在每个 Sentinel 上执行 SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
@@ -222,7 +222,7 @@ notices-late:
       impact: 它现在已宕机，而它们仍在等待。
 on-masters-machine:
   title: 过多的 Sentinel 运行在主节点的主机上
-  message: "{name} 的 {sentinels:number} 个 Sentinel 中，有 {here} 个与主节点一样运行在 {machine} 上"
+  message: "主机 {machine} 上同时运行着主节点 {name} 和它的 {here} 个 Sentinel"
   impact: 如果失去这台主机，剩下的 Sentinel 不够多数，就无法提升从节点。
   explain: "Sentinel 必须在它所监视的服务器失效后仍能工作。无论主节点在哪里，都要有超过半数的 Sentinel 运行在其他主机\
     上。手动查看：比较 SENTINEL SENTINELS NAME 和 SENTINEL GET-MASTER-ADDR-BY-NAME NAME 中的地址。"
@@ -252,7 +252,7 @@ peer-refused:
         - 在所有 Sentinel 的配置文件中使用相同的 requirepass。
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
-      message: "{node:node} 得知了 {peers:number} 个其他 Sentinel（如 {peer}），但似乎从未得到任何一个的应答"
+      message: "Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答"
       fix:
         - 从该 Sentinel 所在主机测试另一个 Sentinel。如果失败，请检查防火墙、通告的地址和密码。
 quorum-too-high:
@@ -271,13 +271,13 @@ quorum-too-high:
         - 增加 Sentinel，或在每个 Sentinel 的配置文件中调低 quorum。quorum 是 {place} 这一行的最后一个数字。
 quorum-unreachable:
   title: 可达的 Sentinel 太少，无法进行故障转移
-  message: "{name} 无法进行故障转移：它的 {sentinels:number} 个 Sentinel 中只有 {usable} 个可用，需要 {needed} 个；{why}"
+  message: "主节点 {name} 的故障转移需要 {needed:number} 票，但只有 {usable:number} 个 Sentinel 可以投票；{why}"
   impact: 如果主节点宕机，在有人手动提升从节点之前会一直不可用。
   words:
     why:
       quorum: 多数已经足够，但 quorum 更高
       two: 两个 Sentinel 缺一不可
-      down: 已不在的 Sentinel 仍然计算在内
+      down: 其他 Sentinel 已宕机或无法连接
       unaware: 互相认识的 Sentinel 太少
     missing:
       none: 它所知道的 Sentinel 中没有
@@ -302,7 +302,7 @@ quorum-unreachable:
     master_down:
       impact: 主节点已宕机，没有从节点接替。
     reported:
-      message: "{node:node} 能联系到的 Sentinel 不足以进行故障转移：{text}"
+      message: "{node:node} 能联系到的 Sentinel 不足以进行故障转移（NOQUORUM）"
       impact: "主节点故障时不会被替换。"
       fix:
         - 列出各 Sentinel，并启动标记为 s_down 的那些。MASTER_NAME 是它们监控主节点所用的名称。
@@ -373,7 +373,7 @@ sentinel-address-wrong:
       message: "{node:node} 和 {other:node} 都通告 {address}"
 sentinel-down:
   title: Sentinel 宕机
-  message: "{node:node} 宕机，它是 {name} 的 {sentinels:number} 个 Sentinel 之一"
+  message: "监视主节点 {name} 的 Sentinel {node:node} 已宕机"
   impact: 其他 Sentinel 仍把它计算在内，所以更容易失去故障转移所需的多数。
   explain: "Sentinel 从不自行忘掉对方。宕机的 Sentinel 相当于在每次故障转移中投反对票：三个 Sentinel 可以缺一个，四个也只能缺一个。手动查看：另一个 Sentinel 的 SENTINEL \
     SENTINELS NAME 显示 s_down。"
@@ -403,7 +403,7 @@ sentinel-id-shared:
       message: "{sentinels:number} 个同时运行的 Sentinel 在日志中给出相同的 ID，只被算作一个"
 sentinels-unaware:
   title: 监视同一个主节点的 Sentinel 互不相识
-  message: "{node:node} 监视 {master:node}，却不认识同样监视它的 {other:node}"
+  message: "Sentinel {node:node} 没有发现 Sentinel {other:node}，尽管两者监视同一个主节点"
   cause: "{why}"
   impact: 它们各自计票：可能永远无法就故障转移达成一致，也可能重复执行。
   words:
@@ -495,7 +495,7 @@ too-few-sentinels:
       fix:
         - 在不同的主机上运行三个 Sentinel，quorum 设为 2。
     reported:
-      message: "{node:node} 不认识其他任何 Sentinel：{text}"
+      message: "Sentinel {node:node} 没有发现任何其他 Sentinel"
       impact: "法定人数大于 1 时不会发生故障转移；否则在该 Sentinel 宕机期间不会发生。"
       fix:
         - "至少运行三个 Sentinel。要互相发现，它们需要使用相同的主节点名称、在 auth-pass 中配置主节点的密码，且 myid \
@@ -532,8 +532,8 @@ two-groups:
         - 在两个主节点都正常运行时，让另一组（WRONG_NAME）的 Sentinel 忘记该从节点。然后重新启动从节点。
 watches-replica:
   title: Sentinel 监视的是从节点
-  message: "{node:node} 把 {server:node} 当作主节点 {name} 监视，而它是 {master:node} 的从节点：{how}"
-  impact: 向它查询主节点的客户端会得到一个拒绝写入的从节点。
+  message: "Sentinel {node:node} 把从节点 {server:node} 当作主节点监视：{how}"
+  impact: 客户端会被引向 {master:node} 的从节点，因此写入失败。
   words:
     how:
       wrong_address: 它的地址已过时或有误

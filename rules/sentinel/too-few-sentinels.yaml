@@ -9,7 +9,8 @@ sql: |
   FROM sentinel_master AS m
   GROUP BY m.name, m.master
   HAVING MAX(m.sentinels) < 3
-message: "{name} is monitored by only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure"
+message: >-
+  The master "{name}" is monitored by only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure
 impact: "If one Sentinel fails, for example together with the master's host, no failover is possible."
 explain: |
   The Sentinel that carries out a failover needs the votes of more than half of all Sentinels. With only two Sentinels,
@@ -24,8 +25,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: Run three Sentinels on separate hosts, each monitoring {master:address} as {name} with a quorum of 2. An
-          application host is a good place for a Sentinel.
+      - text: >-
+          Run three Sentinels on separate hosts, each monitoring {master:address} under the name "{name}" with a quorum
+          of 2. An application host is a good place for a Sentinel.
 cases:
   reported:
     key: [node]
@@ -33,7 +35,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'lone-sentinel'
-    message: "{node:node} has not discovered any other Sentinel: {text}"
+    message: "The Sentinel {node:node} has not discovered any other Sentinel"
     impact: >-
       With a quorum above 1, no failover is possible. With a quorum of 1, failovers depend on this single Sentinel.
     evidence: [{ source: "{source}", text: "{text}" }]
@@ -48,7 +50,8 @@ cases:
       WHERE m.all_known = 1 AND m.sentinels < 3
       GROUP BY m.deployment, m.name
     message: >-
-      {place}: {name} is monitored by only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure
+      The master "{name}" is monitored by only {sentinels:plural(Sentinel)} (see {place}). At least three are needed to
+      tolerate a failure
     evidence: [{ source: "{place}", text: "sentinel monitor {name}" }]
   unknown_master:
     key: [deployment]
@@ -59,7 +62,9 @@ cases:
       FROM sentinel_monitor AS m
       WHERE m.name = 'unnamed-master' AND m.sentinels < 3
       GROUP BY m.deployment
-    message: "{place} starts only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a failure"
+    message: >-
+      The deployment at {place} starts only {sentinels:plural(Sentinel)}. At least three are needed to tolerate a
+      failure
     evidence: [{ source: "{place}", text: "starts a Sentinel" }]
     fix:
       - advice:

@@ -17,9 +17,11 @@ sql: |
   WHERE NOT EXISTS (SELECT 1 FROM sentinel_peer AS p WHERE p.node = r.node AND p.name = r.name AND p.peer = b.node)
   GROUP BY r.replica
 message: >-
-  {server:node} is the master of {name}, but the Sentinels of {old_name} still list it as a replica and reconfigure it
-  to replicate from {old_master:node}
-impact: "Each time the server is reconfigured, the data of {name} is lost and replaced by the dataset of {old_master}."
+  {server:node} is the master of the group "{name}", but the Sentinels of the group "{old_name}" keep making it a
+  replica of {old_master:node}
+impact: >-
+  Each time the server is reconfigured, the data of the group "{name}" is lost and replaced by the dataset of
+  {old_master}.
 explain: |
   Sentinels never remove a replica from their list automatically. If a replica is reused as the master of another group,
   the old Sentinels reconfigure it as a replica of its former master as soon as it reports the role "master". A replica
@@ -37,14 +39,16 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/"
 fix:
   - advice:
-      - text: If {name} has data of its own, stop its clients. Back up the RDB and AOF files of {server} and its
+      - text: >-
+          If the group "{name}" has data of its own, stop its clients. Back up the RDB and AOF files of {server} and its
           replicas now, before a sync or save overwrites them.
-      - text: Then stop those servers, replicas first. While {old_master} is up, make the Sentinels of {old_name} forget
-          them.
+      - text: >-
+          Then stop those servers, replicas first. While {old_master} is up, make the Sentinels of the group
+          "{old_name}" forget the stopped servers.
         on: old_nodes
         run: SENTINEL RESET {old_name}
       - text: Only then restore the backup on {server}, remove its replicaof line, and start the servers again.
-      - text: If {name} never had data of its own and was added by mistake, just stop monitoring it.
+      - text: If the group "{name}" never had data of its own and was added by mistake, just stop monitoring it.
         on: nodes
         run: SENTINEL REMOVE {name}
         optional: true
@@ -69,8 +73,8 @@ cases:
       FROM claim AS a
       JOIN claim AS b ON b.replica = a.replica AND b.name > a.name AND b.master <> a.master
     message: >-
-      {replica:node} is listed as a replica of both {first_name} and {second_name}, so the Sentinels keep switching it
-      between the two masters
+      {replica:node} is listed as a replica of two masters, "{first_name}" and "{second_name}", so the Sentinels keep
+      switching it between them
     impact: >-
       Each switch replaces the replica's dataset in a full sync. If the replica is promoted, one group may get the other
       group's data.
@@ -79,10 +83,12 @@ cases:
       - { source: "{second_node:node} SENTINEL REPLICAS {second_name}", text: "{replica}" }
     fix:
       - advice:
-          - text: Decide whether the replica belongs to {first_name} or {second_name}. Stop the replica, and set
-              replicaof in its config file to the master of that group.
-          - text: While both masters are up, make the Sentinels of the other group, WRONG_NAME, forget the replica. Then
-              start the replica again.
+          - text: >-
+              Decide whether the replica belongs to the group "{first_name}" or "{second_name}". Stop the replica, and
+              set replicaof in its config file to the master of that group.
+          - text: >-
+              While both masters are up, make the Sentinels of the other group forget the replica. Replace WRONG_NAME
+              with that group's name. Then start the replica again.
             on: all.sentinels
             run: SENTINEL RESET {WRONG_NAME}
     breaks: []
@@ -96,7 +102,8 @@ cases:
       SELECT r.node AS node, r.peer AS server, r.count AS count, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'replica-reconfigured'
     message: >-
-      The Sentinel {node:node} reconfigured the replica {server:node} {count:plural(time)} without lasting effect
+      The Sentinel {node:node} made {count:plural(attempt)} to reconfigure the replica {server:node}, without lasting
+      effect
     cause: >-
       the replica uses a different host name for the master, rejects REPLICAOF, or is changed back by other Sentinels or
       an operator

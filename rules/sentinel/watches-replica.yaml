@@ -22,14 +22,12 @@ sql: |
   LEFT JOIN log_event AS l ON l.node = m.master AND l.kind = 'told-to-follow'
     AND l.age_seconds < MIN(900, COALESCE(s.uptime_seconds, 900))
   WHERE m.role_reported = 'slave'
-message: >-
-  The Sentinel {node:node} monitors {server:node} as the master of {name}, but that server is a replica of
-  {master:node}: {how}
-impact: "The Sentinel sends clients to a replica, which rejects their writes."
+message: The Sentinel {node:node} monitors the replica {server:node} as if it were the master. {how}
+impact: "Clients are sent to a replica of {master:node}, so their writes fail."
 words:
   how:
-    wrong_address: the Sentinel has an outdated or wrong address
-    demoted: a client other than a Sentinel demoted it with REPLICAOF
+    wrong_address: The Sentinel has an outdated or wrong address
+    demoted: A client demoted that server with REPLICAOF, bypassing the Sentinels
 explain: |
   SENTINEL MONITOR needs the address of the master; the replicas are discovered automatically. A Sentinel that is
   started with its original configuration file, as in a container without a volume, monitors the original master even
@@ -50,8 +48,9 @@ fix:
       - text: Stop the script or configuration management tool that made the server a replica. Only the Sentinels should
           change roles.
         if: how = demoted
-      - text: Make sure that no client of {name} writes to the server's current master, and then promote the server
-          again.
+      - text: >-
+          Make sure that no client of the group "{name}" writes to the server's current master, and then promote the
+          server again.
         if: how = demoted
         on: server
         run: REPLICAOF NO ONE

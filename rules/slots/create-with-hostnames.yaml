@@ -24,8 +24,8 @@ falsepositives:
 references: ["redis/redis#2410", "redis/redis#4015", "redis/redis#11148"]
 fix:
   - advice:
-      - text: Introduce the nodes by IP address instead of host name. PEER_IP and PEER_PORT are the address and client
-          port of another node.
+      - text: Run CLUSTER MEET with an IP address instead of a host name. Set PEER_IP and PEER_PORT to the address and
+          client port of another node.
         run: CLUSTER MEET {PEER_IP} {PEER_PORT}
 tests:
   - name: a name was given

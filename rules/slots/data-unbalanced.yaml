@@ -29,7 +29,7 @@ falsepositives:
 references: ["redis/redis#2566"]
 fix:
   - advice:
-      - text: Find the hash tags with the most keys, and replace them with finer tags, such as one per user.
+      - text: Find the hash tags with the most keys, and replace them with more specific tags, such as one per user.
         rcdoctor: keys {node}
 tests:
   - name: all keys have one tag

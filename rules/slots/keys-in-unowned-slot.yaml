@@ -18,7 +18,7 @@ sql: |
     -- Hidden keys may be those of a slot that is being migrated.
     AND NOT (k.hidden IS 1
       AND EXISTS (SELECT 1 FROM open_slot AS o WHERE o.direction = 'migrating' AND o.partner_open IS NOT 1))
-message: "{node:node} holds {keys:plural(key)} in slots that it does not own ({slots:slots})"
+message: "{node:node} holds {keys:plural(key)} outside its own slots (affected slots: {slots:slots})"
 impact: "These keys use memory, but clients cannot access them. They reappear with stale values if their slot is
   assigned to this node again."
 explain: |
@@ -37,11 +37,11 @@ fix:
     risk: disruptive
     procedure: migrate-stray-keys
   - advice:
-      - text: List the keys of each slot, starting with this one. Before you move or delete any, check whether the
-          slot's owner has newer keys with the same names.
+      - text: List the keys in each affected slot (the command shows the first slot). Before you move or delete any,
+          check whether the slot's owner has newer keys with the same names.
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
-      - text: Move each key that the owner lacks, with its name as KEY_NAME, and close the slot again. If the owner
-          requires a password, add the AUTH option.
+      - text: Set KEY_NAME to each key that the owner lacks, and migrate that key. Then clear the slot's migration
+          state. If the owner requires a password, add the AUTH option.
         if: owner
         run: CLUSTER SETSLOT {first_slot} IMPORTING {owner.id}
       - run: MIGRATE {owner_host} {owner_port} {KEY_NAME} 0 5000

@@ -73,16 +73,16 @@ falsepositives:
 references: ["valkey-io/valkey#4545", "valkey-io/valkey#2783", "redis/redis#14414"]
 fix:
   - advice:
-      - text: Set masterauth on the source to the target's password, TARGET_PASSWORD. All nodes need the same masterauth
-          and masteruser.
+      - text: Set masterauth on the source to the target's password (TARGET_PASSWORD in the command). All nodes need the
+          same masterauth and masteruser.
         if: cause = login
         on: source
         set: masterauth {TARGET_PASSWORD}
       - text: Upgrade the source to Redis 8.4 or later, or cancel the import and reshard key by key. The passwords are
           not at fault.
         if: cause = version
-      - text: See which commands were refused. On every node, grant them and +cluster|syncslots to the user named in
-          masteruser.
+      - text: See which commands were refused. On every node, grant those commands and CLUSTER SYNCSLOTS to the user
+          named in masteruser.
         if: cause = right
         on: target
         run: ACL LOG 10

@@ -34,7 +34,7 @@ fix:
   - advice:
       - text: Find the hash tags with the most keys, and replace them with finer tags, such as one per user.
         rcdoctor: keys {node}
-      - text: A slot can't be split, so until then make sure that the node has enough memory.
+      - text: Until the tags are changed, make sure that the node has enough memory.
 cases:
   capture:
     title: One hash tag receives a large share of the requests
@@ -57,8 +57,8 @@ cases:
         -- A low rate does no harm, unless the node is full or the other masters get next to nothing.
         AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
           OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
-    message: "Keys with a hash tag in slot {slot} on {node:node} receive {percent}% of all key requests
-      ({requests:plural(request)})"
+    message: "Slot {slot} on {node:node} receives {percent}% of all key requests ({requests:plural(request)}), because
+      its keys share a hash tag"
     evidence:
       - { source: "{node:node}",
           text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent}% of all" }

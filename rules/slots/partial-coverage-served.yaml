@@ -29,7 +29,7 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:
-      - text: Repair the finding about slots without an owner or a shard that is down. Monitor cluster_slots_ok instead
+      - text: Assign the slots that have no owner, or recover the shard that is down. Monitor cluster_slots_ok instead
           of cluster_state.
 tests:
   - name: one slot is missing

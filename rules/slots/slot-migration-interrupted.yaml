@@ -43,15 +43,15 @@ fix:
     risk: disruptive
     procedure: finish-move
   - advice:
-      - text: Make sure that no reshard is still running. Do not close the slot by hand, because that hides the keys
-          that have already moved.
+      - text: Make sure that no reshard is still running. Do not clear the migration state manually, because that hides
+          the keys that have already moved.
       - text: Remove the rename-command line for MIGRATE from the source's config file. The change takes effect when the
           source restarts.
         if: case = migrate_disabled
-      - text: If a key exists on both nodes, review the plan that keeps both values.
-        rcdoctor: fix {node} --keep-both
-      - text: Otherwise, move each remaining key, KEY_NAME, as a user that may run MIGRATE, and then repeat the repair.
-          If the target requires a password, add the AUTH2 option.
+      - text: If a key exists on both nodes, review and confirm the repair that keeps both values.
+        rcdoctor: fix {node} --apply --keep-both
+      - text: Otherwise, set KEY_NAME to each remaining key, and migrate it as a user that may run MIGRATE. Then repeat
+          the repair. If the target requires a password, add the AUTH2 option.
         if: not case = migrate_disabled
         run: CLUSTER GETKEYSINSLOT {slot} 100
       - run: MIGRATE {peer.host} {peer.port} {KEY_NAME} 0 5000
@@ -74,8 +74,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Do not close the slot by hand, because both nodes may hold some of its keys. Unless a reshard is still
-              running, review the plan that finishes the migration.
+          - text: Do not clear the migration state manually, because both nodes may hold keys of the slot. Unless a
+              reshard is still running, review the plan that finishes the migration.
             rcdoctor: fix {node}
 tests:
   - name: both halves open

@@ -42,15 +42,16 @@ fix:
     risk: disruptive
     procedure: settle-owners
   - advice:
-      - text: Stop writes to these slots, and compare their keys on both nodes, starting with this slot. The node that
-          loses a slot deletes its keys in that slot, so back them up first.
+      - text: Stop writes to these slots, and compare their keys on both nodes, one slot at a time. The node that loses
+          a slot deletes its keys in that slot, so back them up first.
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
       - on: other
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
       - text: "{node} holds no keys in these slots, so assign each slot to {other}."
         if: keys = 0
         run: CLUSTER SETSLOT {first_slot} NODE {other.id}
-      - text: Raise the config epoch of the node whose keys you keep, NEW_OWNER. The other node then gives up the slots.
+      - text: Set NEW_OWNER to the node whose keys you want to keep, and raise its config epoch. The other node then
+          gives up the slots.
         if: not keys = 0
         on: NEW_OWNER
         run: CLUSTER BUMPEPOCH
@@ -64,8 +65,8 @@ cases:
         CAST(c.seconds AS INTEGER) AS seconds, c.frame AS frame
       FROM bus_slot_claim AS c
       WHERE c.seconds >= :seconds
-    message: "{node:node} (config epoch {epoch}) and {other:node} (config epoch {other_epoch}) both claim to own
-      {slot_count:plural(slot)} ({slots:slots}) in frame {frame}"
+    message: "{node:node} and {other:node} both claim to own {slot_count:plural(slot)} ({slots:slots}). Their config
+      epochs in frame {frame} are {epoch} and {other_epoch}"
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "both claimed {slots} for {seconds:duration} at least: frame {frame}" }

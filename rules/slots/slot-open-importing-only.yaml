@@ -51,18 +51,18 @@ fix:
     risk: safe
     procedure: close-open-slot
   - advice:
-      - text: The node holds no keys of the slot, so close the slot.
+      - text: The node holds no keys of the slot, so clear the importing state.
         if: keys_here = 0
         run: CLUSTER SETSLOT {slot} STABLE
-      - text: List the keys of the slot on the importing node. Do not close the slot before they have moved to {owner},
-          or they stay unreachable.
+      - text: List the keys of the slot on the importing node. Do not clear the importing state before these keys have
+          moved to {owner}, or they stay unreachable.
         if: not keys_here = 0
         run: CLUSTER GETKEYSINSLOT {slot} 100
-      - text: If a key exists on both nodes, review the plan that keeps both values.
+      - text: If a key exists on both nodes, review and confirm the repair that keeps both values.
         if: not keys_here = 0
-        rcdoctor: fix {node} --keep-both
-      - text: Move each other key, with its name as KEY_NAME, and scan again. If the owner requires a password, add the
-          AUTH option.
+        rcdoctor: fix {node} --apply --keep-both
+      - text: Set KEY_NAME to each remaining key, migrate that key, and scan again. If the owner requires a password,
+          add the AUTH option.
         if: not keys_here = 0
         run: MIGRATE {owner_host} {owner_port} {KEY_NAME} 0 5000
       - text: Repeat this for each of the slots {slots:slots}.

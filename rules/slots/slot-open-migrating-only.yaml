@@ -44,15 +44,15 @@ fix:
     risk: safe
     procedure: close-open-slot
   - advice:
-      - text: The target holds no keys of the slot, so close the slot.
+      - text: The target holds no keys of the slot, so clear the migrating state.
         if: keys_there = 0
         run: CLUSTER SETSLOT {slot} STABLE
-      - text: Closing the slot would hide any keys that are already on the target. Open the slot there too, then review
-          the plan that finishes the migration.
+      - text: Clearing the migrating state would hide any keys that are already on the target. Set the slot to importing
+          on the target, then review and confirm the repair that finishes the migration.
         if: not keys_there = 0
         on: peer
         run: CLUSTER SETSLOT {slot} IMPORTING {node.id}
-      - rcdoctor: fix {node} --keep-both
+      - rcdoctor: fix {node} --apply --keep-both
       - text: Repeat this for each of the slots {slots:slots}.
         if: not slot_count = 1
 cases:

@@ -16,8 +16,8 @@ sql: |
   LEFT JOIN member AS m ON m.id = o.peer_id
   WHERE o.peer IS NULL OR p.state = 'refused' OR (m.answered = 0 AND m.fail_votes * 2 > m.observers)
   GROUP BY o.node, o.peer_id, o.direction, o.owner
-message: "Slot {slot} is stuck in the {direction} state on {node:node}: the other node in the migration ({peer_id}) is
-  down or was removed"
+message: "Slot {slot} is stuck in the {direction} state on {node:node}: the other node in the migration (node ID
+  {peer_id}) is down or was removed"
 impact: "Clients cannot access the keys that were already migrated, and resharding is blocked."
 explain: |
   A slot was being migrated when the source or target failed or was removed. redis-cli --cluster fix refuses to repair
@@ -41,12 +41,12 @@ fix:
       - text: If {peer} still has its data, start it, and scan again to finish the migration.
         on: peer
         server: start
-      - text: If that node is permanently lost, review the plan that continues without it. Keys that only that node held
-          are lost.
+      - text: If that node is permanently lost, review the plan that continues without it. Any keys that were stored
+          only there will be lost.
         if: peer
         rcdoctor: fix {node} --gone {peer}
-      - text: The other node has left the cluster, so recover any keys of the slot from its data files first. Then close
-          the slot, after which clients see only the owner's keys.
+      - text: The other node has left the cluster, so recover any keys of the slot from its data files first. Then clear
+          the migration state, after which clients see only the owner's keys.
         if: not peer
         run: CLUSTER SETSLOT {slot} STABLE
         optional: true
@@ -55,7 +55,7 @@ fix:
 cases:
   many:
     message: "{slot_count:number} slots ({slots:slots}) are stuck in the {direction} state on {node:node}: the other
-      node in the migration ({peer_id}) is down or was removed"
+      node in the migration (node ID {peer_id}) is down or was removed"
 tests:
   - name: the target was removed
     given:

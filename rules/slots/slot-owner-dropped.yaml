@@ -40,8 +40,7 @@ fix:
       - text: Make the node claim the slot again.
         if: slot_count = 1
         run: CLUSTER ADDSLOTS {first_slot}
-      - text: Make the node claim each range of slots again, starting with this one. Before 7.0, add the slots
-          individually.
+      - text: Make the node claim its slots again, one range at a time. Before Redis 7.0, add the slots individually.
         if: not slot_count = 1
         run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
       - text: Scan again after the shard's next failover, because the promoted replica may lack the slots.

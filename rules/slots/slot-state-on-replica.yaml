@@ -25,10 +25,10 @@ falsepositives:
 references: ["valkey-io/valkey#1664", "valkey-io/valkey#998"]
 fix:
   - advice:
-      - text: Close the slot again on the master, which replicates the change.
+      - text: Clear the slot's migration state on the master, which replicates the change.
         on: master
         run: CLUSTER SETSLOT {slot} STABLE
-      - text: If the slot stays open, restart the replica.
+      - text: If the replica still lists the migration, restart the replica.
 tests:
   - name: left over on the replica
     given:

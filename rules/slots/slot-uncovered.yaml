@@ -53,12 +53,13 @@ fix:
       - text: Find the master that holds keys of the slots. Assigning a slot to any other master hides its keys.
         on: all.masters
         run: CLUSTER COUNTKEYSINSLOT {first_slot}
-      - text: Assign the slot to that master, NEW_OWNER. If no master has keys, choose the one with the fewest slots.
+      - text: Set NEW_OWNER to the master that holds the keys, and assign the slot to it. If no master has keys, choose
+          the one with the fewest slots.
         if: slot_count = 1
         on: NEW_OWNER
         run: CLUSTER ADDSLOTS {first_slot}
-      - text: Assign each range to that master, NEW_OWNER, or to the master with the fewest slots if none has keys.
-          Before 7.0, add the slots individually.
+      - text: Set NEW_OWNER to the master that holds the keys, and assign each range to it. If no master has keys,
+          choose the one with the fewest slots. Before Redis 7.0, add the slots individually.
         if: not slot_count = 1
         on: NEW_OWNER
         run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
@@ -83,8 +84,8 @@ cases:
     fix:
       - { title: "divide the slots among the nodes", risk: disruptive, procedure: divide-slots }
       - advice:
-          - text: Give each master, OLD_OWNER, the slots that it had, from FIRST_SLOT to LAST_SLOT, because any other
-              assignment hides its keys. Before 7.0, add the slots individually.
+          - text: Assign each master its previous slots, because any other assignment hides its keys. Set OLD_OWNER to
+              the master, and FIRST_SLOT and LAST_SLOT to its range. Before Redis 7.0, add the slots individually.
             on: OLD_OWNER
             run: CLUSTER ADDSLOTSRANGE {FIRST_SLOT} {LAST_SLOT}
   capture:
@@ -94,8 +95,8 @@ cases:
       FROM bus_coverage AS c
       -- Only if every master that any node names was heard.
       WHERE c.missing_count > 0 AND c.unheard = 0 AND c.masters > 0
-    message: "{slot_count:plural(slot is|slots are)} not owned by any live master: {slots:slots} (based on messages from
-      {masters:plural(master)}, frame {frame})"
+    message: "{slot_count:plural(slot is|slots are)} not owned by any live master ({slots:slots}). This is based on
+      messages from {masters:plural(master)} (frame {frame})"
     evidence:
       - { source: "the messages of {masters:plural(master)}", text: "no node claims {slots}: frame {frame}" }
     fix:

@@ -40,8 +40,8 @@ fix:
       - text: Give the owner a new config epoch, so that all nodes accept its claim.
         on: owner
         run: CLUSTER BUMPEPOCH
-      - text: If {observer} is a master and still disagrees after a few seconds, assign each of the slots there,
-          starting with this one.
+      - text: If {observer} is a master and still disagrees after a few seconds, correct the owner on that node, one
+          slot at a time.
         on: observer
         run: CLUSTER SETSLOT {first_slot} NODE {owner.id}
 cases:

@@ -14,7 +14,7 @@ sql: |
   -- A fifth more than an equal share. redis-cli moves slots from 2 % on, which is hardly worth a reshard.
   HAVING MAX(s.slot_count) * 5 * COUNT(*) > 16384 * 6 AND SUM(s.slot_count) = 16384
     AND NOT EXISTS (SELECT 1 FROM open_slot AS o)
-message: "{most:node} owns {most_slots:plural(slot)}, compared with {share} per master in an even distribution"
+message: "{most:node} owns {most_slots:plural(slot)}, compared with {share:number} per master in an even distribution"
 impact: "This master gets more keys and load than the other masters, and will run out of memory first."
 explain: |
   Unless hash tags are used, keys are distributed evenly over the slots. A master's share of the slots therefore

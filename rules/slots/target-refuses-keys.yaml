@@ -12,7 +12,7 @@ sql: |
   JOIN node AS t ON t.node = o.node
   JOIN node AS s ON s.node = o.peer AND s.rdb_version > t.rdb_version
   GROUP BY o.node
-message: "{target:node} ({version}) cannot import keys from {source:node} ({source_version})"
+message: "{target:node} (version {version}) cannot import keys from {source:node} (version {source_version})"
 cause: "the RDB format of the source is too new for the target"
 impact: "Every attempt to migrate slot {slot} fails, so the migration stays unfinished."
 words:
@@ -66,9 +66,8 @@ cases:
       JOIN error_stat AS e ON e.node = o.peer AND e.error IN ('NOAUTH', 'WRONGPASS', 'NOPERM') AND e.count > 0
       WHERE o.direction = 'migrating' AND o.keys_here IS NOT 0
       GROUP BY o.node, o.peer
-    message: "The migration of slot {slot} is stuck: MIGRATE from {source:node} to {target:node} failed {failed} times,
-      and the target reports authentication or permission errors
-      ({errors})"
+    message: "The migration of slot {slot} is stuck. MIGRATE from {source:node} to {target:node} failed
+      {failed:plural(time)}. The target reports authentication or permission errors ({errors})"
     impact: "Resharding cannot continue, and {slots:plural(slot remains|slots remain)} partially migrated."
     evidence:
       - { source: "{source:node} INFO commandstats", text: "migrate failed_calls={failed}" }
@@ -96,9 +95,9 @@ cases:
       - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
     fix:
       - advice:
-          - text: Do not overwrite the keys on the target, whose values may be newer. Review the plan that finishes the
-              migration and keeps both values where they differ.
-            rcdoctor: fix {target} --keep-both
+          - text: Do not overwrite the keys on the target, whose values may be newer. Review and confirm the repair that
+              finishes the migration and keeps both values where they differ.
+            rcdoctor: fix {target} --apply --keep-both
   capture:
     title: A slot migration is stuck because MIGRATE fails
     sql: |

@@ -145,7 +145,7 @@ slot-migration-interrupted:
     - 完成迁移：先迁剩下的键，再迁槽本身
     - 确认没有仍在运行的 reshard。不要手动关闭该槽，否则已迁移的键将无法访问。
     - 从源节点的配置文件中删除针对 MIGRATE 的 rename-command 行。重启源节点后生效。
-    - 如果某个键在两个节点上都存在，请查看同时保留两个值的计划。
+    - 如果某个键在两个节点上都存在，请查看并确认同时保留两个值的修复。
     - "否则，以有权执行 MIGRATE 的用户逐个迁移剩余的键 KEY_NAME，然后重新修复。\
       如果目标节点要求密码，请加上 AUTH2 选项。"
   cases:
@@ -189,7 +189,7 @@ slot-open-importing-only:
     - 在本节点没有该槽的键时关闭这个槽
     - 该节点没有这个槽的键，可以直接关闭该槽。
     - 列出导入节点上该槽的键。在它们迁移到 {owner} 之前不要关闭该槽，否则这些键将一直无法访问。
-    - 如果某个键在两个节点上都存在，请查看同时保留两个值的计划。
+    - 如果某个键在两个节点上都存在，请查看并确认同时保留两个值的修复。
     - 以键名作为 KEY_NAME 逐个迁移其余的键，然后重新扫描。如果所有者要求密码，请加上 AUTH 选项。
     - 对 {slots:slots} 中的每个槽重复此操作。
   cases:
@@ -207,7 +207,7 @@ slot-open-migrating-only:
   fix:
     - 在另一侧没有该槽的键时关闭这个槽
     - 目标节点没有这个槽的键，可以直接关闭该槽。
-    - 关闭该槽会使已在目标节点上的键无法访问。请在目标节点上也打开该槽，然后查看完成迁移的计划。
+    - 关闭该槽会使已在目标节点上的键无法访问。请在目标节点上也打开该槽，然后查看并确认完成迁移的修复。
     - 对 {slots:slots} 中的每个槽重复此操作。
   cases:
     many:
@@ -325,7 +325,7 @@ slots-fragmented:
     - 下次 reshard 时选择相邻的槽。不必仅为消除碎片而 reshard。
 slots-unbalanced:
   title: 槽分配不均
-  message: "{most:node} 拥有 {most_slots:number} 个槽，均分应为 {share} 个"
+  message: "{most:node} 拥有 {most_slots:number} 个槽，均分应为 {share:number} 个"
   impact: 它比其他节点承担更多的键和负载，并且最先被填满。
   explain: "键均匀地落入各个槽，所以除了哈希标签的影响，主节点的槽的比例就是它的数据和工作的比例。手动查看：\
     redis-cli --cluster info。"
@@ -375,7 +375,7 @@ target-refuses-keys:
   cases:
     login:
       title: 键无法迁移，因为迁移方没有在目标节点认证
-      message: "从 {source:node} 到 {target:node} 的 MIGRATE 失败了 {failed} 次，目标节点拒绝认证（{errors}）；\
+      message: "从 {source:node} 到 {target:node} 的 MIGRATE 失败了 {failed:number} 次，目标节点拒绝认证（{errors}）；\
         槽 {slot} 停留在迁移状态"
       impact: "迁移无法继续：{slots:number} 个槽停在半途。"
       fix:
@@ -385,7 +385,7 @@ target-refuses-keys:
       message: "{target:node} 以 BUSYKEY 拒绝了 {count:number} 个键，槽 {slot} 仍处于迁移状态"
       impact: 迁移停在这些键上；它们存在两份。
       fix:
-        - 目标节点上的值可能较新，不要覆盖这些键。查看完成迁移的计划，值不同时它会同时保留两者。
+        - 目标节点上的值可能较新，不要覆盖这些键。查看并确认完成迁移的修复，值不同时它会同时保留两者。
     capture:
       title: MIGRATE 失败，槽迁移卡住
       message: "{source:node} 无法迁移键：{reason}（{code}）；尝试了 {count:number} 次，首次在第 {first_frame} 帧"

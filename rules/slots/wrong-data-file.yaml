@@ -30,7 +30,7 @@ sql: |
   SELECT e.node, NULL, e.count, 'deleted'
   FROM log_event AS e
   WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count >= 200 AND e.text LIKE '%deleting%'
-message: "{node:node} loaded keys in {slots:plural(slot)} that belong to other masters"
+message: "{node:node} loaded keys from {slots:plural(slot)} owned by other masters"
 cause: "{how}"
 impact: "Clients cannot find these keys, because requests go to the masters that own the slots."
 words:

@@ -40,8 +40,8 @@ fix:
     risk: disruptive
     procedure: reset-clones
   - advice:
-      - text: "Confirm that two servers use this node ID: their run_id values differ. Two hosts with the same IP address
-          cause similar symptoms."
+      - text: "Compare the run_id values to confirm that these are two different servers. Two hosts with the same IP
+          address cause similar symptoms."
         run: INFO server
       - if: clone
         on: clone

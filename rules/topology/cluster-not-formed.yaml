@@ -47,8 +47,8 @@ fix:
     risk: disruptive
     procedure: form-cluster
   - advice:
-      - text: A cluster needs at least three nodes. Review the plan for creating it, giving the addresses of all the
-          other nodes in place of OTHER_NODES.
+      - text: A cluster needs at least three nodes. Set OTHER_NODES to the addresses of all the other nodes, and review
+          the plan for creating the cluster.
         if: not enough
         rcdoctor: fix {addresses:words} {OTHER_NODES:words}
       - text: Only empty nodes can form a cluster. Find the nodes that contain keys, and back up any data that you need
@@ -63,7 +63,7 @@ fix:
 cases:
   alone:
     message: "The node runs in cluster mode, but has not joined a cluster and owns no slots. If it used to be in a
-      cluster, it was reset or lost its nodes.conf, so add another node of that cluster to the scan"
+      cluster, it was reset or lost its nodes.conf. In that case, add another node of that cluster to the scan"
 tests:
   - name: six fresh nodes
     given:

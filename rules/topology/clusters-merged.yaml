@@ -80,8 +80,8 @@ fix:
       - text: List the members and identify the nodes of the cluster that lost its slots.
         on: all.seed
         run: CLUSTER NODES
-      - text: Hard-reset those nodes, which deletes their data, and make all remaining nodes forget the old node IDs
-          within one minute.
+      - text: Hard-reset those nodes, which deletes their data. Then remove their old node IDs from all remaining nodes
+          (CLUSTER FORGET) within one minute.
       - text: Recreate that cluster on a separate network or on other ports, and restore its data from the backup.
 cases:
   capture:

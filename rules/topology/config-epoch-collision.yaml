@@ -71,8 +71,8 @@ cases:
       - advice:
           - text: Compare the slots in the "myself" lines of {file} and {other_file}. If they do not overlap, start both
               nodes, which then resolve the collision.
-          - text: If the slots overlap, start only the node with the correct data, CORRECT_NODE. Give it a new config
-              epoch before you start the other node.
+          - text: If the slots overlap, start only the node with the correct data, and set CORRECT_NODE to its address.
+              Give that node a new config epoch before you start the other node.
             on: CORRECT_NODE
             run: CLUSTER BUMPEPOCH
   capture:

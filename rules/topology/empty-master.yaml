@@ -35,8 +35,8 @@ fix:
     risk: disruptive
     procedure: use-empty-master
   - advice:
-      - text: Make the node a replica of {neediest}, which has the fewest replicas. Skip this step if you plan to give
-          the node slots or to remove it.
+      - text: Unless you plan to assign slots to the node or to remove it, make it a replica of {neediest}, which has
+          the fewest replicas.
         if: not keys
         run: CLUSTER REPLICATE {neediest_id}
       - text: The node still contains keys that clients cannot reach. Back them up before you give the node slots, make

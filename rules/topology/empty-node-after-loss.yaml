@@ -39,8 +39,8 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
-          restore them and start it again.
+      - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
+          server, restore the files and start the server again.
       - text: If the old data is permanently lost, review the plan for replacing the old member.
         rcdoctor: fix {living} {node} --gone {gone}
       - text: Keep the data directory on persistent storage from now on.

@@ -41,8 +41,8 @@ fix:
     risk: safe
     procedure: reset-announced-address
   - advice:
-      - text: Make the node announce the address at which rcdoctor reached it. Check first that clients and the other
-          nodes can use that address.
+      - text: Check that clients and the other nodes can use the address at which rcdoctor reached the node. Then make
+          the node announce that address.
         if: wrong
         on: wrong
         set: cluster-announce-ip {wrong.host}

@@ -19,8 +19,8 @@ sql: |
     AND n.uptime_seconds * 1000 > n.node_timeout_ms * 2
     AND NOT EXISTS (SELECT 1 FROM blind_spot AS b WHERE b.observer = m.node)
     AND NOT EXISTS (SELECT 1 FROM bus_silence AS s WHERE s.node = m.node)
-message: "{node:node} responds and is connected to all nodes, but is still marked as failed by {fail_votes} of
-  {observers} nodes"
+message: "{node:node} responds and is connected to all nodes, but is still marked as failed by
+  {fail_votes:plural(node)}"
 impact: "Nodes with the stale FAIL flag do not count the node as a replica or direct reads to it, and may start an
   unnecessary failover."
 explain: |
@@ -46,13 +46,13 @@ fix:
     risk: safe
     procedure: meet-again
   - advice:
-      - text: Make {observer} forget the node and meet it again.
+      - text: On {observer}, remove the node and add it again.
         on: observer
         run: CLUSTER FORGET {id}
       - on: observer
         run: CLUSTER MEET {host} {port} {node.bus_port}
-      - text: Scan again after 70 seconds. Restart any nodes that still show the flag one at a time, failing over each
-          master first.
+      - text: Scan again after 70 seconds. If some nodes still show the FAIL flag, restart them one at a time. Fail over
+          each master before its restart.
 tests:
   - name: a replica that has been back for long
     given:

@@ -133,7 +133,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind IN ('too-stale', 'votes-missing', 'election-expired')
-    message: "The replica {node:node} cannot be promoted to replace its master: {text}"
+    message: "The replica {node:node} cannot be promoted to replace its master. The message is \"{text}\""
     impact: "The slots of the failed master are not served."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

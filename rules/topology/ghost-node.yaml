@@ -12,8 +12,7 @@ sql: |
   LEFT JOIN member AS m ON m.id = g.id
   -- One that still owns slots is a lost master, which is shard-down.
   WHERE g.slot_count = 0
-message: "{observers:plural(node still lists|nodes still list)} the node ID {id} ({flags}), but that node no longer
-  exists"
+message: "{observers:plural(node still lists|nodes still list)} a node that no longer exists (node ID {id})"
 impact: "Clients and tools that read CLUSTER NODES keep trying to connect to the stale entry, and may count it as a
   replica."
 explain: |
@@ -38,7 +37,7 @@ fix:
     risk: safe
     procedure: forget-node
   - advice:
-      - text: Make all nodes forget the old node ID within one minute.
+      - text: Remove the old node ID from every node. Run all these commands within one minute.
         on: all.servers
         run: CLUSTER FORGET {id}
 cases:
@@ -53,8 +52,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Review the repair plan, since the old node ID must not be forgotten while it owns slots.
-              CLUSTER_MEMBER is the address of a node that is still in the cluster.
+          - text: Do not remove the old node ID while it owns slots. Set CLUSTER_MEMBER to the address of a node that is
+              still in the cluster, and review the repair plan.
             rcdoctor: fix {CLUSTER_MEMBER}
 tests:
   - name: a replica that was reset

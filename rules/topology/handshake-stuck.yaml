@@ -40,8 +40,8 @@ fix:
         on: address.peer
         shell: nc -vz -w 3 {address.host} {address.bus_port}
         read_only: true
-      - text: If the node should not join, stop it and any script or controller that keeps introducing it. The handshake
-          expires after cluster-node-timeout.
+      - text: If the node should not join, stop it and any script or controller that keeps sending CLUSTER MEET for it.
+          The handshake expires after cluster-node-timeout.
 cases:
   capture:
     subjects: { address: node, reporter: about }
@@ -71,9 +71,8 @@ cases:
         -- A client on the host of the node that looks for the client port of a member is not a MEET.
         AND NOT EXISTS (SELECT 1 FROM bus_node AS o WHERE o.node = c.server)
         AND NOT EXISTS (SELECT 1 FROM traffic_peer AS p WHERE p.node = c.server)
-    message: "{client} sent CLUSTER MEET to {node:node}, but that node cannot connect to the cluster bus at
-      {server:node} ({count:plural(attempt)} {outcome}, first in frame
-      {first_frame})"
+    message: "After CLUSTER MEET, {node:node} cannot connect to the cluster bus port {server:node}.
+      {count:plural(attempt was|attempts were)} {outcome} (first in frame {first_frame})"
     impact: "The new node does not join the cluster, although CLUSTER MEET returned OK."
     evidence:
       - { source: "{client} to {node:node}", text: "CLUSTER MEET: frame {meet_frame}" }
@@ -84,8 +83,8 @@ cases:
           - text: Check that the new node runs with cluster-enabled yes and that its cluster bus port is reachable.
             shell: nc -vz -w 3 {server.host} {server.port}
             read_only: true
-          - text: Introduce the node again. NEW_HOST, NEW_PORT and NEW_BUS_PORT are the IP address and the ports on
-              which it actually listens.
+          - text: Set NEW_HOST, NEW_PORT and NEW_BUS_PORT to the IP address and ports on which the new node listens, and
+              repeat CLUSTER MEET.
             run: CLUSTER MEET {NEW_HOST} {NEW_PORT} {NEW_BUS_PORT}
     symptom_of: []
     explains: [traffic/connect-refused, traffic/connect-unanswered]

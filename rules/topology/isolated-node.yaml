@@ -24,7 +24,7 @@ cause: "{how}"
 impact: "The node serves no slots and replicates no data. Clients that connect to it get CLUSTERDOWN."
 words:
   how:
-    never_met: "it has never joined (CLUSTER MEET)"
+    never_met: "it was never added with CLUSTER MEET"
     reset: "it was reset with CLUSTER RESET, and the other nodes still list it"
 explain: |
   CLUSTER RESET removes all other nodes from a node's table, and turns a replica into an empty master. The other nodes

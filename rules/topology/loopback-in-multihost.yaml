@@ -26,8 +26,8 @@ references:
   - "redis/redis#6811"
 fix:
   - advice:
-      - text: Make the node announce NODE_IP, the address at which other hosts reach it. Before Redis 4.0, introduce the
-          node again at that address instead.
+      - text: Set NODE_IP to the address at which other hosts reach the node, and announce that address. Before Redis
+          4.0, run CLUSTER MEET with that address instead.
         set: cluster-announce-ip {NODE_IP}
 tests:
   - name: one node was added by 127.0.0.1

@@ -27,15 +27,14 @@ sql: |
   WHERE c.origin = 'rcdoctor' AND c.purpose = 'client' AND c.result IN ('timed_out', 'unreachable')
     AND (m.fail_votes + m.pfail_votes) * 2 > m.observers
     AND m.id NOT IN (SELECT g.id FROM ghost_member AS g WHERE g.new_id IS NOT NULL)
-message: "The host of the {role} {node:node} is unreachable from rcdoctor and from {votes} of
-  {observers:plural(other node)}{alive}"
+message: "The host of the {role} {node:node} is unreachable from rcdoctor and from {votes:plural(other node)}{alive}"
 impact: "{effect}"
 words:
   effect:
     copy_lost: "The shard has one fewer replica until the node returns."
     slots_down: "The master's slots are not served until a replica is promoted."
   alive:
-    running: ". Shell access shows that the server is running, so the problem is in the network"
+    running: ". The server process is still running, so the problem is in the network"
     unknown: ""
   bus:
     not_tried: "not tried"
@@ -98,9 +97,8 @@ cases:
       ) AS t
       WHERE NOT EXISTS (SELECT 1 FROM flow AS f
         WHERE f.server = t.node AND f.handshake = 'answered' AND f.first_frame > t.first_frame)
-    message: "The host of {node:node} has not responded on {ports} ports since {at:time} ({count:plural(unanswered SYN)}
-      from {hosts:plural(host)}, first in frame
-      {first_frame})"
+    message: "The host of {node:node} has not responded since {at:time} (frame {first_frame}).
+      {count:plural(connection attempt)} from {hosts:plural(host)} got no reply"
     impact: "All servers on this host are unreachable. They may still be running behind a network partition."
     evidence:
       - { source: "{client} to {node:node}, {at}",
@@ -149,9 +147,8 @@ cases:
             AND COALESCE(f.idle_seconds, 0) < 1)
         -- With cluster bus traffic, the case capture tells a blocked port from an unreachable host.
         AND o.host NOT IN (SELECT host_of(f.server) FROM flow AS f WHERE f.kind = 'bus')
-    message: "{host}, the host of {node:node}, stopped responding to the client {client} in frame {first_frame}, while
-      other hosts still
-      responded"
+    message: "The host of {node:node} stopped responding to the client {client} in frame {first_frame}, while other
+      hosts still responded"
     impact: "Requests to this host time out. Either the host is down, or the network or a firewall drops its packets."
     evidence:
       - { source: "{client} to {node:node}", text: "packets are not acknowledged: first in frame {first_frame}" }
@@ -166,8 +163,8 @@ cases:
     explains: [traffic/server-stall]
   no_container:
     title: No running container has the address of a cluster node
-    message: "The {role} {node:node} is unreachable from {votes} of {observers:plural(other node)}, and no running
-      container has its address"
+    message: "The {role} {node:node} is unreachable from {votes:plural(other node)}, and no running container has its
+      address"
     fix:
       - title: "restart or replace the nodes that are down, using the most recent data"
         risk: disruptive
@@ -177,7 +174,7 @@ cases:
               automatically.
           - if: in kubernetes
             kubectl: get pods -o wide
-          - text: Check why the server in this container does not answer.
+          - text: Check why the server in this container does not respond.
             if: pod_node
             on: pod_node
             server: status

@@ -34,7 +34,7 @@ fix:
         if: role = replica
         run: CLUSTER FAILOVER
         optional: true
-      - text: If you still want the failover, review the plan for handing over to a replica.
+      - text: If you still want the failover, review the plan for promoting a replica.
         if: role = master
         rcdoctor: fix {node} --drain {node}
 tests:

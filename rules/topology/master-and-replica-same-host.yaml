@@ -14,7 +14,7 @@ sql: |
   WHERE (SELECT COUNT(DISTINCT o.machine) FROM placement AS o) > 1
   GROUP BY s.master
   HAVING SUM(q.machine <> p.machine) = 0
-message: "The master {master:node} and its {replicas:plural(replica)} run on the same host, {machine}"
+message: "The master {master:node} and all its replicas run on the same host, \"{machine}\""
 impact: "If that host fails, the slots of the shard go down and their data may be lost."
 words:
   certain: { "0": "inferred from the addresses", "1": "confirmed on the hosts" }
@@ -35,7 +35,7 @@ fix:
     risk: disruptive
     procedure: swap-replicas
   - advice:
-      - text: Start an empty node on another host and add it as a replica. NEW_NODE is its address.
+      - text: Start an empty node on another host, set NEW_NODE to its address, and add it as a replica.
         on: master
         cli: --cluster add-node {NEW_NODE} {master} --cluster-slave --cluster-master-id {master.id}
       - text: Alternatively, swap replicas with a shard on another host. Move one replica at a time, and wait until it

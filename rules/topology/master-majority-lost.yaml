@@ -17,16 +17,19 @@ sql: |
   )
   SELECT COUNT(*) AS owners, SUM(o.dead OR o.silent) AS lost, COUNT(*) / 2 + 1 AS needed,
     GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ' ') AS nodes,
-    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ',') AS lost_list
+    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ',') AS lost_list,
+    GROUP_CONCAT(CASE WHEN o.dead OR o.silent THEN o.node END, ', ') AS names,
+    IIF(SUM(o.dead OR o.silent) <= 3, 'few', 'many') AS which
   FROM owner AS o
   -- One or two owners can never outvote a failed one: that is failover-blocked-few-voters.
   HAVING COUNT(*) >= 3 AND lost * 2 >= COUNT(*)
     -- If half of them may be running elsewhere, that is minority-side.
     AND (SUM(o.silent) * 2 < COUNT(*) OR SUM(o.dead) * 2 >= COUNT(*))
-message: "{lost} of {owners} masters are down, and a failover requires the votes of {needed} masters"
+message: "{lost} of {owners} masters are down{which}. A failover requires the votes of {needed} running masters"
 impact: "The cluster cannot mark nodes as failed or promote replicas. The affected slots stay down until enough masters
   return."
 words:
+  which: { few: " ({names})", many: "" }
   nodes:
     unheard: "not seen in the capture"
 explain: |
@@ -54,13 +57,13 @@ fix:
     risk: destructive
     procedure: recover-nodes
   - advice:
-      - text: Start the stopped masters whose data files are current, because replicas copy whatever their master loads.
-          Failovers resume once a majority of the masters is running.
+      - text: Start each stopped master, but only if its data files are current, because replicas copy whatever their
+          master loads. Failovers resume once a majority of the masters is running.
       - text: With SSH access to the hosts, rcdoctor can examine the data files and plan which servers to start.
         if: not in container
         rcdoctor: fix {all.seed} --ssh
-      - text: Never promote replicas while these masters may still serve clients on the other side of a network
-          partition.
+      - text: If the masters may still be serving clients on the other side of a network partition, do not promote their
+          replicas.
       - text: If the masters are permanently lost, review the plan for promoting their replicas. Writes that were not
           replicated will be lost.
         rcdoctor: fix {all.seed} --gone {lost_list}
@@ -98,10 +101,10 @@ cases:
       - { source: "the cluster bus, {at}", text: "no further messages: {nodes}, the first after frame {frame}" }
     fix:
       - advice:
-          - text: Start the stopped masters whose data files are current, because replicas copy whatever their master
-              loads. Failovers resume once a majority of the masters is running.
-          - text: Never promote replicas while these masters may still serve clients on the other side of a network
-              partition.
+          - text: Start each stopped master, but only if its data files are current, because replicas copy whatever
+              their master loads. Failovers resume once a majority of the masters is running.
+          - text: If the masters may still be serving clients on the other side of a network partition, do not promote
+              their replicas.
           - text: Review the recovery plan for the running cluster. Promoting a replica loses the writes that it has not
               received.
             rcdoctor: fix {all.seed}
@@ -119,7 +122,7 @@ tests:
         - { id: "1", reason: hung, suspected: 1, may_serve: 0 }
         - { id: "2", reason: stopped, suspected: 0, may_serve: 0 }
         - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
-    expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:1 h:2", lost_list: "h:1,h:2" }]
+    expect: [{ owners: 3, lost: 2, needed: 2, nodes: "h:1 h:2", lost_list: "h:1,h:2", names: "h:1, h:2", which: few }]
   - name: one is stopped, and the host of another is unreachable
     given:
       member:
@@ -142,7 +145,7 @@ tests:
         - { id: "2", reason: host_unreachable, suspected: 1, may_serve: 1 }
         - { id: "3", reason: stopped, suspected: 1, may_serve: 0 }
         - { id: "4", reason: stopped, suspected: 1, may_serve: 0 }
-    expect: [{ lost: 4 }]
+    expect: [{ lost: 4, which: many }]
   - name: one of three is stopped, which the others can replace
     given:
       member:

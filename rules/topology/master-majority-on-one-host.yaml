@@ -15,7 +15,7 @@ sql: |
   HAVING (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) >= 3
     AND COUNT(*) >= (SELECT COUNT(*) FROM placement AS o WHERE o.owner = 1) - (SELECT COUNT(*) FROM placement AS o
       WHERE o.owner = 1) / 2
-message: "{here} of {owners} masters run on the same host, {machine}"
+message: "{here} of {owners} masters run on the same host, \"{machine}\""
 impact: "If that host fails, too few masters remain to authorize a failover, and the entire cluster goes
   down."
 explain: |
@@ -35,8 +35,8 @@ fix:
     risk: disruptive
     procedure: failover-elsewhere
   - advice:
-      - text: Add replicas on other hosts until the cluster spans at least three. Then review the plan for spreading the
-          masters.
+      - text: Add replicas on other hosts until the cluster spans at least three hosts. Then review the plan for
+          spreading the masters.
         rcdoctor: fix {all.seed} --spread
 tests:
   - name: two of three on one of three hosts

@@ -37,7 +37,7 @@ fix:
         run: INFO keyspace
       - text: Enable cluster mode in the config file.
         config: cluster-enabled yes
-      - text: After the backup, restart the server with that file and the directory that contains its nodes.conf.
+      - text: After the backup, restart the server with that config file, in the directory that contains its nodes.conf.
 cases:
   reported:
     client_effect: none

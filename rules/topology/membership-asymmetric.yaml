@@ -24,14 +24,12 @@ sql: |
   LEFT JOIN member AS m ON m.id = u.id
   WHERE NOT EXISTS (SELECT 1 FROM ghost_member AS g WHERE g.id = u.id)
   GROUP BY u.id
-message: "{node:node} is listed in CLUSTER NODES on {known_by:plural(node)}, but is missing on {lacking:plural(node)},
-  including
-  {observer:node}{effect}"
+message: "{node:node} is missing from CLUSTER NODES on {lacking:plural(node)} (for example, on {observer:node}){effect}"
 impact: "Failovers, redirects and slot migrations that involve this node fail on the nodes that do not list it, although
   cluster_state stays ok."
 words:
   effect:
-    slots_unserved: ". Its slots appear unassigned there, possibly after an accidental CLUSTER FORGET"
+    slots_unserved: ". The missing node's slots appear unassigned there, possibly after an accidental CLUSTER FORGET"
     none: ""
 explain: |
   Membership spreads by gossip, so once a node has joined one member, all members list it within seconds. CLUSTER FORGET
@@ -63,16 +61,16 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Introduce the node to the nodes that do not know it, and scan again after 70 seconds. If you meant to
-          remove the node, stop it instead.
+      - text: If you meant to remove the node, stop it. Otherwise, add it again with CLUSTER MEET, and scan again after
+          70 seconds.
         if: answered
         on: unaware
         run: CLUSTER MEET {node.host} {node.port} {node.bus_port}
       - text: If the node should stay in the cluster, bring it back and scan again. Start a master only if its data
           files are current, because its replicas copy whatever it loads.
         if: not answered
-      - text: If the master is permanently lost, promote its newest replica without an election, since nodes that forgot
-          the master do not vote. Writes that were not replicated will be lost.
+      - text: If the master is permanently lost, promote the replica with the most recent data. Skip the election,
+          because nodes that no longer list the master do not vote. Writes that were not replicated will be lost.
         if: successor
         on: successor
         run: CLUSTER FAILOVER TAKEOVER

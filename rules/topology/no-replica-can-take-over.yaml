@@ -32,7 +32,7 @@ references:
   - "src/cluster.c (cluster_legacy.c from 7.2 on)"
 fix:
   - advice:
-      - text: Find out what blocks the replicas ({obstacles}), and repair that before you stop the master.
+      - text: Find out why no replica can be promoted, and fix the cause before you stop the master.
         rcdoctor: why "no failover" {master}
 tests:
   - name: its only replica never synced

@@ -63,8 +63,8 @@ fix:
         server: log
       - text: Look for slow commands and other stalls in the server.
         rcdoctor: why slow {node}
-      - text: Watch the host during a stall. High values in st point to the hypervisor, in wa to the disk, and in si or
-          so to swapping.
+      - text: Watch the host during a stall. In the vmstat output, look for CPU steal (st), disk waits (wa) and swapping
+          (si, so).
         shell: vmstat 1 10
         where: host
         read_only: true

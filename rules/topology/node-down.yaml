@@ -61,15 +61,15 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Do not start the master before a replica has taken over, because replicas copy whatever it loads, even an
-          empty dataset. If no failover follows cluster-node-timeout, find out why.
+      - text: Do not start the master before a replica has been promoted, because replicas copy whatever it loads, even
+          an empty dataset. If there is still no failover after cluster-node-timeout, find out why.
         if: not live_replicas = 0
         rcdoctor: why "no failover" {all.seed}
-      - text: No replica can take over, so start the master with the directory that contains its nodes.conf and data
+      - text: No replica can be promoted, so start the master with the directory that contains its nodes.conf and data
           files.
         if: [live_replicas = 0, not hint = other_program removed]
         server: start
-      - text: Identify the process that uses the port, as root. Free the port before you start the server.
+      - text: As root, identify the process that uses the port. Free the port before you start the server.
         if: hint = other_program
         shell: ss -ltnp sport = :{node.port}
         read_only: true
@@ -93,7 +93,7 @@ cases:
               automatically.
             if: not hint = other_program removed
             server: start
-          - text: Identify the process that uses the port, as root. Free the port before you start the server.
+          - text: As root, identify the process that uses the port. Free the port before you start the server.
             if: hint = other_program
             shell: ss -ltnp sport = :{node.port}
             read_only: true

@@ -10,7 +10,8 @@ sql: |
   SELECT n.node AS node, n.id AS id, n.keys AS keys, n.config_file AS config_file, g.id AS old_id, g.role AS role,
     g.slot_count AS slot_count, COALESCE(m.master, m.node) AS master,
     (SELECT l.node FROM living AS l) AS living,
-    n.node AS address, IIF(n.known_nodes = 1, 'alone', 'foreign') AS how
+    n.node AS address, IIF(n.known_nodes = 1, 'alone', 'foreign') AS how,
+    IIF(g.slot_count > 0, 'slots', 'none') AS owns
   FROM node AS n
   JOIN ghost_member AS g ON g.new_id = n.id OR g.address IS NULL
   LEFT JOIN member AS m ON m.id = g.id
@@ -27,7 +28,7 @@ sql: |
   UNION ALL
   -- The newcomer is not found. Its slots are down, unlike those of a live node with a wrong address.
   SELECT m.node, NULL, NULL, NULL, g.id, g.role, g.slot_count, m.node,
-    (SELECT l.node FROM living AS l), NULL, 'displaced'
+    (SELECT l.node FROM living AS l), NULL, 'displaced', 'slots'
   FROM ghost_member AS g
   JOIN member AS m ON m.id = g.id
   JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
@@ -35,10 +36,10 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM node AS n
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
-message: "{node:node} {how}. The cluster still lists the old node ID {old_id} as a {role} with
-  {slot_count:plural(slot)}"
+message: "{node:node} {how}. The cluster still lists the old node ID {old_id}{owns}"
 impact: "If the node was a master, its slots are down. Otherwise its shard has one fewer replica."
 words:
+  owns: { slots: " as the owner of {slot_count:plural(slot)}", none: "" }
   how:
     alone: "has a new node ID and is no longer connected to any other node"
     foreign: "is running with the nodes.conf of another cluster"
@@ -72,19 +73,19 @@ fix:
   - advice:
       - text: The server may belong to another cluster. Check that before you change its files or reset it.
         if: how = foreign displaced
-      - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
-          restore them and start it again.
+      - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
+          server, restore the files and start the server again.
         if: slot_count
-      - text: If the old data is permanently lost, review the recovery plan. Do not make the nodes forget the old node
+      - text: If the old data is permanently lost, review the recovery plan. Do not run CLUSTER FORGET for the old node
           ID while it owns slots.
         if: slot_count
         rcdoctor: fix {living} --gone {old_id}
-      - text: Make all nodes forget the old node ID within one minute.
+      - text: Remove the old node ID from every node. Run all these commands within one minute.
         if: not slot_count
         on: all.servers
         run: CLUSTER FORGET {old_id}
-      - text: Add the node again as a replica. The node must be empty and know no other nodes, so back up any keys that
-          you need before you reset it.
+      - text: If the node has keys or lists other nodes, back up the keys that you need and reset the node. Then add it
+          again as a replica.
         if: not slot_count
         cli: --cluster add-node {node} {living} --cluster-slave
       - text: Use an absolute path for dir in the config file, so that the server finds its nodes.conf after a restart.
@@ -117,9 +118,9 @@ cases:
       - advice:
           - text: If the new server belongs to another cluster, leave it unchanged and remove its address from the
               clients.
-          - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
-              restore them and start it again.
-          - text: Otherwise, review the plan for adding the node again. Do not make the nodes forget the old node ID
+          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
+              the server, restore the files and start the server again.
+          - text: Otherwise, review the plan for adding the node again. Do not run CLUSTER FORGET for the old node ID
               while it owns slots.
             rcdoctor: fix {other} {node}
     breaks: [responses]
@@ -137,10 +138,10 @@ cases:
       - { source: "the bus", text: "{node}: {old_id} with slots {slots}, then {new_id} without any, frame {frame}" }
     fix:
       - advice:
-          - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
-              restore them and start it again.
+          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
+              the server, restore the files and start the server again.
           - text: If the files are permanently lost, review the plan for reassigning the slots, whose keys must then
-              come from a backup. Do not make the nodes forget the old node ID before that.
+              come from a backup. Do not run CLUSTER FORGET for the old node ID before that.
             rcdoctor: fix {other} {node} --gone {old_id}
     breaks: [responses, election, slot_owners]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
@@ -154,10 +155,10 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }, { source: "{source}", text: "{kept}" }]
     fix:
       - advice:
-          - text: If the old nodes.conf and data files still exist, for example on an unmounted volume, stop the server,
-              restore them and start it again.
-          - text: Otherwise, review the plan for adding the node again. CLUSTER_MEMBER is the address of a node that is
-              still in the cluster.
+          - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
+              the server, restore the files and start the server again.
+          - text: Otherwise, review the plan for adding the node again. Set CLUSTER_MEMBER to the address of a node that
+              is still in the cluster.
             rcdoctor: fix {CLUSTER_MEMBER} {node}
 tests:
   - name: a master lost its nodes.conf and kept its keys

@@ -47,16 +47,16 @@ references:
   - "redis/redis#6205"
 fix:
   - advice:
-      - text: "Check the process state: T is stopped, and D is waiting for the disk or swap. R suggests a long command
-          and S paused clients, both of which end without intervention."
+      - text: "Check whether the process is suspended (state T) or waiting for the disk or swap (state D). Any other
+          state suggests a slow command or CLIENT PAUSE, and both end without intervention."
         if: not in container
         shell: ps -C redis-server,valkey-server -o pid,stat,wchan:24,etime,cmd
         read_only: true
       - text: Check whether the container is paused, is at its CPU or memory limit, or is waiting for its volume.
         if: in container
         server: status
-      - text: Resume the server if it was suspended. A master that has been replaced becomes a replica and discards the
-          writes that it had not replicated.
+      - text: If the server is suspended, resume it. After a failover, the former master becomes a replica and discards
+          the writes that it had not replicated.
         server: resume
       - text: Once the server responds, look for the command that blocked it.
         rcdoctor: why slow {node}

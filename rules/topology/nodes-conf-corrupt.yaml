@@ -15,7 +15,7 @@ sql: |
   WHERE n.state = 'corrupt'
     -- Older servers rewrite the file in place, so a scan may catch it halfway.
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
-message: "The cluster state file {file} of {node:node} is corrupt: {problem}"
+message: "The cluster state file {file} of {node:node} is corrupt ({problem})"
 impact: "The server cannot start with this file. Emptying or deleting the file drops the node from the cluster, which
   leaves its slots unserved if it was a master without a replica."
 explain: |
@@ -56,7 +56,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'nodes-conf-corrupt'
-    message: "{node:node} cannot load its nodes.conf: {text}"
+    message: "{node:node} cannot load its nodes.conf. The error is \"{text}\""
     impact: "The server does not start."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

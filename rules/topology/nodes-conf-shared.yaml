@@ -40,8 +40,8 @@ fix:
   - advice:
       - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node may
           keep the file.
-      - text: While the other node is stopped, give it its own directory with the dir setting in {origin} or
-          {other_origin}, and keep cluster-config-file relative. This also separates the data files.
+      - text: Stop the other node, and set dir in its config file ({origin} or {other_origin}) to a separate directory.
+          Keep cluster-config-file a relative path. This also separates the data files.
 cases:
   volume:
     message: "{node:node} and {other:node} both use {real_path} as their cluster-config-file"

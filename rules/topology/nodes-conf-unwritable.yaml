@@ -45,7 +45,7 @@ fix:
         read_only: true
       - shell: df -h {node.dir}
         read_only: true
-      - text: As root, make the user that runs the server the owner of the file and the data directory.
+      - text: As root, change the owner of the file and the data directory to the user that runs the server.
         if: [why = no_permission, not in container]
         shell: chown {server_user} {node.dir} {file}
       - text: "{node.volume_advice}"

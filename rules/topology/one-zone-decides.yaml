@@ -14,12 +14,16 @@ sql: |
     FROM placement AS p JOIN shard AS s ON s.master = p.node
     WHERE p.owner = 1 AND (SELECT COUNT(DISTINCT o.zone) FROM placement AS o) > 1
   )
-  SELECT zone, COUNT(*) AS here, (SELECT COUNT(*) FROM master) AS masters, SUM(confined) AS shards
+  SELECT zone, COUNT(*) AS here, (SELECT COUNT(*) FROM master) AS masters, SUM(confined) AS shards,
+    IIF(SUM(confined) > 0, 'some', 'none') AS entire
   FROM master WHERE zone IS NOT NULL
   GROUP BY zone HAVING here * 2 >= masters OR shards > 0
-message: "Availability zone {zone} contains {here} of {masters} masters, and {shards:plural(shard has|shards have)} both
-  the master and all replicas in this zone"
+message: "Availability zone \"{zone}\" contains {here} of the cluster's {masters:plural(master)}{entire}"
 impact: "If the zone goes down, some of its masters cannot fail over to another zone."
+words:
+  entire:
+    some: ". The master and all replicas of {shards:plural(shard)} are in this zone"
+    none: ""
 explain: |
   A failover needs a replica outside the lost zone, and the votes of more than half of the masters. Masters tend to
   accumulate in one zone, since they do not move back after maintenance. Zones are read from the availability-zone
@@ -32,10 +36,10 @@ references:
   - "https://valkey.io/topics/cluster-spec/"
 fix:
   - advice:
-      - text: Give every shard a replica outside {zone}.
+      - text: Give every shard a replica outside the zone "{zone}".
         if: shards
-      - text: Promote replicas in other zones, one at a time, until every zone has fewer than half of the masters, which
-          requires three zones. CHOSEN_REPLICA is the replica to promote.
+      - text: Promote replicas in other zones, one at a time, until every zone has fewer than half of the masters. This
+          requires three zones. Set CHOSEN_REPLICA to the replica to promote.
         on: CHOSEN_REPLICA
         run: CLUSTER FAILOVER
 tests:

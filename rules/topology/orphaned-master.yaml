@@ -47,7 +47,7 @@ fix:
         if: [not replicas, donor.replica]
         on: donor.replica
         run: CLUSTER REPLICATE {master_id}
-      - text: To add a replica, start an empty node on another host. NEW_NODE is its address.
+      - text: To add a replica, start an empty node on another host, and set NEW_NODE to its address.
         if: not donor.replica
         on: master
         cli: --cluster add-node {NEW_NODE} {master} --cluster-slave --cluster-master-id {master_id}

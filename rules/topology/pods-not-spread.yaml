@@ -10,8 +10,8 @@ sql: |
   WHERE c.spread = 0 AND c.replicated = 1
   GROUP BY c.deployment
   HAVING COUNT(*) > 1
-message: "{place}: no podAntiAffinity or topologySpreadConstraints are set, so {pods:plural(pod)}, including those of
-  {workload}, may be scheduled on the same host"
+message: "All {pods:plural(pod)} may be scheduled on the same host, because the workload \"{workload}\" sets neither
+  podAntiAffinity nor topologySpreadConstraints ({place})"
 impact: "If that host fails or is drained, a master and its replicas may go down together."
 explain: |
   The scheduler prefers to spread pods, but does not guarantee it. Only podAntiAffinity or topologySpreadConstraints

@@ -42,15 +42,15 @@ fix:
     risk: disruptive
     procedure: follow-owner
   - advice:
-      - text: Make the replica follow {upstream} directly. A full sync may replace the replica's dataset.
+      - text: Attach the replica directly to the master {upstream}. A full sync may replace the replica's dataset.
         if: upstream
         run: CLUSTER REPLICATE {upstream.id}
-      - text: Make the replica follow {lacking}, which has no running replica. A full sync replaces the replica's
-          dataset.
+      - text: Attach the replica to the master {lacking}, which has no running replica. A full sync replaces the
+          replica's dataset.
         if: not upstream
         run: CLUSTER REPLICATE {lacking.id}
-      - text: Choose a master that owns slots, and make the replica follow it, which replaces the replica's dataset.
-          NEW_MASTER_ID is that master's node ID.
+      - text: Set NEW_MASTER_ID to the node ID of a master that owns slots, and attach the replica to that master. This
+          replaces the replica's dataset.
         if: [not upstream, not lacking]
         run: CLUSTER NODES
       - run: CLUSTER REPLICATE {NEW_MASTER_ID}

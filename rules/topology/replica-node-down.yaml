@@ -25,7 +25,7 @@ sql: |
       n.state IN ('timed_out', 'unreachable', 'unresolvable') AND m.fail_votes * 2 > m.observers))
   GROUP BY m.node, m.id
 message: "The replica {node:node} is down{hint}"
-impact: "The shard has one fewer replica. If none is left and the master fails, its slots go down."
+impact: "The shard has one fewer replica. If the master fails with no replica left, its slots go down."
 words:
   hint:
     other_program: ". Another process is listening on its port"
@@ -64,7 +64,7 @@ fix:
           automatically.
         if: not hint = other_program removed
         server: start
-      - text: Identify the process that uses the port, as root. Free the port before you start the server.
+      - text: As root, identify the process that uses the port. Free the port before you start the server.
         if: hint = other_program
         shell: ss -ltnp sport = :{node.port}
         read_only: true
@@ -96,15 +96,15 @@ cases:
           - text: Find out from the log why the server stopped.
             if: not hint = removed
             server: log
-          - text: If the replica is permanently lost, reset the Sentinels one at a time, 30 seconds apart, so that they
-              forget it.
+          - text: If the replica is permanently lost, reset the Sentinels one at a time, 30 seconds apart, to remove the
+              replica from their lists.
             if: not hint = removed
             on: all.sentinels
             run: SENTINEL RESET {name}
             optional: true
           - text: The replica's files are missing, so set up a new replica to replace it.
             if: hint = removed
-          - text: Make the Sentinels forget the old replica.
+          - text: Remove the old replica from the Sentinels.
             if: hint = removed
             on: all.sentinels
             run: SENTINEL RESET {name}

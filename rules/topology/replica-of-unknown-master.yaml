@@ -38,8 +38,8 @@ fix:
     risk: disruptive
     procedure: follow-owner
   - advice:
-      - text: Make the replica follow {neediest}, which has the fewest replicas. A full sync replaces the replica's
-          dataset.
+      - text: Attach the replica to the master {neediest}, which has the fewest replicas. A full sync replaces the
+          replica's dataset.
         run: CLUSTER REPLICATE {neediest_id}
       - text: No master owns slots, so this replica may have the only remaining data. Back up its dataset before you
           assign it to another master.

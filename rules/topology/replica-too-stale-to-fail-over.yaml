@@ -34,8 +34,8 @@ fix:
       - text: Find out from the replica's log why the replication link is down, and repair the link.
         on: replica
         server: log
-      - text: If the master and its data are permanently lost, review the plan for promoting the newest replica. All
-          writes since its link went down will be lost.
+      - text: If the master and its data are permanently lost, review the plan for promoting the replica with the most
+          recent data. All writes since its link went down will be lost.
         rcdoctor: fix {all.seed} --gone {master}
 tests:
   - name: cut off for ten minutes

@@ -61,8 +61,8 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Start the master with its original nodes.conf and data files, or resume it if it is suspended. If the
-          start fails, the log shows why.
+      - text: If the master is suspended, resume it. Otherwise, start it with its original nodes.conf and data files. If
+          the start fails, the log shows why.
         on: master
         server: start
       - on: master
@@ -72,8 +72,8 @@ fix:
         if: replicas
         on: master
         run: DBSIZE
-      - text: Reassigning the slots loses their keys, so first look for the data, also on nodes that have a new node ID.
-          Only if the data is permanently lost, review the plan for reassigning the slots.
+      - text: If the data is missing, search for it, including on nodes that have a new node ID. Review the plan for
+          reassigning the slots only if the data is permanently lost, because the slots will then be empty.
         rcdoctor: fix {all.seed} --gone {members}
 cases:
   reported:
@@ -84,7 +84,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.slots AS slots, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'slots-failed'
-    message: "{node:node} cannot reach the masters of some slots: {text}"
+    message: "{node:node} cannot reach the masters of some slots, and reports \"{text}\""
     impact: "The keys in these slots are unavailable until a replica is promoted."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

@@ -133,7 +133,7 @@ epoch-view-disagreement:
         - 确认该节点与 {other} 属于同一个集群，且各连接正常。
 fail-flag-stuck:
   title: 节点正常，但其他节点仍认为它已失效
-  message: "{node:node} 有应答，也看得见所有节点，但 {observers} 个节点中仍有 {fail_votes} 个把它标记为 FAIL"
+  message: "{node:node} 有应答，也看得见所有节点，但仍有 {fail_votes:number} 个节点把它标记为 FAIL"
   impact: 这些节点不把它当从节点，不把读取重定向给它，还可能发起不必要的故障转移。
   explain: "节点重新应答 ping 之后，FAIL 标记本应立即取消。这里它有应答，总线端口开放，与其他所有节点的连接也正常，标记却仍然存在。这种情况见于旧版本，以及在节点恢复之后才通过 gossip 传来标记的时候。\
     手动查看：另一个节点的 CLUSTER NODES 把它标记为 fail，而对它执行 PING 有应答。"
@@ -229,7 +229,7 @@ forgotten-node-returns:
       impact: 只要某个节点上 CLUSTER FORGET 的一分钟一过，它就会自行回到集群中。
 ghost-node:
   title: 一个节点 ID 仍在列表中，却没有节点以它应答
-  message: "{observers:number} 个节点仍列着 {id}（{flags}），而这个节点已不存在"
+  message: "{observers:number} 个节点仍列着一个已不存在的节点（节点 ID {id}）"
   impact: 读取列表的工具和客户端会一再尝试已不存在的节点；它还会在没有从节点的地方被算作从节点。
   explain: "节点的身份是保存在 nodes.conf 中的 ID。节点被重置（CLUSTER RESET HARD），或启动时没有 nodes.conf，就会得到新的 ID。其他节点在下一次 ping 时发现应答的已不是它，\
     于是删除旧 ID 的地址，但保留该条目，并标记为 noaddr。它不会自行消失。redis-cli --cluster check 不会提到它。手动查看：CLUSTER NODES 中有带 noaddr 或 “:0@0” 的条目。\
@@ -259,8 +259,8 @@ handshake-stuck:
       message: "{reporter:node} 说 {address} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
     meet:
       title: CLUSTER MEET 的地址上没有节点
-      message: "{client} 要求 {node:node} 执行 CLUSTER MEET，而 {server:node} 的总线端口没有应答：{count:number} 次尝试（{outcome}），\
-        首次在第 {first_frame} 帧"
+      message: "CLUSTER MEET 之后，{node:node} 无法连接集群总线端口 {server:node}（尝试了 {count:number} 次，\
+        {outcome}，首次在第 {first_frame} 帧）"
       impact: 新节点没有加入；CLUSTER MEET 照样应答 OK。
       fix:
         - 确认新节点以 cluster-enabled yes 运行，且其集群总线端口可以访问。
@@ -291,8 +291,7 @@ loopback-in-multihost:
     - 让该节点通告 NODE_IP，即其他主机访问它时所用的地址。Redis 4.0 之前的版本请改为用该地址重新引入节点。
 machine-unreachable:
   title: 从这里和从其他节点都无法到达某个节点的主机
-  message: "无法到达 {node:node}（{role}）的主机：没有数据包返回，\
-    {observers:number} 个节点中的 {votes} 个也失去了它{alive}"
+  message: "从 rcdoctor 和另外 {votes:number} 个节点都无法到达 {node:node}（{role}）的主机{alive}"
   impact: "{effect}"
   explain: "如果主机在线而服务器没有运行，连接会立即被拒绝。这台主机却毫无回应：它已关机，与网络断开，\
     或者在丢弃数据包的防火墙后面。它的服务器可能还在运行，甚至还在为仍能连上它的客户端服务。手动查看：ping 这台主机，\
@@ -313,20 +312,19 @@ machine-unreachable:
   cases:
     capture:
       title: 一台主机不再应答
-      message: "{node:node} 所在的主机从 {at:time} 起不应答任何人：\
-        {hosts:number} 台主机向它的 {ports} 个端口发送了 {count:number} 个 SYN，首次在第 {first_frame} 帧"
+      message: "{node:node} 的主机自 {at:time}（第 {first_frame} 帧）起没有响应。来自 {hosts:number} 台主机的 {count:number} 次连接尝试均无应答"
       impact: 这台主机上的一切都无法到达，它自己也许还在运行而毫不知情。
       fix:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     from_clients:
       title: 一台主机不再应答客户端
-      message: "{node:node} 所在的主机 {host} 从第 {first_frame} 帧起不再应答 {client}，而其他主机仍在应答"
+      message: "{node:node} 的主机从第 {first_frame} 帧起不再响应客户端 {client}，而其他主机仍有响应"
       impact: 发往该主机的请求会超时；主机已停机，或者网络或防火墙丢弃了它的数据包。
       fix:
         - 从 {client} 确认该主机在运行，再检查沿途的路由和防火墙。
     no_container:
       title: 没有正在运行的容器拥有某个成员的地址
-      message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{observers:number} 个节点中有 {votes} 个已与它失联"
+      message: "没有正在运行的容器拥有 {node:node}（{role}）的地址；{votes:number} 个节点已与它失联"
       fix:
         - 用最新的数据启动或替换已下线的节点
         - 找到该节点的容器，并使用原来的卷启动它。其他节点会自动获知它的新地址。
@@ -346,7 +344,7 @@ master-and-replica-same-host:
   words:
     certain: { "0": 根据地址判断, "1": "在主机上确认" }
   title: 主节点和它的全部从节点在同一台主机上
-  message: "{master:node} 和它的 {replicas:number} 个从节点都在 {machine} 上"
+  message: "主节点 {master:node} 和它的所有从节点都在同一台主机“{machine}”上"
   impact: 现在还没有失败；如果这台主机失效，这个分片的槽会下线，还可能丢失数据。
   explain: "只有位于另一台主机上的从节点，\
     才能在主节点的主机失效时起到保障作用。redis-cli --cluster create 会尽量这样安排；后来加入的节点，\
@@ -367,7 +365,7 @@ master-became-replica-after-reshard:
     - 今后在迁走主节点的最后一个槽之前，先在该节点上关闭 cluster-allow-replica-migration。
 master-majority-lost:
   title: 至少一半的主节点已宕机，无法选举从节点
-  message: "{owners} 个主节点中失去了 {lost} 个，要取代其中一个必须有 {needed} 个活着"
+  message: "{owners} 个主节点中有 {lost} 个已宕机{which}。故障转移需要 {needed} 个运行中的主节点投票"
   impact: 故障转移无法进行，节点甚至不会被标记为 FAIL；在主节点回来之前，失去的主节点的槽一直下线。
   explain: "只有超过半数的带槽主节点投票，才能把主节点标记为 FAIL，\
     并选出它的从节点。现在剩下的不到这个数。无论有多少正常的从节点，\
@@ -376,6 +374,7 @@ master-majority-lost:
     所以主节点要分布在三个或更多的主机或可用区中。手动查看：在剩下的节点上，CLUSTER NODES 显示若干主节点为 fail?，\
     没有一个是 fail；CLUSTER INFO 中的 cluster_slots_pfail 很大。"
   words:
+    which: { few: "（{names}）", many: "" }
     nodes:
       unheard: 完全没有听到
   fix:
@@ -422,7 +421,7 @@ member-not-in-cluster-mode:
         - 确保服务器使用其配置文件启动，且该文件启用了集群模式。
 membership-asymmetric:
   title: 有些节点不认识集群的某个成员
-  message: "{known_by:number} 个节点把 {node:node} 当作成员，但 {lacking:number} 个节点不认识它，例如 {observer:node}{effect}"
+  message: "{lacking:number} 个节点（例如 {observer:node}）的 CLUSTER NODES 中缺少 {node:node}{effect}"
   impact: 涉及它的故障转移、重定向和槽迁移在不认识它的节点上会失败，而 cluster_state 仍为 ok。
   explain: "成员信息通过 gossip 传播：只要一个受信任的节点认识某个节点，几秒之后所有节点就都认识它。CLUSTER FORGET 只把节点从一个视图中删除，并在那里封禁它的 ID 一分钟，以便有时间通知其他所有节点。\
     如果一分钟内没有通知完，它就会回来；而在不再得知新成员的节点上，它会一直缺失。如果要让它离开，所有节点必须在同一时间段内忘掉它。如果要让它留下，不认识它的节点必须与它重新 MEET。已被移除却仍在运行的节点会自己不断回来，\
@@ -471,7 +470,7 @@ no-replica-can-take-over:
     在此期间 cluster_state 始终是 ok。每个从节点后面的词说明它的障碍：not-answering（没有应答）、failed-in-view（其他节点认为它已失效）、failover-disabled（禁止故障转移）、\
     no-data（启动以来从未同步过）、too-old（数据太旧）、no-majority（没有多数派）。"
   fix:
-    - 查明从节点受阻的原因（{obstacles}），并在停止主节点之前修复。
+    - 查明从节点受阻的原因，并在停止主节点之前修复。
 node-comes-and-goes:
   title: 一个节点反复丢失又出现
   message: "其他节点不断丢失 {node:node}，又重新找到它"
@@ -540,12 +539,13 @@ node-down:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
 node-identity-lost:
   title: 节点以新的 ID 回来，失去了原来的位置
-  message: "{node:node} {how}；集群还在等待 {old_id}（{role}，{slot_count:number} 个槽）"
+  message: "{node:node} {how}。集群仍列着旧的节点 ID {old_id}{owns}"
   impact: 它的分片少了一个副本；如果它是主节点，它的槽已下线。
   explain: "节点把自己的 ID、槽和成员列表保存在工作目录的 nodes.conf 中。如果启动时找不到这个文件（目录不同、卷没有挂载、被重置），节点就会生成新的 ID，独自启动。如果它原来是从节点，\
     把它作为新的从节点加入即可。如果它是主节点，而且没有节点接管它的槽，就不要让它空着加入：停止它，恢复 nodes.conf 和数据文件，再在正确的目录中启动。\
     从另一个节点执行 redis-cli --cluster check 不会报告问题。手动查看：这里的 CLUSTER INFO 显示 cluster_known_nodes:1。"
   words:
+    owns: { slots: "，它拥有 {slot_count:number} 个槽", none: "" }
     how:
       alone: 以新的 ID 运行，不认识任何节点
       foreign: 带着另一个集群的 nodes.conf，不认识这里的任何节点
@@ -808,7 +808,7 @@ shard-id-mismatch:
     - 升级到 Redis 7.4.3、Valkey 8.1.3 或更高版本。这些版本会在加载时修正该文件。
 too-few-masters:
   title: 拥有槽的主节点少于三个，无法故障转移
-  message: 拥有槽的主节点只有 {owners:number} 个：其中一个失效时，{replicas:number} 个从节点无法接管
+  message: 集群只有 {owners:number} 个带槽的主节点，而自动故障转移至少需要 3 个
   impact: 现在还没有失败；主节点失效时，它的槽会一直下线到它回来。
   explain: "从节点要由超过半数的带槽主节点选举产生，已失效的那个也计算在内。带槽的主节点只有一两个时，永远达不到这个数，所以从节点只是副本，起不到保障作用。手动查看：\
     CLUSTER INFO 中的 cluster_size 为 1 或 2。"
@@ -817,7 +817,7 @@ too-few-masters:
     - 把槽分布到所有主节点上，包括空的主节点。
 uneven-replicas:
   title: 从节点分配不均
-  message: "{master:node} 有 {replicas:number} 个从节点，而 {donor:node} 有 {donor_replicas} 个"
+  message: "{master:node} 有 {replicas:number} 个从节点，而 {donor:node} 有 {donor_replicas:number} 个"
   impact: 再接连发生两次故障时，有的分片承受得住，有的承受不住。
   explain: 分片有几个从节点，就能承受几次故障。如果一个分片的从节点比另一个至少多两个，移一个过去就能让集群更可靠，而且没有任何代价。
   fix:
@@ -851,8 +851,10 @@ votes-denied:
         - 日志消息的末尾给出了原因。纪元过旧说明从节点错过了变更，请检查它到所有主节点的集群总线连接。
 one-zone-decides:
   title: 失去一个可用区就会使集群或某个分片停止服务
-  message: 可用区 {zone} 中有 {masters} 个主节点里的 {here} 个，以及 {shards:number} 个分片的全部节点
+  message: 可用区“{zone}”中有 {masters:number} 个主节点里的 {here} 个{entire}
   impact: 目前没有故障；该可用区一旦宕机，其他可用区的从节点无法接管它的全部槽。
+  words:
+    entire: { some: "，以及 {shards:number} 个分片的全部节点", none: "" }
   explain: 故障转移需要故障可用区之外的从节点，以及过半主节点的投票。维护之后主节点不会自动迁回，因此会逐渐集中到一个可用区。可用区取自配置项 availability-zone。
   fix:
     - 为每个分片在 {zone} 之外添加一个从节点。

@@ -9,8 +9,7 @@ sql: |
   SELECT COUNT(*) AS owners, SUM(s.live_replicas) AS replicas, MIN(s.master) AS master
   FROM shard AS s
   HAVING COUNT(*) BETWEEN 1 AND 2 AND SUM(s.live_replicas) > 0
-message: "The cluster has only {owners:plural(master)} with slots. Automatic failover requires at least 3, so its
-  {replicas:plural(replica)} cannot be promoted"
+message: "The cluster has only {owners:plural(master)} with slots, but automatic failover requires at least 3 masters"
 impact: "If a master fails, its slots stay down until it returns."
 explain: |
   To be promoted, a replica needs votes from a majority of the masters that own slots. The failed master counts toward
@@ -27,7 +26,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Add empty nodes until the cluster has at least three masters. NEW_NODE is the address of a new node.
+      - text: Add empty nodes until the cluster has at least three masters. Set NEW_NODE to the address of a new node.
         on: master
         cli: --cluster add-node {NEW_NODE} {master}
       - text: Spread the slots over all masters, including the empty ones.

@@ -12,7 +12,8 @@ sql: |
   JOIN shard AS d ON d.master = (SELECT o.master FROM shard AS o ORDER BY o.live_replicas DESC, o.master LIMIT 1)
   -- A difference of one is no better the other way round; a shard without any is orphaned-master.
   WHERE s.master_alive = 1 AND s.live_replicas > 0 AND d.live_replicas >= s.live_replicas + 2
-message: "The master {master:node} has only {replicas:plural(replica)}, while {donor:node} has {donor_replicas}"
+message: "The master {master:node} has only {replicas:plural(replica)}, while the master {donor:node} has
+  {donor_replicas:plural(replica)}"
 impact: "The shard with fewer replicas tolerates fewer node failures."
 explain: |
   Each shard survives as many failures as it has replicas. If one shard has at least two more replicas than another,

@@ -91,7 +91,7 @@ cases:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'vote-denied'
-    message: "{node:node} refused to vote for a replica in a failover election: {text}"
+    message: "{node:node} refused to vote for a replica in a failover election. The message is \"{text}\""
     impact: "The replica is promoted only if it still gets the votes of a majority of the masters."
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:

@@ -32,7 +32,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice:
-      - text: Check that the kernel counts overflows. If there are none, look for a rate limit in a firewall.
+      - text: Check the kernel's counter of accept queue overflows. If it is zero, look for a rate limit in a firewall.
         shell: nstat -asz TcpExtListenOverflows
         read_only: true
       - text: Raise both tcp-backlog and net.core.somaxconn, for example to 4096. They take effect when the server

@@ -15,8 +15,8 @@ sql: |
       SELECT 1 FROM traffic_command AS c WHERE c.client = a.client AND c.node = a.target AND c.command = 'ASKING'
     )
 message: >-
-  {client} follows ASK redirects for slot {slot} from {node:node} to {target:node} without sending ASKING, and was
-  redirected back {count:plural(time)}
+  {client} does not send ASKING when it follows ASK redirects for slot {slot}. As a result, {target:node} redirected the
+  client back to {node:node} {count:plural(time)}
 impact: "The client can't access the migrated keys until the slot migration finishes."
 explain: |
   ASK is a one-time redirect, and the client must send ASKING before it repeats the request. Otherwise the target node,
@@ -30,7 +30,8 @@ references:
   - "https://redis.io/docs/latest/commands/asking/"
 fix:
   - advice:
-      - text: Use a client library that supports ASK redirections on {client}. Until then, migrate slots only while that
+      - text: >-
+          On {client}, use a client library that supports ASK redirects. Until then, migrate slots only while that
           client is idle.
 tests:
   - name: a naive script

@@ -10,8 +10,7 @@ sql: |
     'AUTH <password> called without any password configured', 'Client sent AUTH, but no password is set'
   )
   GROUP BY e.client, e.node
-message: >-
-  {client} sent AUTH to {node:node}, which has no password set ({count:plural(time)}, first in frame {first_frame})
+message: "{client} sent AUTH to {node:node} {count:plural(time)}, but the node has no password set"
 impact: "The node is unprotected although the client expects a password. Many clients treat the AUTH error as fatal."
 explain: |
   The node replies "ERR AUTH <password> called without any password configured". Either this node lost its password, for
@@ -22,8 +21,9 @@ falsepositives: ["A test tool that always sends a password."]
 references: ["https://redis.io/docs/latest/commands/auth/"]
 fix:
   - advice:
-      - text: Check whether the other nodes require a password. If they do, set the same password on this node, and
-          otherwise remove it from the client.
+      - text: >-
+          Check whether the other nodes require a password. If they do, set the same password on this node. Otherwise,
+          remove the password from the client.
         rcdoctor: scan {node}
 tests:
   - name: a node that lost its password

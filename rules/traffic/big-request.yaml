@@ -11,7 +11,7 @@ sql: |
   FROM traffic_command AS c
   -- A node that moves a slot or a client that restores a dump sends whole keys.
   WHERE c.largest_request >= :bytes AND c.command NOT IN ('RESTORE', 'RESTORE-ASKING')
-message: "{client} sent {bytes:bytes} to {node:node} in a single {command} request (first {command} in frame {frame})"
+message: "{client} sent {bytes:bytes} to {node:node} in a single {command} request"
 impact: "A large value passes through the replication backlog to every replica, which can disconnect slow replicas."
 explain: |
   Large values are expensive to replicate: the master copies them into the buffer of each replica, and a value larger
@@ -19,7 +19,8 @@ explain: |
   blocks both nodes.
 explains: [traffic/server-not-reading]
 evidence:
-  - { source: "{client} to {node:node}", text: "{command}: the largest of {calls:plural(request)} has {bytes:bytes}" }
+  - source: "{client} to {node:node}"
+    text: "{command}: the largest of {calls:plural(request)} has {bytes:bytes}, first {command} in frame {frame}"
 falsepositives:
   - "RESTORE commands that migrate keys."
 references:

@@ -19,9 +19,7 @@ sql: |
     AND NOT EXISTS (
       SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame
     )
-message: >-
-  {node:node} refuses connections to its cluster bus port {server:node} ({count:plural(attempt)}, {per_second} per
-  second)
+message: "{node:node} refused {count:plural(connection attempt)} on its cluster bus port ({server:node})"
 impact: "The node is disconnected from the cluster. Any slots that it owns fail over or become unavailable."
 explain: |
   Each node tries to reconnect to a peer every 100 ms. If the host replies with RST, either the server is not running,

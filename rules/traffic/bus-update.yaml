@@ -10,7 +10,7 @@ sql: |
   WHERE e.kind = 'update' AND e.subject IS NOT NULL
   GROUP BY e.node, e.subject
 message: >-
-  {node:node} notified a node with an outdated slot map that {subject:node} now owns the slots (config epoch {epoch})
+  A node had an outdated slot map and was notified that {subject:node} now owns some of the slots (config epoch {epoch})
 impact: "A single UPDATE message is harmless. Repeated messages mean that the outdated node is ignoring them."
 explain: |
   UPDATE is sent to a node whose message claims slots that belong to another node with a higher config epoch. The
@@ -23,7 +23,9 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:
-      - text: This is normal after a failover. Otherwise, check that all nodes now agree on the owner of the slots.
+      - text: >-
+          An outdated slot map is normal right after a failover. If there was no failover, check that all nodes now
+          agree on the owner of the slots.
         rcdoctor: scan {subject}
 tests:
   - name: an old master comes back

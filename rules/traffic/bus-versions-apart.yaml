@@ -9,8 +9,8 @@ sql: |
   FROM bus_node AS b
   HAVING SUM(b.bus_version = 0) > 0 AND SUM(b.bus_version = 1) > 0
 message: >-
-  {old:plural(node uses|nodes use)} cluster bus protocol version 0 (including {node:node}), while version 1 is used by
-  {new} nodes
+  {node:node} uses version 0 of the cluster bus protocol ({old:plural(node)} affected), while
+  {new:plural(other node uses|other nodes use)} version 1
 impact: "Nodes with different protocol versions drop each other's messages and can't form one cluster."
 explain: |
   Redis 3.0 and 3.2 write version 0 in the message header, while 4.0 and later write version 1. A node silently drops

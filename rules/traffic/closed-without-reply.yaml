@@ -50,7 +50,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/clients/"
 fix:
   - advice:
-      - text: Check the limit. Make the application send smaller requests, or raise the limit.
+      - text: Check client-query-buffer-limit. Make the application send smaller requests, or raise the limit.
         if: why = big_request
         run: CONFIG GET client-query-buffer-limit
       - text: Check the server's timeout, and make the client's pool close idle connections sooner than that.
@@ -60,8 +60,9 @@ fix:
           connections.
         if: why = idle_reset
         set: tcp-keepalive 60
-      - text: Check whether the log names a limit, and if so fetch less at once or raise that limit. Otherwise, check
-          the firewalls and proxies on the path.
+      - text: >-
+          Search the log for an exceeded buffer limit. If you find one, raise that limit or make the client fetch less
+          at once. Otherwise, check the firewalls and proxies on the path.
         if: why = reset big_reply
         grep_log: output buffer limits|Evicting client
 tests:

@@ -17,8 +17,8 @@ sql: |
     )
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node reports|nodes report)} that the cluster is down (including {node:node})"
-impact: "These nodes reject requests with CLUSTERDOWN. If full coverage is required, all slots are affected."
+message: "{node:node} reports that the cluster is down ({nodes:plural(node)} affected)"
+impact: "The affected nodes reject requests with CLUSTERDOWN. If full coverage is required, all slots are affected."
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports the cluster as down
   when it can't reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage

@@ -38,7 +38,7 @@ impact: >-
   Each attempt hangs until the client times out. A firewall is dropping packets, or the host is down or unreachable.
 words:
   others:
-    dropped: "Other clients can connect, so packets are being dropped between these two hosts"
+    dropped: "Other clients can connect, so packets are being dropped between this client and the server"
     answered: "The server did respond at another time in the capture"
     no_member: "The address is not part of the cluster, so the clients' node list is out of date"
     unreached: "No client in the capture reached this address"

@@ -35,8 +35,9 @@ fix:
         if: command = KEYS
       - text: Use BGSAVE instead of SAVE.
         if: command = SAVE
-      - text: Find out who sends the command from {client}. If it is an application with its own ACL user, APP_USER,
-          deny that user the dangerous commands, which include INFO and SORT.
+      - text: >-
+          Find out who sends the command from {client}. If the sender has its own ACL user, set APP_USER to that user
+          and revoke the dangerous commands. This also revokes INFO and SORT.
         run: ACL SETUSER {APP_USER} -@dangerous
       - run: ACL SAVE
 cases:

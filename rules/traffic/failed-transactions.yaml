@@ -15,14 +15,14 @@ sql: |
   GROUP BY e.client, e.node
   HAVING SUM(e.count) >= :minimum AND SUM(e.count) * 4 >= c.calls
 message: "{percent}% of the transactions from {client} on {node:node} were aborted ({count} of {calls})"
-impact: >-
-  Aborted transactions are lost unless the client retries them. WATCH conflicts caused {conflicts} of the aborts.
+impact: Aborted transactions are lost unless the client retries them.
 explain: |
   EXEC returns null when a watched key has been modified, and -EXECABORT when a command was refused while it was queued.
   Frequent null replies mean that several clients contend for the same key. EXECABORT indicates a bug in the client, or
   a node that refuses writes.
 evidence:
-  - { source: "{client} to {node:node}", text: "EXEC aborted: {count} of {calls}, first in frame {first_frame}" }
+  - source: "{client} to {node:node}"
+    text: "EXEC aborted: {count} of {calls} (WATCH conflicts: {conflicts}), first in frame {first_frame}"
 falsepositives:
   - "Occasional conflicts, which are normal with WATCH."
 references:
@@ -31,8 +31,9 @@ fix:
   - advice:
       - text: For keys that many clients change, use a script or a single command instead of WATCH.
         if: conflicts
-      - text: Read the errors before frame {first_frame} with Wireshark, and fix the command that was refused inside the
-          transaction.
+      - text: >-
+          Open the capture in Wireshark and read the errors before frame {first_frame}. Fix the command that was refused
+          inside the transaction.
         if: not conflicts
 tests:
   - name: a fight for a key

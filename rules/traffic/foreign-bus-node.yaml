@@ -24,8 +24,9 @@ references:
   - "redis/redis#9781"
 fix:
   - advice:
-      - text: Find the process on {client}, and point it at the client port. Allow only cluster nodes to reach the bus
-          ports.
+      - text: >-
+          Find the process on {client}, and configure it to use the client port. Allow only cluster nodes to reach the
+          bus ports.
 tests:
   - name: INFO to the bus port
     given:

@@ -31,8 +31,9 @@ references:
 fix:
   - advice:
       - text: Make the clients' pools close idle connections in less than {seconds:duration}.
-      - text: Alternatively, check the server's timeout and disable it. If it is already 0, a proxy closes the
-          connections.
+      - text: >-
+          Alternatively, set the server's timeout to 0 to disable it. If the timeout is already 0, a proxy is closing
+          the connections.
         on: server
         run: CONFIG GET timeout
 tests:

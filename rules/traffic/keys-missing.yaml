@@ -27,7 +27,7 @@ sql: |
     FROM missed AS m
   )
   SELECT x.*, NULLIF(x.why, 'replica') AS "case" FROM explained AS x WHERE x.why IS NOT NULL
-message: "{count:plural(read)} from {client} on {node:node} missed keys that existed on another node: {why}"
+message: "{client} did not find keys on {node:node} that existed on another node ({count:plural(read)}): {why}"
 impact: "Acknowledged writes appear to be lost, and the application gets no error."
 words:
   why:
@@ -53,8 +53,9 @@ cases:
   slot:
     fix:
       - advice:
-          - text: Restore the keys from a backup, because the old owner deletes them. In future, migrate all keys of a
-              slot before you reassign the slot.
+          - text: >-
+              Restore the keys from a backup, because the old owner of the slot deletes them. In future, migrate all
+              keys of a slot before you reassign the slot.
   failover:
     fix:
       - advice:

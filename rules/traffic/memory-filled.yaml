@@ -42,7 +42,7 @@ fix:
   - advice:
       - text: Stop the job on {client}. Find the keys that it wrote, and delete those that are not needed.
         rcdoctor: keys {node}
-      - text: If the data is needed, raise the limit to a size NEW_MAXMEMORY that fits the host's memory.
+      - text: If the data is needed, raise the limit. Set NEW_MAXMEMORY to a size that fits the host's memory.
         on: node.shard
         set: maxmemory {NEW_MAXMEMORY}
 tests:

@@ -20,8 +20,8 @@ sql: |
   WHERE s.calls >= 20000 AND s.calls * 10 >= s.total * 9 AND s.p50_us >= 50000
   GROUP BY s.node, s.client
 message: >-
-  {client} floods {node:node} with {command} ({percent}% of the node's requests), delaying client {victim} by up to {ms}
-  ms
+  {client} floods {node:node} with {command} commands ({percent}% of the node's requests). This delays client {victim}
+  by up to {ms} ms
 impact: "Small requests wait behind large pipelines, because the node serves its connections in turn."
 explain: |
   One host sends nearly all of a node's requests, faster than the node can process them. Benchmarks, imports and retry

@@ -10,7 +10,7 @@ sql: |
   FROM clear_password AS p
   WHERE p.loopback = 0
   GROUP BY p.client, p.node
-message: "{client} sent a password to {node:node} in plain text ({count:plural(time)}, first in frame {first_frame})"
+message: "{client} sent a password to {node:node} in plain text {count:plural(time)}"
 impact: "Anyone who can capture this traffic can read the password. The capture file also contains the password."
 explain: |
   AUTH, HELLO with AUTH, CONFIG SET of a password, ACL SETUSER and MIGRATE with AUTH carry the password unencrypted.

@@ -27,8 +27,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Look for a slow command or a latency event on the suspected node. If there was neither, check its host's
-          load and network.
+      - text: >-
+          Look for a slow command or a latency event on the flagged node. If you find none, check its host's load and
+          network.
         on: subject
         run: SLOWLOG GET 10
       - on: subject

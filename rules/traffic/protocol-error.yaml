@@ -50,7 +50,7 @@ references:
   - "https://redis.io/docs/latest/develop/reference/protocol-spec/"
 fix:
   - advice:
-      - text: Check the limit, which is 512 MB by default. Store larger values in parts, or raise the limit.
+      - text: Check proto-max-bulk-len, which is 512 MB by default. Store larger values in parts, or raise the limit.
         if: meaning = too_large
         run: CONFIG GET proto-max-bulk-len
       - text: Make the client authenticate before it sends other requests.

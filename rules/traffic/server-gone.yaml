@@ -28,7 +28,7 @@ sql: |
   SELECT o.node AS node, COUNT(*) AS times, MIN(o.began_at) AS at, SUM(o.connections) AS connections,
     SUM(o.requests) AS requests, SUM(o.attempts) AS attempts, MIN(o.frame) AS frame, MIN(o.stream) AS stream,
     PRINTF('%.1f', MAX(o.seconds)) AS seconds, MIN(k.command) AS command, MIN(k.client) AS client,
-    IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause,
+    IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause, IIF(COUNT(*) = 1, 'once', 'repeated') AS outages,
     CASE WHEN MAX(o.ended_at IS NULL) THEN 'still_down'
       WHEN b.last_s < MIN(o.ended_s) AND x.last_at > MAX(o.ended_at) AND x.seconds > MAX(o.seconds) + 2 THEN 'no_bus'
       ELSE 'back' END AS afterwards
@@ -45,15 +45,14 @@ sql: |
     -- SHUTDOWN itself has no reply, and the node's own host polls until it is up again.
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
-message: "{node:node} was down {times:plural(time)} for up to {seconds} s, starting at {at:time}{cause}. {afterwards}"
-impact: >-
-  The outage caused {connections:plural(dropped connection)}, {requests:plural(unanswered request)} and
-  {attempts:plural(refused connection attempt)}.
+message: "{node:node} was down {outages}, starting at {at:time}{cause}. {afterwards}"
+impact: Clients lost their connections and could not reconnect while the node was down.
 words:
   afterwards:
     back: The node has since restarted
     still_down: The node was still down at the end of the capture
     no_bus: The node restarted without its cluster bus, so cluster-enabled is probably not set
+  outages: { once: "for {seconds} s", repeated: "{times:plural(time)} for up to {seconds} s each" }
   cause: { command: ", right after {command} from {client}", unknown: "" }
 explain: |
   All connections to a node close at once, and its host rejects new connections with RST. The host is therefore up, but

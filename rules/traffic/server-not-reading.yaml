@@ -15,7 +15,9 @@ sql: |
   WHERE f.server_zero_windows > 0 AND f.kind = 'resp' AND f.was_reset = 0
     AND COALESCE(f.server_zero_window_s, :seconds) >= :seconds
   GROUP BY f.server
-message: "{server:node} stopped reading requests on {connections:plural(connection)} ({count:plural(TCP zero window)})"
+message: >-
+  {server:node} stopped reading requests on {connections:plural(connection)}. Its TCP receive window was full
+  {count:plural(time)}
 impact: "Clients are blocked while they try to send requests."
 explain: |
   A zero window from the node means that its receive buffer is full because the server is not reading from the socket.
@@ -30,8 +32,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice:
-      - text: Look for a slow command or a latency event at that time. If there was neither, check the host's CPU load
-          and swap.
+      - text: >-
+          Look for a slow command or a latency event at the time of the stall. If you find none, check the host's CPU
+          load and swap.
         on: server
         run: SLOWLOG GET 10
       - on: server

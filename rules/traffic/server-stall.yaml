@@ -54,8 +54,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"
 fix:
   - advice:
-      - text: Look for a slow command or a latency event at that time. If there was neither, check the host's CPU load
-          and swap.
+      - text: >-
+          Look for a slow command or a latency event at the time of the stall. If you find none, check the host's CPU
+          load and swap.
         run: SLOWLOG GET 10
       - run: LATENCY LATEST
       - text: Check latest_fork_usec for a slow fork.

@@ -17,7 +17,9 @@ sql: |
     -- A replica whose window closes a few times still keeps up.
     AND (f.kind <> 'replication' OR f.client_zero_windows > 5)
   GROUP BY f.client_host, f.server
-message: "{client} is not reading the data that {server:node} sends ({count:plural(TCP zero window)})"
+message: >-
+  {client} is not reading the data that {server:node} sends. The client's TCP receive window was full
+  {count:plural(time)}
 impact: "The node buffers the replies in memory and closes the connection when they exceed client-output-buffer-limit."
 explain: |
   A zero window means that the receive buffer is full. The client is not reading from its socket, because it is busy

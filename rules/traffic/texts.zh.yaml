@@ -1,6 +1,6 @@
 admin-command:
   title: 管理命令引起了故障
-  message: "{client} 在 {at:time} 向 {node:node} 发送了 {typed}，此后{outcome}：{count:number} 次，首次在第 {first_frame} 帧"
+  message: "{client} 在 {at:time} 向 {node:node} 发送了 {typed}，此后{outcome}：{count:number} 次"
   impact: 只要 {client} 还能发送该命令，就可能再次发生。
   explain: 在这条命令之前没有这个问题，而它正是这条命令的作用。这类命令来自那台主机上的人、脚本或工具：用错了终端，写错了地址，数值忘了单位，或者任务本来是给另一台服务器的。
   words:
@@ -51,7 +51,7 @@ ask-stuck:
     - 查看完成迁移的计划。
 auth-without-password:
   title: 客户端向没有设置密码的节点发送 AUTH
-  message: "{client} 发送 AUTH 到 {node:node}，而它没有密码：{count:number} 次，首次在第 {first_frame} 帧"
+  message: "{client} 发送 AUTH 到 {node:node}，而它没有密码：{count:number} 次"
   impact: 客户端以为节点受到保护，面对的却是一个敞开的节点；许多客户端遇到这个错误就会放弃。
   explain: "节点应答 “ERR AUTH <password> called without any password configured”。要么是这个节点丢失了密码，例如执行 \
     CONFIG SET 之后没有执行 CONFIG REWRITE，后来又重启过；要么是客户端设置了并不需要的密码。如果集群的其他节点要求密\
@@ -69,14 +69,14 @@ big-reply:
     - 找出大键，分批读取或把它们拆成多个键。
 big-request:
   title: 请求非常大
-  message: "{client} 在一条 {command} 中向 {node:node} 发送 {bytes:bytes}，这类调用从第 {frame} 帧开始"
+  message: "{client} 在一条 {command} 中向 {node:node} 发送 {bytes:bytes}"
   impact: 这个值会整块发给每个从节点并经过复制积压缓冲区，可能使慢的从节点断开连接。
   explain: 大的值付出的代价不止是自身的字节数：主节点要把它复制到每个从节点的缓冲区；如果它超过 repl-backlog-size 或从节点的输出缓冲区上限，从节点就要从头同步。迁移它所在的槽时，两个节点都会停顿。
   fix:
     - 让应用减小单个请求：拆分或压缩大的值，或把它们存到别处。
 bus-port-refused:
   title: 节点的总线端口上没有程序监听
-  message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN，每秒 {per_second} 个"
+  message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN"
   impact: 此时该节点不在集群中；它的槽会故障转移，或者下线。
   explain: "在线的节点每 100 毫秒尝试连接一次，即每个节点每秒发送十个 SYN，而主机以 RST 应答：进程已经不在，或者它\
     宣告的总线端口并没有监听（cluster-announce-bus-port）。"
@@ -99,7 +99,7 @@ foreign-bus-node:
     - 找到 {client} 上的程序，让它改连客户端端口。只允许集群节点访问总线端口。
 bus-update:
   title: 某个节点不知道槽已有新的属主，被其他节点纠正
-  message: "{node:node} 纠正了一个不知道 {subject:node} 是其槽属主的节点（纪元 {epoch}）"
+  message: "一个节点的槽映射已过时，并被告知 {subject:node} 现在拥有其中一些槽（纪元 {epoch}）"
   impact: 如果到此为止，就没有影响；如果一个节点需要一再纠正，说明它收不到其他节点的消息。
   explain: "如果某个节点在消息中声称拥有的槽，实际属于配置纪元更高的节点，就会收到 UPDATE。多半是故障转移之后回来的\
     旧主节点，它随后会成为新主节点的从节点。"
@@ -107,7 +107,7 @@ bus-update:
     - 故障转移之后出现这种情况是正常的。否则，请确认所有节点对槽的归属已达成一致。
 bus-versions-apart:
   title: 总线上的节点版本不同，无法互相通信
-  message: "{old:number} 个节点使用总线协议版本 0（{node:node}），{new} 个使用版本 1"
+  message: "{old:number} 个节点使用总线协议版本 0（{node:node}），{new:number} 个使用版本 1"
   impact: 两组节点互相丢弃对方的消息：它们永远组不成一个集群。
   explain: "Redis 3.0 和 3.2 在消息头中写版本 0，4.0 及以后写版本 1，接收方会直接丢弃版本不同的消息，不作任何提示。所以\
     无法从 3.2 滚动升级到 4.0：MEET 得不到应答，原来的成员也互相认为对方已失效。"
@@ -217,7 +217,7 @@ dead-peer:
 failed-transactions:
   title: 客户端的许多事务没有结果
   message: "{client} 在 {node:node} 上的事务有 {percent}% 没有结果：{calls} 个中的 {count} 个"
-  impact: 这些工作要重做，或者丢失；其中 {conflicts} 个是因为被 WATCH 的键已经改变。
+  impact: 这些工作要重做，或者丢失。
   explain: 如果 WATCH 的键在此期间有变化，EXEC 返回空值；如果有命令在排队时就被拒绝，则返回 -EXECABORT。前者很多，说明有多个客户端在争用同一个键；后者是客户端的错误，或者节点正在拒绝写入。
   fix:
     - 对于多个客户端同时修改的键，用脚本或单条命令代替 WATCH。
@@ -316,7 +316,7 @@ old-master-address:
     - 先让 {client} 上的应用改连 {master}，然后用客户端库的 Sentinel 类取代固定地址。
 password-in-clear:
   title: 密码以明文经过网络
-  message: "{client} 以明文向 {node:node} 发送密码：{count:number} 次，首次在第 {first_frame} 帧"
+  message: "{client} 以明文向 {node:node} 发送密码：{count:number} 次"
   impact: 能在这里抓包的人现在都知道了密码；这份抓包中也有它。
   explain: "AUTH、带 AUTH 的 HELLO、设置密码的 CONFIG SET、ACL SETUSER，以及带 AUTH 的 MIGRATE，都会原样发送密码。没有 \
     TLS 时，途中的任何人都能读到。rcdoctor 从不保存或显示它，但抓包文件中有：请把文件当作机密处理。"
@@ -386,9 +386,10 @@ replica-without-readonly:
     - 在 {client} 上的客户端库中启用从节点读取，或让客户端只访问主节点。
 server-gone:
   title: 节点的进程曾经消失
-  message: "{node:node} 消失了 {times:number} 次，从 {at:time} 起，最长 {seconds} 秒：{afterwards}{cause}"
-  impact: "{connections:number} 个连接中断，{requests:number} 个请求没有应答，{attempts:number} 次连接尝试被拒绝。"
+  message: "{node:node} 从 {at:time} 起宕机 {outages}：{afterwards}{cause}"
+  impact: "客户端的连接中断，且在节点宕机期间无法重新连接。"
   words:
+    outages: { once: "{seconds} 秒", repeated: "{times:number} 次，最长 {seconds} 秒" }
     afterwards:
       back: 之后它回来了
       still_down: 在这次抓包中它没有回来

@@ -11,7 +11,7 @@ sql: |
     -- Versions 12 to 79 are those of Redis, which Valkey refuses.
     OR u.flavour = 'valkey' AND n.rdb_version BETWEEN 12 AND 79
   GROUP BY n.flavour, n.version
-message: "{target} cannot load RDB version {rdb}, which {version} writes on {nodes:plural(node)}"
+message: "{target} cannot load the data of {nodes:plural(node)}, because {version} writes RDB format version {rdb}"
 impact: "A rolling upgrade is not possible. An upgraded server starts without its data or fails to start, and an
   upgraded replica cannot sync."
 explain: |

@@ -17,7 +17,7 @@ sql: |
     )
   GROUP BY u.name
 message: "{target} denies access to Pub/Sub channels by default (acl-pubsub-default), so {users:plural(ACL user)} may
-  lose access, for example {user}"
+  lose access, for example the user \"{user}\""
 impact: "After the upgrade, SUBSCRIBE and PUBLISH fail with NOPERM for users without a channel pattern in their ACL
   rules."
 explain: |

@@ -9,7 +9,7 @@ sql: |
   FROM upgrade_setting AS s CROSS JOIN upgrade AS u
   WHERE s.file IS NOT NULL
   GROUP BY s.file, s.line
-message: "{file}:{line}: {target} does not support the setting {name}"
+message: "{target} does not support the setting \"{name}\" ({file}:{line})"
 impact: "The upgraded server will not start with this config file."
 explain: |
   A server fails to start if its config file contains an unknown setting. Redis and Valkey diverged after 7.2, so config

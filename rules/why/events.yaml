@@ -63,13 +63,13 @@ promoted-after-loss:
 
 not-promoted:
   sql: |
-    SELECT t.replica AS node, t.master AS master, t.obstacle AS obstacle, 0 AS ago
+    SELECT t.replica AS node, t.master AS master, 0 AS ago
     FROM takeover AS t
     JOIN shard AS s ON s.master = t.master AND s.master_alive = 0
     WHERE t.eligible = 0
   text:
-    en: "{node} has not been promoted to replace {master}: {obstacle}"
-    zh: "{node} 没有接管 {master}：{obstacle}"
+    en: "{node} has not been promoted to replace its failed master {master}"
+    zh: "{node} 没有接管 {master}"
 
 logged:
   sql: |

@@ -13,9 +13,8 @@ skipped:
     ) || IIF(COUNT(*) > 10, ', ...', '') AS nodes
     FROM measurement_gap WHERE reason = 'skipped' GROUP BY reason
   text:
-    en: >-
-      Not measured: the {count:plural(node)} with the least CPU usage ({nodes}). A higher --parallel measures more nodes
-      at once.
+    en: "The measurement skipped {count:plural(node)} with the least CPU usage ({nodes}). A higher --parallel measures
+      more nodes at once."
     zh: "未测量：CPU 使用率最低的 {count} 个节点（{nodes}）。提高 --parallel 可以同时测量更多节点。"
 
 reset:

@@ -184,7 +184,7 @@ struct ExaminationRun {
         }
         let repair = arguments.command("fix", arguments: nodes.filter(\.isSeed).map { ShellWord.quoted($0.name) })
         let start = Language.current.localized(
-            "If all servers are stopped, rcdoctor fix starts them in a safe order. Add --ssh, or --server-config HOST:PORT=PATH."
+            "If all servers are stopped, start them safely with rcdoctor fix (requires --ssh or --server-config)."
         )
         let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          \(start)\n            \(repair)" : ""
         throw CommandError(.unreachable, localized: "no target could be examined: \(message + advice)")

@@ -108,7 +108,7 @@ package struct ConfigLines: Sendable {
         }
         let at = (line.place.file, line.place.line)
         if let refusal = Self.refusal(of: directive) {
-            note(at, kind: "bad-value", text: refusal + "; variables in a config file are not expanded")
+            note(at, kind: "bad-value", text: refusal + ". Variables in a config file are not expanded")
         } else {
             note(at, kind: "unexpanded-variable", text: directive.name)
         }
@@ -118,7 +118,7 @@ package struct ConfigLines: Sendable {
     private static func refusal(of directive: ConfigDirective) -> String? {
         guard let expected = SettingTable.expectation(of: directive) else { return nil }
         let hasComment = directive.arguments.dropFirst().contains { $0.hasPrefix("#") }
-        return "\(directive.name) takes \(expected)" + (hasComment ? "; a comment must be on its own line" : "")
+        return "\(directive.name) takes \(expected)" + (hasComment ? ". A comment must be on its own line" : "")
     }
 
     /// Marks template placeholders as unknown values, since something outside the examined files may fill them in.

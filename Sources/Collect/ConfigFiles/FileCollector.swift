@@ -41,7 +41,7 @@ package struct FileCollector: Sendable {
         throw FileExaminationError(
             description: reasons.isEmpty
                 ? "no config file under \(targets.joined(separator: " ")). Expected a file named redis.conf or "
-                    + "valkey.conf, or one with a port or cluster-enabled directive. Specify it with --conf FILE."
+                    + "valkey.conf, or one with a port or cluster-enabled directive. Specify one with --conf FILE."
                 : reasons.joined(separator: "\n          "),
             inputs: inputs
         )

@@ -88,7 +88,7 @@ struct SentinelFile: Sendable {
         }
         guard option.count.contains(line.directive.argumentCount - 1) else {
             guard arguments.allSatisfy(\.isKnown) else { return nil }
-            let hint = arguments.contains { $0.hasPrefix("#") } ? "; a comment must be on its own line" : ""
+            let hint = arguments.contains { $0.hasPrefix("#") } ? ". A comment must be on its own line" : ""
             let count = option.count.upperBound
             return "sentinel \(name) takes \(count) argument\(count == 1 ? "" : "s")\(hint)"
         }

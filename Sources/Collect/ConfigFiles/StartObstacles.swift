@@ -162,7 +162,7 @@ struct StartObstacles {
             } else if value.contains("/"), !exists(FilePath.directory(of: path)) {
                 note(
                     name,
-                    text: "the directory \(FilePath.directory(of: path)) of \(name) does not exist",
+                    text: "\(name) is in the directory \(FilePath.directory(of: path)), which does not exist",
                     kind: "missing-path"
                 )
             }

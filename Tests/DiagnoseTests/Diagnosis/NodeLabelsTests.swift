@@ -97,7 +97,7 @@ struct NodeLabelsTests {
             with: Pseudonyms()
         )
         let text = TerminalReport(report(of: copy.examination), style: style, verbose: true).text
-        #expect(text.contains("look for host-") && !text.contains(/redis-\d(?!\.\d)/), "\(text)")
+        #expect(text.contains("of a node (host-") && !text.contains(/redis-\d(?!\.\d)/), "\(text)")
     }
 
     @Test("a watch remembers a deleted pod, unless its name or its address is in use again")

@@ -64,7 +64,7 @@ import Testing
                 try store.add([CollectionFact(node: "h:1", collector: .connect, status: .ok)])
             }
         }
-        #expect(try reason(status("answered")) == "it reads server log, and none was read")
+        #expect(try reason(status("answered")) == "required input was not read (server log)")
         #expect(try RuleOutcome(rule: rule, status: status("refused")).rows.count == 1)
     }
 

@@ -178,7 +178,7 @@ import Testing
             #expect(all.gaps.first?.hasPrefix("\(cluster[6].name) did not respond") == true)
             let some = try await why(cluster[0], beside: [client], ["--parallel", "1", "--for", "1s"])
             #expect(
-                some.text.hasPrefix(cluster[7].name) && some.gaps.contains { $0.contains("Not measured: the 1 node") },
+                some.text.hasPrefix(cluster[7].name) && some.gaps.contains { $0.contains("skipped 1 node with") },
                 "\(some)"
             )
         }

@@ -31,7 +31,7 @@ extension RealClusters {
                 #expect(evidence.contains { $0.contains("(neighbours)") })
 
                 let fix = try await cluster.apply()
-                #expect(fix.exit == 0 && fix.output.contains("this master holds keys in these slots"), "\(fix.text)")
+                #expect(fix.exit == 0 && fix.output.contains("this master, which holds their keys"), "\(fix.text)")
                 let id = try cluster.id(of: masters[1])
                 for member in cluster.members {
                     let owner = try cluster.view(of: member).nodes.first { $0.slots.contains(border) }

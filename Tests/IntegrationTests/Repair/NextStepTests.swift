@@ -84,10 +84,11 @@ extension RealClusters {
                 let scan = try await cluster.doctor("scan", cluster.names[1])
                 #expect(scan.output.count { $0 == "\n" } <= 24, "\(scan.text)")
                 #expect(
-                    scan.nextStep.hasPrefix("Wait: \(cluster.names[3]) should be promoted in about"),
+                    scan.nextStep.hasPrefix("Wait ")
+                        && scan.nextStep.contains("for \(cluster.names[3]) to be promoted"),
                     "\(scan.text)"
                 )
-                #expect(scan.nextStep.contains("Don't start \(cluster.names[0]) before that."))
+                #expect(scan.nextStep.contains("Don't start \(cluster.names[0]) before the promotion."))
                 #expect(!scan.output.contains(/--gone|--apply|Start\s/))
 
                 let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
@@ -128,7 +129,7 @@ extension RealClusters {
         func hungMaster() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in
                 cluster[0].freeze()
-                _ = try await scan(cluster.names[1], in: cluster, until: "Wait: \(cluster.names[3]) should be promoted")
+                _ = try await scan(cluster.names[1], in: cluster, until: "for \(cluster.names[3]) to be promoted")
                 let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
                 #expect(fix.exit == 1)
                 #expect(fix.nextStep.contains("kill -CONT"), "\(fix.text)")
@@ -154,7 +155,10 @@ extension RealClusters {
                 var fix = try await cluster.shell("rcdoctor fix \(arguments) --apply --yes")
                 #expect(fix.exit == 1)
                 #expect(
-                    fix.nextStep.hasPrefix("Bring 127.0.0.1 back online. If it is permanently lost: rcdoctor fix"),
+                    fix.nextStep.hasPrefix(
+                        "Bring 127.0.0.1 back online. If 127.0.0.1 is permanently lost, you can recover without it. "
+                            + "To start that recovery: rcdoctor fix"
+                    ),
                     "\(fix.text)"
                 )
                 if returns {
@@ -348,7 +352,7 @@ extension RealClusters {
                 _ = try await scan(
                     group.sentinels[0].name,
                     in: group,
-                    until: "Wait: \(group.names[1]) should be promoted"
+                    until: "for \(group.names[1]) to be promoted"
                 )
                 let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
                 #expect(try group[0].info("role") == "slave", "\(fix.text)")

@@ -39,7 +39,7 @@ extension RealClusters {
                 try #require(drain.exit == 0, "\(drain.text)")
                 return [master]
             },
-            State("all copies", outcome: .harmful, phrase: "no replica that would keep running") { [$1] + $2 },
+            State("all copies", outcome: .harmful, phrase: "no replica that could replace it") { [$1] + $2 },
             State("lagging replica", outcome: .yes, phrase: "Yes") { _, master, replicas in
                 try delay(replicas, behind: master)
                 return replicas
@@ -110,10 +110,10 @@ extension RealClusters {
             State("a replica and a Sentinel", outcome: .yes, phrase: "2 Sentinels would be left") {
                 [$0.sentinels[0], $2[0]]
             },
-            State("two Sentinels", outcome: .harmful, phrase: "A failover needs 2") { group, _, _ in
+            State("two Sentinels", outcome: .harmful, phrase: "a failover needs 2") { group, _, _ in
                 Array(group.sentinels.prefix(2))
             },
-            State("a Sentinel after another has died", outcome: .harmful, phrase: "A failover needs 2") { group, _, _ in
+            State("a Sentinel after another has died", outcome: .harmful, phrase: "a failover needs 2") { group, _, _ in
                 group.sentinels[1].kill()
                 return [group.sentinels[0]]
             },

@@ -31,7 +31,7 @@ extension RealClusters {
                 #expect(scan.output.hasSuffix("rcdoctor why \"ERROR MESSAGE\" HOST:PORT\n"), "\(scan.text)")
 
                 let rights = try await cluster.doctor("scan", seed, "--as-user", "app", "--library", "glide")
-                let denial = "User app lacks permission to run PING"
+                let denial = #"User "app" lacks permission to run PING"#
                 #expect(rights.exit == 1 && rights.output.contains(denial), "\(rights.text)")
 
                 // One refusal is far below the threshold of a scan.

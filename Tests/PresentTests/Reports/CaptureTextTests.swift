@@ -59,7 +59,7 @@ import Testing
         let short = try text(store)
         #expect(short.contains("10.0.0.2:7000 → 10.0.0.1:7000  9 slots  1-9  20:13:01 to 20:13:09"), "\(short)")
         #expect(short.contains("1 of 3 voted, lost"))
-        #expect(short.contains("look         frame.number in {111}"))
+        #expect(short.contains("Wireshark    frame.number in {111}"))
         let long = try text(store, verbose: true)
         #expect(long.contains("resync unknown") && long.contains("vote  "))
     }

@@ -35,8 +35,8 @@ slots-uncovered:
       zh: 确认每个节点都显示 cluster_slots_assigned:16384。
       run: CLUSTER INFO
   fix:
-    - text: This node does not know the owner of every slot. Scan it together with a node that it should know
-        (OTHER_NODE), to see whether they have met and which node should own the remaining slots.
+    - text: This node does not know the owner of every slot. Set OTHER_NODE to another node of the cluster. Scan both to
+        see whether they are connected and which node should own the remaining slots.
       zh: "该节点不知道所有槽的归属。请把它与一个它本应认识的节点（OTHER_NODE）一起扫描，查看它们是否已互相认识，\
         以及其余的槽应归谁。"
       rcdoctor: scan {node} {OTHER_NODE}
@@ -141,7 +141,7 @@ slot-open:
       run: CLUSTER NODES
   fix:
     - text: While a slot is migrating, clients must follow ASK and retry after TRYAGAIN. If no reshard is running,
-        review the plan that closes the slot.
+        review the plan that resolves the migration.
       zh: 槽迁移期间，客户端必须跟随 ASK，并在 TRYAGAIN 后重试。如果没有正在进行的迁移，请查看关闭该槽的计划。
       rcdoctor: fix {seed}
   options: [redirects]
@@ -676,9 +676,8 @@ setslot-waits:
     - text: Check whether the error came from a reshard, a rebalance or another tool that moves slots.
       zh: 检查该错误是否来自 reshard、rebalance 或其他迁移槽的工具。
   fix:
-    - text: >-
-        Wait until the replicas of {node} have caught up. Then close any slot that was left open, and repeat the
-        migration.
+    - text: "Wait until the replicas of {node} have caught up. Then repair any unfinished slot migration, and continue
+        resharding."
       zh: 等待 {node} 的从节点追上进度，然后关闭仍处于迁移状态的槽，再重新迁移。
       rcdoctor: fix {seed}
 

@@ -6,7 +6,7 @@ keys-in-several-slots:
     zh: 一条命令、一个事务或脚本用到了多个槽的键
   confirmed_by: [clients/crossslot-errors]
   check:
-    - text: Look up the slot of each key (KEY_NAME), and compare the slots.
+    - text: Set KEY_NAME to each key in turn, and compare the slots.
       zh: 查出每个键（KEY_NAME）所在的槽并比较。
       run: CLUSTER KEYSLOT {KEY_NAME}
   fix:
@@ -25,8 +25,8 @@ not-in-cluster-mode:
     - text: Check whether the application selects a database other than 0.
       zh: 查看应用是否配置了 0 以外的数据库编号。
   fix:
-    - text: Use database 0, and key prefixes to keep data apart. Roles in a cluster are set with CLUSTER REPLICATE, not
-        with REPLICAOF.
+    - text: Use only database 0, and use key prefixes to keep data apart. Roles in a cluster are set with CLUSTER
+        REPLICATE, not with REPLICAOF.
       zh: 使用 0 号数据库，并用键前缀区分数据。集群中的角色用 CLUSTER REPLICATE 设置，而不是 REPLICAOF。
 
 command-renamed:
@@ -96,8 +96,8 @@ library-too-old:
     zh: 客户端库太旧，无法解析该服务器的应答
   suggested_by: [clients/library-fault]
   check:
-    - text: Try a newer version of the library. The reply of CLUSTER NODES gained a bus port in 4.0, and that of CLUSTER
-        SLOTS a fourth element in 7.0.
+    - text: Try a newer version of the library. The reply of CLUSTER NODES gained a bus port in 4.0, and the reply of
+        CLUSTER SLOTS gained a fourth element in 7.0.
       zh: "请尝试较新版本的客户端库。CLUSTER NODES 的应答从 4.0 起带有总线端口，\
         CLUSTER SLOTS 的应答从 7.0 起多了第四个元素。"
   fix:
@@ -120,8 +120,8 @@ script-not-loaded:
     zh: 节点上没有该脚本或函数
   confirmed_by: [clients/script-not-loaded, clients/functions-drift]
   check:
-    - text: Check whether the node has the script with the digest SCRIPT_SHA. Each node has its own script cache, which
-        is lost in a restart or failover.
+    - text: Set SCRIPT_SHA to the script's SHA1 digest, and check whether the node has the script. Each node has its own
+        script cache, which is lost in a restart or failover.
       zh: 查看节点上是否有摘要为 SCRIPT_SHA 的脚本。每个节点都有自己的脚本缓存，重启或故障转移后会丢失。
       run: SCRIPT EXISTS {SCRIPT_SHA}
   fix:
@@ -135,7 +135,7 @@ wrong-type:
     en: The key has a different type than the command expects
     zh: 键的类型与命令不符
   check:
-    - text: Check the type of the key (KEY_NAME).
+    - text: Set KEY_NAME to the key, and check its type.
       zh: 查看该键（KEY_NAME）的类型。
       run: TYPE {KEY_NAME}
   fix:
@@ -167,8 +167,8 @@ group-missing:
     en: The stream or its consumer group does not exist
     zh: 流或其消费者组不存在
   check:
-    - text: List the groups of the stream (KEY_NAME). A group is deleted with its stream, so the application should
-        create it at each start with XGROUP CREATE and MKSTREAM.
+    - text: Set KEY_NAME to the stream, and list its groups. A group is deleted with its stream, so the application
+        should create it at each start with XGROUP CREATE and MKSTREAM.
       zh: "列出该流（KEY_NAME）的消费者组。消费者组会随流一起被删除，\
         因此应用应在每次启动时用 XGROUP CREATE 加 MKSTREAM 创建它。"
       run: XINFO GROUPS {KEY_NAME}

@@ -364,7 +364,7 @@ two-clusters:
       zh: 确认所有种子节点列出的节点都相同。
       run: CLUSTER NODES
   remaining_check:
-    - text: Scan this seed together with each other seed of the application (OTHER_SEED).
+    - text: Set OTHER_SEED to each of the application's other seed nodes in turn, and scan it together with this one.
       zh: 把该种子节点与应用的其他种子节点（OTHER_SEED）一起扫描。
       rcdoctor: scan {seed} {OTHER_SEED}
   fix:
@@ -625,7 +625,7 @@ shared-connection:
     zh: 多个线程或进程共用了同一个连接
   suggested_by: [traffic/protocol-error, traffic/client-misuse]
   check:
-    - text: Each thread needs its own connection from a pool, and each child process a new client after the fork.
+    - text: Each thread needs its own connection from a pool, and each child process needs a new client after the fork.
       zh: 每个线程都要从连接池获取自己的连接；fork 之后，每个子进程都要新建客户端。
   options: [pool]
 
@@ -693,8 +693,8 @@ sentinel-trouble:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    - text: Check that a Sentinel (SENTINEL_ADDRESS) lists the master name that the application uses, with an address
-        that the application can reach. Sentinels have their own password.
+    - text: Set SENTINEL_ADDRESS to the address of a Sentinel. Check that it lists the master name that the application
+        uses, with an address that the application can reach. Sentinels have their own password.
       zh: "确认 Sentinel（SENTINEL_ADDRESS）列出的主节点名称与应用配置的一致，且地址是应用能访问的。\
         Sentinel 有自己的密码。"
       on: SENTINEL_ADDRESS

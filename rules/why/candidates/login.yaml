@@ -19,7 +19,7 @@ wrong-password:
             AND v.password_no IS NOT u.password_no)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago
+      text: reason=auth, user "{user}", from {client}, {count:plural(time)}, most recently {ago:duration} ago
   suggested_by:
     - sql: |
         SELECT l.node AS node, l.user AS user, l.client_host AS client, l.count AS count,
@@ -31,7 +31,7 @@ wrong-password:
             AND o.age_seconds < l.age_seconds AND o.user <> l.user)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago
+      text: reason=auth, user "{user}", from {client}, {count:plural(time)}, most recently {ago:duration} ago
     - sql: |
         SELECT node, COALESCE(detail, state) AS detail FROM node WHERE state = 'wrong_password'
       source: "connect to {node}"
@@ -54,12 +54,12 @@ wrong-password:
       source: INFO errorstats
       text: no WRONGPASS since startup on {nodes:plural(node)}
   check:
-    - text: "Try to authenticate with the application's user name (APP_USER) and password. In a URI, characters such as
-        @, : and # must be percent-encoded."
+    - text: "Set APP_USER to the application's user name, and try to authenticate with its password. In a URI,
+        characters such as @, : and # must be percent-encoded."
       zh: "用应用的用户名（APP_USER）和密码尝试认证。URI 中的 @、: 和 # 等字符必须做百分号编码。"
       cli: --user {APP_USER} --askpass PING
   fix:
-    - text: Give the application on {client} the password of the user {user}. To authenticate as another user, the
+    - text: Give the application on {client} the password of the user "{user}". To authenticate as another user, the
         application must also send that user's name.
       zh: 为 {client} 上的应用配置用户 {user} 的密码。如果应用要以其他用户认证，还必须发送该用户名。
     - text: "In a URI, percent-encode characters such as @, : and #."
@@ -77,7 +77,7 @@ user-missing:
         LEFT JOIN acl_user AS u ON u.node = c.node AND u.user = :user AND u.origin = 'live'
         WHERE c.collector = 'ACL LIST' AND c.status = 'ok' AND :user IS NOT NULL AND u.is_on IS NOT 1
       source: "{node} ACL LIST"
-      text: "user {user}: {state}"
+      text: "user \"{user}\": {state}"
     - sql: |
         SELECT l.node AS node, l.user AS user, l.client_host AS client, l.count AS count,
           CAST(l.age_seconds AS INTEGER) AS ago
@@ -89,9 +89,8 @@ user-missing:
             AND o.user <> l.user)
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: >-
-        reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago; the user is
-        missing or disabled in ACL LIST
+      text: "reason=auth, user \"{user}\", from {client}, {count:plural(time)}, most recently {ago:duration} ago; the
+        user is missing or disabled in ACL LIST"
   suggested_by:
     - auth/acl-not-persisted
     - sql: |
@@ -103,9 +102,8 @@ user-missing:
           AND l.user <> '<secret>' AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
-      text: >-
-        reason=auth, user {user}, from {client}, {count:plural(time)}, most recently {ago:duration} ago; the user is
-        missing or disabled in ACL LIST
+      text: "reason=auth, user \"{user}\", from {client}, {count:plural(time)}, most recently {ago:duration} ago; the
+        user is missing or disabled in ACL LIST"
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -113,7 +111,7 @@ user-missing:
         LEFT JOIN acl_user AS u ON u.node = n.node AND u.user = :user AND u.origin = 'live'
         HAVING MIN(n.state = 'answered' AND COALESCE(u.is_on = 1, 0))
       source: ACL LIST
-      text: user {user} is enabled on {nodes:plural(node)}
+      text: user "{user}" is enabled on {nodes:plural(node)}
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -129,8 +127,8 @@ user-missing:
     - text: Repeat this command with the option --as-user, followed by the application's user name.
       zh: 重新运行本命令，并用 --as-user 选项给出应用的用户名。
   fix:
-    - text: Correct the user name in the application, or create and enable {user} on every node. Users are not
-        replicated, and are lost in a restart unless they are saved to the ACL file or config file.
+    - text: Correct the user name in the application, or create and enable the user "{user}" on every node. Users are
+        not replicated, and are lost in a restart unless they are saved to the ACL file or config file.
       zh: "更正应用中的用户名，或在每个节点上创建并启用 {user}。用户不会被复制；\
         未保存到 ACL 文件或配置文件的用户在重启后会丢失。"
   options: [password]
@@ -235,7 +233,7 @@ password-differs:
             AND o.age_seconds < 600)
         GROUP BY l.node, l.user
       source: "{node} ACL LOG, ACL LIST"
-      text: user {user} was rejected {ago:duration} ago, and has different passwords on this node and on {other}
+      text: user "{user}" was rejected {ago:duration} ago, and has different passwords on this node and on {other}
   suggested_by: [auth/acl-users-drift, auth/password-not-persisted]
   unlikely_if:
     - sql: |
@@ -249,8 +247,8 @@ password-differs:
     - text: Try to authenticate to each node with the application's password.
       zh: 用应用的密码逐个向各节点认证。
   fix:
-    - text: Add the application's password (APP_PASSWORD) to the user {user} on the node that refused it. Users are not
-        replicated, so check the other nodes too.
+    - text: Set APP_PASSWORD to the application's password, and add it to the user "{user}" on the node that refused it.
+        Users are not replicated, so check the other nodes too.
       zh: 在拒绝认证的节点上，为用户 {user} 添加应用所用的密码（APP_PASSWORD）。用户不会被复制，因此也要检查其他节点。
       run: ACL SETUSER {user} >{APP_PASSWORD}
     - run: ACL SAVE
@@ -315,7 +313,7 @@ permission-missing:
           AND (o.object IS :command OR r.object IS NOT :command OR :command IS NULL))
         ORDER BY r.object IS NOT :command, r.age
       source: "{node} ACL LOG"
-      text: user {user} was denied access to a {reason}{object}, most recently {ago:duration} ago
+      text: user "{user}" was denied access to a {reason}{object}, most recently {ago:duration} ago
   suggested_by:
     - clients/rights-missing
     - auth/acl-users-drift
@@ -325,7 +323,7 @@ permission-missing:
         WHERE reason <> 'auth' AND age_seconds < 600 AND :error = 'NOPERM' AND user = COALESCE(:user, user)
         ORDER BY age_seconds
       source: "{node} ACL LOG"
-      text: user {user} was denied access to a {reason}, most recently {ago:duration} ago
+      text: user "{user}" was denied access to a {reason}, most recently {ago:duration} ago
   ruled_out_by:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
@@ -349,14 +347,14 @@ permission-missing:
       run: ACL SETUSER {user} +{refused_command}
     - on: all.servers
       run: ACL SAVE
-    - text: On every node, allow the keys that the application needs (KEY_PATTERN).
+    - text: Set KEY_PATTERN to match the keys that the application needs, and allow them on every node.
       zh: 在每个节点上授权应用所需的键（KEY_PATTERN）。
       if: reason = key
       on: all.servers
       run: ACL SETUSER {user} ~{KEY_PATTERN}
     - on: all.servers
       run: ACL SAVE
-    - text: On every node, allow the channels that the application needs (CHANNEL_PATTERN).
+    - text: Set CHANNEL_PATTERN to match the channels that the application needs, and allow them on every node.
       zh: 在每个节点上授权应用所需的频道（CHANNEL_PATTERN）。
       if: reason = channel
       on: all.servers

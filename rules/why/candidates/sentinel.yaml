@@ -15,8 +15,8 @@ sentinel-majority:
       source: INFO cluster
       text: "cluster_enabled:1 on {nodes:plural(node)}"
   check:
-    - text: Ask a Sentinel (SENTINEL_ADDRESS) whether a failover of the master (MASTER_NAME) is possible. A leader needs
-        the quorum and a majority of all Sentinels ever seen, including those of former pods.
+    - text: Set SENTINEL_ADDRESS to a Sentinel and MASTER_NAME to the master's name, and check whether a failover is
+        possible. A leader needs the quorum and a majority of all Sentinels ever seen, including those of former pods.
       zh: "询问一个 Sentinel（SENTINEL_ADDRESS）能否对主节点（MASTER_NAME）执行故障转移。领导者需要达到 quorum，\
         并得到所有出现过的 Sentinel（包括以前的 Pod）中过半数的支持。"
       on: SENTINEL_ADDRESS
@@ -33,8 +33,8 @@ sentinel-no-replica:
   ruled_out_by:
     - *in_cluster
   check:
-    - text: Ask a Sentinel (SENTINEL_ADDRESS) for the replicas of the master (MASTER_NAME). A failover needs a replica
-        that is not s_down, has synced, and has a slave-priority above 0.
+    - text: Set SENTINEL_ADDRESS to a Sentinel and MASTER_NAME to the master's name, and list the replicas. A failover
+        needs a replica that is not s_down, has synced, and has a slave-priority above 0.
       zh: "向一个 Sentinel（SENTINEL_ADDRESS）查询主节点（MASTER_NAME）的从节点。故障转移需要一个不是 s_down、\
         已完成同步且 slave-priority 大于 0 的从节点。"
       on: SENTINEL_ADDRESS
@@ -79,8 +79,8 @@ sentinel-impatient:
   ruled_out_by:
     - *in_cluster
   check:
-    - text: Compare down-after-milliseconds on a Sentinel (SENTINEL_ADDRESS) with the longest entry in the master's slow
-        log.
+    - text: Set SENTINEL_ADDRESS to a Sentinel, and compare its down-after-milliseconds with the longest entry in the
+        master's slow log.
       zh: 把 Sentinel（SENTINEL_ADDRESS）上的 down-after-milliseconds 与主节点慢日志中最长的记录比较。
       on: SENTINEL_ADDRESS
       run: SENTINEL MASTERS

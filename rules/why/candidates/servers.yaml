@@ -644,7 +644,7 @@ expired:
       source: INFO
       text: "expired_keys:0 on {nodes:plural(node)}"
   check:
-    - text: Check which TTL the application sets on such a key (KEY_NAME), and in which unit.
+    - text: Set KEY_NAME to an affected key. Check which TTL the application sets, and in which unit.
       zh: 查看应用为这类键（KEY_NAME）设置的 TTL 及其单位。
       run: TTL {KEY_NAME}
 

@@ -178,8 +178,8 @@ certificate-expired:
       where: local
       read_only: true
   fix:
-    - text: Renew the certificate, and load the new file (CERT_FILE) without a restart. While the expired certificate is
-        in use, the client needs --insecure to connect.
+    - text: Renew the certificate, set CERT_FILE to the new file, and load it without a restart. While the expired
+        certificate is in use, the client needs --insecure to connect.
       zh: 更新证书，并加载新的证书文件（CERT_FILE），无需重启。过期证书仍在使用时，客户端需要加 --insecure 才能连接。
       set: tls-cert-file {CERT_FILE}
 

@@ -47,7 +47,7 @@ struct ApplyRun {
             Output.result(
                 language.localized(
                     """
-                      Skipping the problems that need a destructive step. Steps remaining: \(rest.steps.count).\n\n
+                      Skipping the repairs that may lose data. Continuing with \(rest.steps.count, "step").\n\n
                     """
                 )
             )
@@ -132,7 +132,7 @@ struct ApplyRun {
         let left = state.remainingSteps
         Output.result(
             language.localized(
-                "Resuming \(journal.path): \(left.count) of \(state.plan.steps.count) steps are left.\n\n"
+                "Resuming the repair recorded in \(journal.path), with \(left.count, "step") left.\n\n"
             )
         )
         let later = try await RepairSession.confirm(Consent(to: left.map { ($0.action, $0.node) }, in: examination)) {

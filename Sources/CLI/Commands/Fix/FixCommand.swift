@@ -87,14 +87,19 @@ struct FixCommand: ReportCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Allow steps that may lose data. RISK must be destructive.",
+            "Use --allow destructive to permit steps that may lose data.",
             valueName: "risk"
         ),
         completion: .list(["destructive"])
     )
     var allow: Risk?
 
-    @Option(help: ArgumentHelp("Confirm the plan in a script (see above).", valueName: "word"))
+    @Option(
+        help: ArgumentHelp(
+            "Confirm the plan without a prompt, by passing the text that you would type.",
+            valueName: "word"
+        )
+    )
     var confirm: String?
 
     @Option(
@@ -118,7 +123,7 @@ struct FixCommand: ReportCommand {
 
     @Option(
         parsing: .singleValue,
-        help: ArgumentHelp("Move the master roles off these nodes, hosts or pods.", valueName: "name,…")
+        help: ArgumentHelp("Fail over all masters on these nodes, hosts or pods.", valueName: "name,…")
     )
     var drain: [String] = []
 
@@ -141,7 +146,7 @@ struct FixCommand: ReportCommand {
 
     @Flag(
         help:
-            "If a key may differ between the two nodes of a slot migration, rename the one that clients don't read."
+            "If a slot migration left two versions of a key, keep both. The version that clients don't read is renamed."
     )
     var keepBoth = false
 

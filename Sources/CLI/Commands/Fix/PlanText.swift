@@ -140,7 +140,7 @@ struct PlanText {
         if let first = passwords.first { lines.append((style.localized("with"), first)) }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
         let saves = step.saves.map {
-            style.localized("rcdoctor first backs up the data of \($0.joined(separator: ", ")).")
+            style.localized("rcdoctor backs up \($0.joined(separator: ", ")) first.")
         }
         let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
         if !data.isEmpty { lines.append((style.localized("data"), labels.applied(to: data))) }
@@ -185,7 +185,7 @@ struct PlanText {
     private func passwordNote(for word: CommandWord) -> String? {
         switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
-            style.localized("<\(shown)> is the \(name) of \(labels[node])")
+            style.localized("<\(shown)> stands for the value of \(name) on \(labels[node])")
         case .text, .aclRules, .libraryCode: nil
         }
     }

@@ -70,7 +70,9 @@ enum StepText {
                 "  \(number)     \(labels[copy.node])   "
                     + language.localized("backup saved (\(size))") + "\n       "
                     + (copy.keys == nil
-                        ? language.localized("to restore the keys, run on the node's host:")
+                        ? language.localized(
+                            "to restore the keys from this backup, run this command on the node's host:"
+                        )
                         : language.localized("to restore the keys:")) + "\n         \(command)\n"
             )
         case .progress(let number, let step, let message):

@@ -58,7 +58,11 @@ struct UndoRun {
         let actions = undo.steps.flatMap { step in step.nodes.map { (step.action, $0) } }
         examination =
             try await RepairSession.confirm(Consent(to: actions, in: examination)) {
-                try confirmation.ask(Self.language.localized("\(steps) will be undone at \(labels.applied(to: name))."))
+                try confirmation.ask(
+                    Self.language.localized(
+                        "\(steps) will be undone in the deployment that includes \(labels.applied(to: name))."
+                    )
+                )
             } reexamine: {
                 try await examining.rescan(seeds)
             } ?? examination
@@ -80,13 +84,13 @@ struct UndoRun {
             )
         }
         Output.result(
-            Self.language.localized("\nUndone. The original problems may have returned. To check:")
+            Self.language.localized("\nThe repair was undone, so the original problems may have returned. To check:")
                 + "  \(access.commandLine.command("scan", arguments: [name]))\n"
         )
     }
 
     private static func title(_ journal: Journal) -> String {
-        language.localized("Undoing \(journal.path), last step first.\n\n")
+        language.localized("Undoing the repair recorded in \(journal.path), in reverse order.\n\n")
     }
 
     private static func mark(isDone: Bool) -> String {

@@ -37,7 +37,7 @@ struct KeysCommand: ResultCommand {
     @Option(help: ArgumentHelp("Number of entries in each list.", valueName: "n"))
     var top = KeyOptions().top
 
-    @Option(help: ArgumentHelp("Use at most this share of each server's time.", valueName: "percent"))
+    @Option(help: ArgumentHelp("Use at most this percentage of each server's time.", valueName: "percent"))
     var maxLoad = KeyOptions().maxLoad
 
     @Option(help: ArgumentHelp("Sample about this many keys and estimate the totals.", valueName: "n"))

@@ -21,7 +21,7 @@ enum LabConsole {
     private static func message(of error: LabError) -> String {
         guard case .unknownFault(let name, let known) = error else { return "\(error)" }
         let hint = didYouMean(name, among: known).map { " Did you mean '\($0)'?" } ?? ""
-        return "\(error).\(hint) rcdoctor lab list shows all \(known.count) faults."
+        return "\(error).\(hint) To see all \(known.count) faults, run: rcdoctor lab list"
     }
 
     /// What to type next; the lab's password is not a secret.

@@ -10,7 +10,7 @@ struct LabDown: AsyncParsableCommand {
 
     @OptionGroup var lab: LabOptions
 
-    @Flag(help: "Keep the directory, so that lab up continues with the same data.")
+    @Flag(help: "Keep the directory, so that the next 'lab up' reuses the data.")
     var keep = false
 
     func run() async throws {

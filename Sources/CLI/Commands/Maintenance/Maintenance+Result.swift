@@ -12,7 +12,7 @@ extension Maintenance {
     func result(in examination: Examination, style: TerminalStyle) -> String {
         guard case .drain(let selection) = self else {
             return style.localized(
-                "Running and synced: \(examination.servers.count, "server"). No master can move to a less loaded host.\n"
+                "All servers are running and synced. The masters are spread over the hosts as evenly as possible.\n"
             )
         }
         let line = examination.sample.commandLine

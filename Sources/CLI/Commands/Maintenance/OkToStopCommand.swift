@@ -36,7 +36,7 @@ struct OkToStopCommand: ResultCommand {
 
     @Option(
         help: ArgumentHelp(
-            "How long to retry until the answer is yes, such as 90s or 10m.",
+            "How long to wait for the nodes to become safe to stop, such as 90s or 10m.",
             valueName: "duration"
         )
     )
@@ -75,7 +75,8 @@ struct OkToStopCommand: ResultCommand {
         guard !names.isEmpty else {
             throw CommandError(
                 .usage,
-                localized: "specify the cluster, then what to stop: rcdoctor ok-to-stop HOST:PORT NODE|HOST|POD"
+                localized:
+                    "specify a cluster address and the nodes to stop: rcdoctor ok-to-stop HOST:PORT NODE|HOST|POD"
             )
         }
         var access = try connection.access(target)

@@ -160,7 +160,7 @@ extension ConnectionFlags {
         do throws(TLSError) {
             return try TLSContext(options)
         } catch {
-            throw CommandError(.unreadableInput, "TLS: \(error)")
+            throw CommandError(.unreadableInput, "cannot set up TLS: \(error)")
         }
     }
 

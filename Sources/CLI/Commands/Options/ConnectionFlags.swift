@@ -56,7 +56,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "New password of the ACL user in masteruser, to finish its rotation.",
+            "File with the new password of the replication user (masteruser), to finish a password change.",
             valueName: "user=file"
         )
     )

@@ -21,7 +21,7 @@ struct HostFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Use this command instead of ssh to run sh on a host. {host} and {port} expand to the node's address.",
+            "Use this command instead of ssh to reach a host. {host} and {port} expand to the node's address.",
             valueName: "command"
         )
     )

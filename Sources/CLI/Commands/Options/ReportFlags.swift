@@ -32,7 +32,7 @@ struct ReportFlags: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Exit with 1 for findings of at least this severity: notice, warning, error, critical.",
+            "Exit with status 1 for findings of at least this severity: notice, warning, error, critical.",
             valueName: "severity"
         )
     )

@@ -12,7 +12,12 @@ struct ServerURI {
         // The text may hold a password, so no message repeats it.
         guard let parts = URLComponents(string: text), let scheme = parts.scheme,
             ["redis", "rediss", "valkey", "valkeys"].contains(scheme), let host = parts.host, !host.isEmpty
-        else { throw CommandError(.usage, "expected redis://[user[:password]@]host[:port], or rediss:// for TLS") }
+        else {
+            throw CommandError(
+                .usage,
+                "invalid URL: expected redis://[user[:password]@]host[:port], or rediss:// for TLS"
+            )
+        }
         let bare = host.hasPrefix("[") ? String(host.dropFirst().dropLast()) : host
         endpoint = Endpoint(host: bare, port: parts.port ?? Target.defaultPort)
         isTLS = scheme.hasSuffix("s") && scheme != "redis"

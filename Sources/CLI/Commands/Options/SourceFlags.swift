@@ -36,7 +36,7 @@ struct LocalFlags: ParsableArguments {
     @Flag(
         inversion: .prefixedNo,
         help: ArgumentHelp(
-            "Also check the locally installed binaries. --no-host skips all checks of the local host."
+            "Also check the server binaries installed on this host. Use --no-host to skip all checks of the local host."
         )
     )
     var host: Bool?
@@ -150,7 +150,7 @@ extension SourceFlags {
 
     private static func unrecognizedInputError(_ inputs: Inputs) -> CommandError {
         let hint = [
-            Language.current.localized("scan accepts HOST:PORT, config files, compose files, manifests, logs,"),
+            Language.current.localized("You can scan HOST:PORT, config files, compose files, manifests, logs,"),
             Language.current.localized("captures, and the output of commands like CLUSTER NODES. Example:"),
             "  redis-cli -p 7000 cluster nodes | rcdoctor scan -",
         ]

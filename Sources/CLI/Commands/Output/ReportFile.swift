@@ -15,7 +15,7 @@ enum ReportFile {
             guard parts.count == 2, let format = Format(rawValue: parts[0]) else {
                 throw CommandError(
                     .usage,
-                    "--report expects FORMAT=FILE with one of the formats \(Format.names), not '\(entry)'"
+                    "--report expects FORMAT=FILE, but got '\(entry)'. The formats are \(Format.names)."
                 )
             }
             try requireReplaceable(parts[1])

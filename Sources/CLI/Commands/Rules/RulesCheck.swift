@@ -25,7 +25,12 @@ struct RulesCheck: ParsableCommand {
     @Argument(help: ArgumentHelp("A rule file, or a directory of rules.", valueName: "path"), completion: .file())
     var path = "rules"
 
-    @Option(help: ArgumentHelp("Size of the generated cluster. 0 skips the measurement.", valueName: "nodes"))
+    @Option(
+        help: ArgumentHelp(
+            "Time the rules on a simulated cluster with this many nodes. Use 0 to skip the timing.",
+            valueName: "nodes"
+        )
+    )
     var nodes = 1000
 
     /// The rules of an area, by their name.

@@ -19,7 +19,7 @@ struct RulesDocs: ParsableCommand {
     @Argument(help: ArgumentHelp("The rules directory.", valueName: "directory"), completion: .directory)
     var directory = "rules"
 
-    @Flag(help: "Write nothing. Exit with 1 if the reference is outdated.")
+    @Flag(help: "Only check the generated documentation, and exit with status 1 if it is outdated.")
     var check = false
 
     func run() throws {

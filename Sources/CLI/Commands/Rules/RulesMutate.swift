@@ -18,7 +18,9 @@ struct RulesMutate: ParsableCommand {
     @Argument(help: ArgumentHelp("A rule file, or a directory of rules.", valueName: "path"), completion: .file())
     var path = "rules"
 
-    @Option(help: ArgumentHelp("Accept this many uncovered conditions.", valueName: "number"))
+    @Option(
+        help: ArgumentHelp("Fail if more than this many SQL conditions in the rules have no test.", valueName: "number")
+    )
     var atMost: Int?
 
     func run() throws {

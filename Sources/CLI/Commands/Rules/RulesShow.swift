@@ -69,6 +69,6 @@ extension RuleBook {
             didYouMean(id, among: rules.map(\.id))
             ?? didYouMean(id, among: byName.keys).flatMap { byName[$0]?.first?.id }
         throw hint.map { CommandError(.usage, localized: "there is no rule '\(id)'. Did you mean '\($0)'?") }
-            ?? CommandError(.usage, localized: "there is no rule '\(id)'. rcdoctor rules list shows all rules.")
+            ?? CommandError(.usage, localized: "there is no rule '\(id)'. To see all rules, run: rcdoctor rules list")
     }
 }

@@ -35,7 +35,7 @@ struct UpgradeCommand: ResultCommand {
     @Option(
         name: .customLong("program"),
         help: ArgumentHelp(
-            "Path of the new server binary on the hosts, if it does not replace the old one.",
+            "Path of the new server binary on the hosts, if it differs from the current path.",
             valueName: "path"
         )
     )
@@ -70,6 +70,8 @@ struct UpgradeCommand: ResultCommand {
         switch output.format {
         case .json: Output.result(try UpgradeJSON.data(report, plan: plan))
         case .terminal:
+            // The next step of the scan is not printed, so the problems must show their advice.
+            report.nextStep = nil
             let style = languageFlags.style()
             Output.result(UpgradeReport(report: report, plan: plan, style: style, verbose: verbose).text)
         }

@@ -50,7 +50,7 @@ struct UpgradeReport {
         guard let worst = problems.first else { return "" }
         let more = problems.count > 1 ? style.language.andMoreLikeIt(problems.count - 1) : ""
         let summary = worst.findings.first?.message ?? worst.rule.title
-        return style.localized("repair the existing problems: \(summary)\(more)")
+        return style.localized("Repair the existing problems before you upgrade. \(summary)\(more)")
     }
 
     private var rollback: String {
@@ -71,8 +71,8 @@ struct UpgradeReport {
         case .backupOnly:
             return style.localized(
                 """
-                not possible after the first failover, because \(old) can't load files or replicate from \
-                \(plan.target). Before you begin, run BGSAVE on each master and back up dump.rdb.
+                not possible after the first failover, because \(old) can't read data from \(plan.target). Before you \
+                upgrade, run BGSAVE on each master and back up dump.rdb.
                 """
             )
         }
@@ -93,7 +93,7 @@ struct UpgradeReport {
             )
             : style.localized(
                 """
-                \(restarts, "restart"), \(failovers, "failover"). Install \(plan.target) first. \
+                The upgrade takes \(restarts, "restart") and \(failovers, "failover"). Install \(plan.target) first. \
                 Run each step on the node's host, and stop if a command fails.
                 """
             )
@@ -121,14 +121,14 @@ struct UpgradeReport {
 
     private func describe(_ reason: UpgradeStep.Reason) -> String {
         switch reason {
-        case .replica(let master): style.localized("replica of \(report.labels[master])")
-        case .withoutSlots: style.localized("master without slots")
-        case .takesOver(let master): style.localized("is promoted to replace \(report.labels[master])")
+        case .replica(let master): style.localized("restart this replica of \(report.labels[master])")
+        case .withoutSlots: style.localized("restart this master, which has no slots")
+        case .takesOver(let master): style.localized("promote this replica in place of \(report.labels[master])")
         case .replaced:
-            style.localized("fails over to a replica; clients must switch to the new master")
-        case .formerMaster: style.localized("now a replica; needs a full sync")
+            style.localized("fail over to a replica (clients must switch to the new master)")
+        case .formerMaster: style.localized("restart this former master, which then needs a full sync")
         case .alone:
-            style.localized("has no replica to promote; unavailable during the restart")
+            style.localized("restart this master, with downtime because no replica can replace it")
         case .sentinel: "Sentinel"
         }
     }

@@ -33,7 +33,7 @@ struct HistoryCommand: ReportCommand {
     @Option(help: ArgumentHelp("Only events before this time.", valueName: "time"))
     var until: TimeArgument?
 
-    @Option(help: ArgumentHelp("Show the report as of this time, in any --format.", valueName: "time"))
+    @Option(help: ArgumentHelp("Show the report as of this time.", valueName: "time"))
     var at: TimeArgument?
 
     @Option(help: ArgumentHelp("Compare the cluster at two times.", valueName: "time..time"))

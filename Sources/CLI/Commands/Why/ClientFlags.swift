@@ -7,7 +7,10 @@ import Symptoms
 /// Options that describe the application whose permissions are checked.
 struct ClientFlags: ParsableArguments {
     @Option(
-        help: ArgumentHelp("Check that this ACL user can run a client's startup commands (7.0+).", valueName: "name")
+        help: ArgumentHelp(
+            "Check that this ACL user may run the commands that clients send at startup (Redis 7.0+).",
+            valueName: "name"
+        )
     )
     var asUser: String?
 

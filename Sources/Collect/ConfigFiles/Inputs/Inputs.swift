@@ -193,8 +193,13 @@ package struct Inputs: Sendable {
             if try addText(text, name: name) { return }
             if isNamed, let path { return addFile(path, name: name, isCopy: false) }
             unrecognizedText = Secret(text)
-            let what = head.isEmpty ? "it is empty" : format == .binary ? "it is binary data of an unknown format" : nil
-            refuse(name, reason: what ?? "it contains no Redis or Valkey command output, log lines or configuration")
+            let what =
+                head.isEmpty
+                ? "the input is empty" : format == .binary ? "the input is binary data of an unknown format" : nil
+            refuse(
+                name,
+                reason: what ?? "the input contains no Redis or Valkey command output, log lines or configuration"
+            )
         }
     }
 

@@ -213,7 +213,7 @@ struct KeyReportMessages {
             what = localized("a value of type \(module) can only be read by its module")
         }
         return localized(
-            "\(name) can't be read beyond byte \(error.offset): \(what). Only the keys before that are included."
+            "\(name) can't be read beyond byte \(error.offset): \(what). Only the keys before that point are included."
         )
     }
 

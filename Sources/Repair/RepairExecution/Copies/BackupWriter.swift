@@ -1,6 +1,7 @@
 import ClusterModel
 import Derivations
 import Foundation
+import Localization
 import Platform
 import RESP
 import Rules
@@ -145,7 +146,7 @@ struct BackupWriter {
                 Warnings.report("the backup of \(node) may lack keys in slots that the node does not own", error: error)
             }
             if hidden > 0 {
-                throw RepairError("\(node) has \(hidden) unreadable keys in slots that it does not own")
+                throw RepairError("\(node) has \(hidden.plural("unreadable key")) in slots that it does not own")
             }
         }
         for name in settings {

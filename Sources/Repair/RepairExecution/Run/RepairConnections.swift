@@ -405,7 +405,7 @@ actor RepairConnections {
         }
         let start = "user \(user) "
         guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
-            throw RepairError("\(node) has no user \(user)")
+            throw RepairError("\(node) has no user \"\(user)\"")
         }
         // Selectors are in parentheses and may contain spaces.
         var rules: [String] = []

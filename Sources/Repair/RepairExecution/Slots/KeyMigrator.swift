@@ -305,8 +305,8 @@ struct KeyMigrator {
             }
         }
         Warnings.report(
-            "duplicate keys are kept on \(target), in database \(database). To list them, run redis-cli there with "
-                + "--scan --pattern '*\(Self.duplicateMark):*'"
+            "the renamed duplicate keys are in database \(database) on \(target). To list them, use redis-cli "
+                + "--scan --pattern '*\(Self.duplicateMark):*' on that database"
         )
     }
 }

@@ -123,13 +123,14 @@ struct SlotMigrator {
         let slot = slots.min() ?? 0
         let groups = Dictionary(grouping: keys.values, by: \.self).map { outcome, keys in
             guard case .unknown(let reason) = outcome else {
-                return "\(keys.count.plural("key")) with different values"
+                return "the values of \(keys.count.plural("key")) differ"
             }
-            return "\(keys.count.plural("key")) that can't be compared (\(reason))"
+            return "the values of \(keys.count.plural("key")) can't be compared (\(reason))"
         }
         let text =
-            "\(source) and \(target) both hold \(groups.sorted().joined(separator: " and ")), in \(slots.named). Neither copy "
-            + "was changed. CLUSTER GETKEYSINSLOT \(slot) 100 on \(source) lists the keys. "
+            "\(source) and \(target) hold duplicate keys in \(slots.named), and "
+            + "\(groups.sorted().joined(separator: " and ")). Neither copy was changed. To list the keys, run "
+            + "CLUSTER GETKEYSINSLOT \(slot) 100 on \(source). "
         guard let importer = try await KeyMigrator(connections: connections, move: move).importingNode(of: slot) else {
             return RepairError(
                 text + "Both nodes serve clients: delete the unwanted copies with DEL, then run rcdoctor fix again"
@@ -138,8 +139,7 @@ struct SlotMigrator {
         return RepairError(
             text
                 + "Clients read the values on \(importer == source ? target : source). To finish without "
-                + "losing data, run rcdoctor fix with --keep-both, which renames the duplicates from "
-                + "\(importer)",
+                + "losing data, run rcdoctor fix with --keep-both, which renames the other node's duplicates",
             cause: .duplicateKeys
         )
     }
@@ -238,8 +238,8 @@ struct SlotMigrator {
         let left = zip(slots, try await connections.keyCounts(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
         guard let (slot, keys) = left.first else { return }
         throw RepairError(
-            "slot \(slot) was not reassigned, because \(source) still holds \(keys) keys in it and would delete "
-                + "them. Run rcdoctor fix again"
+            "slot \(slot) was not reassigned, because \(source) still holds \(keys.plural("key")) in it, which "
+                + "would be deleted. Run rcdoctor fix again"
         )
     }
 

@@ -120,10 +120,7 @@ struct AdviceGate {
             else { return nil }
             let (own, new) = (copy.summary(gate.language), master.summary(gate.language))
             return gate.language.localized(
-                """
-                Back up \(node) first. Its data (\(own)) will be overwritten when it syncs from \(master.node) \
-                (\(new)).
-                """
+                "Back up \(node) first. Its data (\(own)) will be overwritten by a sync from \(master.node) (\(new))."
             )
         }
     }

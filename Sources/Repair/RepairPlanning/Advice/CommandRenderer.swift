@@ -40,7 +40,7 @@ struct CommandRenderer {
         }
         let names = variables.withoutDuplicates
         guard !names.isEmpty, !commands.isEmpty else { return }
-        notes.append(language.localized("First set \(language.names(names)) in your shell."))
+        notes.append(language.localized("The command reads \(language.names(names)) from your shell."))
         // Half of a sequence can do harm, such as SENTINEL REMOVE without the SENTINEL MONITOR that follows.
         guard actions.count(where: { !$0.changesNothing && $0.serverAction?.rewritesFile != true }) > 1 else { return }
         commands = commands.map { command in

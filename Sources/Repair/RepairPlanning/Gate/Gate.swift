@@ -60,22 +60,24 @@ package struct Gate: Sendable {
                 switch containment {
                 case .lacking where name == source:
                     language.localized("\(name) would start empty and overwrite its data file.")
-                case .lacking: language.localized("\(name) would lose writes that are missing on \(source).")
+                case .lacking: language.localized("\(source) is missing some writes, which would be lost.")
                 case .presumed where other.hasMoreFlushes(than: copy):
-                    language.localized("\(name) may lose keys by syncing from \(source), which has been flushed.")
+                    language.localized("Keys may be lost, because \(source) has been flushed.")
                 case .presumed:
                     language.localized(
-                        "\(source) probably has all the data of \(name), but the replication IDs can't confirm this."
+                        "No loss is expected, but rcdoctor can't verify that."
                     )
-                default: language.localized("Any writes on \(name) that did not reach \(source) would be lost.")
+                default: language.localized("Any writes that are missing on \(source) would be lost.")
                 }
             let (own, new) = (
                 copy.summary(language, isBrief: containment == .presumed),
                 other.summary(language, isBrief: containment == .presumed)
             )
-            let details = language.localized("The data on \(name) (\(own)) may be overwritten by \(source) (\(new)).")
+            let details = language.localized(
+                "The data on \(name) (\(own)) may be overwritten by a sync from \(source) (\(new))."
+            )
             let unsaved = copy.place == .unknown ? language.localized("rcdoctor can't back up \(name).") : ""
-            reasons.append(language.sentences([danger, name == source ? "" : details, unsaved]))
+            reasons.append(language.sentences([name == source ? "" : details, danger, unsaved]))
         }
 
         package init() {}
@@ -679,10 +681,6 @@ extension DataCopy {
 
     func summary(_ language: Language, isBrief: Bool = false) -> String {
         let size = Formatter.bytes(Int64(bytes ?? 0))
-        let offset = position.map { position in
-            let (offset, id) = (position.offset, position.id.prefix(8))
-            return language.localized(", replication ID \(id), offset \(offset)")
-        }
         let age = changedAt.map { changed in
             let time = Formatter.duration(Int64(max(1, -changed)), in: language)
             return language.localized(", last written \(time) ago")
@@ -691,11 +689,11 @@ extension DataCopy {
         if process?.libraries ?? 0 > 0 { count += language.localized(" and functions") }
         let amount = bytes == 0 ? "" : language.localized(", ") + size
         return switch place {
-        case .memory: count + (isEmpty || isBrief ? "" : amount + (offset ?? ""))
-        case .rdb: language.localized("an RDB file of \(size)") + (offset ?? "") + (age ?? "")
+        case .memory: count + (isEmpty || isBrief ? "" : amount)
+        case .rdb: language.localized("an RDB file of \(size)") + (age ?? "")
         case .aof: language.localized("an AOF of \(size)") + (age ?? "")
         case .none: language.localized("no data")
-        case .unknown: language.localized("contents unknown")
+        case .unknown: language.localized("size unknown")
         }
     }
 }

@@ -49,7 +49,10 @@ struct HandoverPlanner {
                 let summary =
                     replicas.isEmpty
                     ? language.localized(
-                        "\(master.name) has no replica that would keep running. Add one on another host."
+                        """
+                        The master \(master.name) has no replica that could replace it. Add a replica on a host that \
+                        stays up.
+                        """
                     )
                     : language.localized("No replica of \(master.name) can be promoted.")
                 throw PlanningError(description: language.sentences([summary] + details))
@@ -142,7 +145,10 @@ struct HandoverPlanner {
         }
         if let user = state.differingUsers[replica] {
             return language.localized(
-                "The ACL user \(user) of \(master.name) is missing or different on \(replica), so its clients could be refused."
+                """
+                The ACL user \"\(user)\" of \(master.name) is missing or different on \(replica), so its clients \
+                could be refused.
+                """
             )
         }
         let fault = examination.diagnosis.unmutedFindings.first {

@@ -105,7 +105,10 @@ struct ServiceState {
         guard let unsettled else { return [] }
         return [
             language.localized(
-                "Sentinel \(unsettled.node) does not report a working master for \(unsettled.group). A failover may be in progress."
+                """
+                Sentinel \(unsettled.node) does not report the master \"\(unsettled.group)\" as healthy. A failover \
+                may be in progress.
+                """
             )
         ]
     }

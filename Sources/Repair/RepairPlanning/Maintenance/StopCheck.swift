@@ -50,12 +50,16 @@ package struct StopCheck {
         let masters = state.masters.filter(selection.nodes.contains)
         guard !masters.isEmpty else { return }
         var own = masters.map {
-            language.localized("\($0) is a master. Its clients would get errors until a failover or a restart.")
+            language.localized(
+                "\($0) is a master. Stopping it would cause client errors until a failover or a restart."
+            )
         }
         if state.isCluster, masters.count * 2 >= state.masters.count {
             own.append(
                 language.localized(
-                    "Without \(masters.count) of its \(state.masters.count, "master"), the cluster would have no majority for a failover."
+                    """
+                    Stopping \(masters.count, "master") would leave no majority to vote for a failover.
+                    """
                 )
             )
         }
@@ -136,7 +140,10 @@ package struct StopCheck {
         }
         guard let best = counts.max(by: { $0.votes - $0.needed < $1.votes - $1.needed }) else { return }
         let text = language.localized(
-            "\(best.votes, "Sentinel") would be left to monitor \(group). A failover needs \(best.needed)."
+            """
+            \(best.votes, "Sentinel") would be left to monitor the master \"\(group)\", but a failover needs \
+            \(best.needed).
+            """
         )
         if best.votes < best.needed {
             reasons.append(

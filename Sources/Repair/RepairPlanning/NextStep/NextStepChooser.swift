@@ -99,7 +99,10 @@ struct NextStepChooser {
         if let delay = examination.rejoinDelay {
             return NextStep(
                 language.localized(
-                    "Wait: all masters are back, and should serve clients within \(Int(delay.components.seconds)) s."
+                    """
+                    Wait \(Int(delay.components.seconds)) s for the masters to serve clients again. All of them are \
+                    running.
+                    """
                 )
             )
         }
@@ -135,7 +138,7 @@ extension Examination {
         let message = finding.message.hasSuffix(".") ? String(finding.message.dropLast()) : finding.message
         let texts = (advice ?? RepairPlanner.advice([finding.id], in: self).advice).map(\.text)
         var step = NextStep(
-            ([language.localized("Fix this manually: \(message).")] + texts).joined(separator: "\n")
+            ([language.localized("Fix this problem manually. \(message).")] + texts).joined(separator: "\n")
         )
         step.findings = [finding.id]
         return step

@@ -90,7 +90,7 @@ struct OperatorRequests {
         let seconds = elections.map(\.seconds).max() ?? 0
         var step = NextStep(
             language.localized(
-                "Wait: \(replicas) should be promoted in about \(seconds) s. Don't start \(masters) before that."
+                "Wait \(seconds) s for \(replicas) to be promoted. Don't start \(masters) before the promotion."
             )
         )
         step.text = language.sentences([step.text, language.localized("Then scan again.")])
@@ -170,7 +170,7 @@ struct OperatorRequests {
             else { continue }
             let title =
                 recovery.copies[replica].noFailoverSetting.map {
-                    language.localized("promote \(replica) even though it has \($0)")
+                    language.localized("promote \(replica) despite its setting \"\($0)\"")
                 }
                 ?? language.localized("promote \(replica)")
             return NextStep(
@@ -214,14 +214,14 @@ struct OperatorRequests {
         let stopped = members.filter { $0.absence == .stopped }
         sentences += stopped.compactMap(wipeWarning)
         if case let safe = stopped.filter({ wipeWarning(for: $0) == nil }), !safe.isEmpty {
-            sentences.append(language.localized("Start \(names(safe)) manually."))
             if safe.contains(where: { down.contains($0) && recovery.replicas(of: $0).contains(where: safe.contains) }) {
                 sentences.append(
                     language.localized(
-                        "Before that, back up the replicas' data files, because the next sync overwrites them."
+                        "First back up the replicas' data files, because the next sync overwrites them."
                     )
                 )
             }
+            sentences.append(language.localized("Start \(names(safe)) manually."))
         }
         guard let offer else { return NextStep(language.sentences(sentences + [sentinelReset])) }
         if !down.isEmpty, !hosts.isEmpty {
@@ -231,8 +231,10 @@ struct OperatorRequests {
         }
         let condition =
             hosts.count + members.count - unreachable.count == 1
-            ? language.localized("If it is permanently lost:") : language.localized("If they are permanently lost:")
-        return NextStep(language.sentences(sentences + [offer.text, condition]), command: offer.command)
+            ? language.localized("If \(hosts.first ?? names(members)) is permanently lost, you can recover without it.")
+            : language.localized("If these nodes are permanently lost, you can recover without them.")
+        sentences += [condition, offer.text, language.localized("To start that recovery:")]
+        return NextStep(language.sentences(sentences), command: offer.command)
     }
 
     /// Without a running master, a reset would make the Sentinels forget all replicas.
@@ -254,7 +256,10 @@ struct OperatorRequests {
             )
             guard let candidate = examination.sample.possibleSuccessors.first?.description else {
                 let text = language.localized(
-                    "To rejoin that server, pass its address to rcdoctor fix. If it is permanently lost:"
+                    """
+                    To add the node back, pass its address to rcdoctor fix. If the node is permanently lost, recover \
+                    without it:
+                    """
                 )
                 return LostNodes.offer(for: [member], in: examination).map {
                     request(NextStep(language.sentences([cause, text]), command: $0.command), for: [member])

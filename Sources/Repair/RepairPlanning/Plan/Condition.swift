@@ -1,4 +1,5 @@
 package import ClusterModel
+import Localization
 package import Nodes
 package import RESP
 
@@ -79,10 +80,11 @@ extension Condition: CustomStringConvertible {
         case .caughtUp(let master): "\(node) has caught up with \(master)"
         case .syncEnded(let port): "\(node) has finished syncing its replica on port \(port)"
         case .isMaster: "\(node) is a master"
-        case .watches(let group, let port): "Sentinel \(node) reports the master of \(group) on port \(port)"
-        case .replaced(let group, let master): "Sentinel \(node) reports a new master for \(group) instead of \(master)"
-        case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of \(group)"
-        case .keysInSlot(let slot, let count): "\(node) holds \(count) keys in \(slot.named)"
+        case .watches(let group, let port): "Sentinel \(node) reports the master \"\(group)\" on port \(port)"
+        case .replaced(let group, let master):
+            "Sentinel \(node) reports that the master \"\(group)\" is no longer at \(master)"
+        case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of the master \"\(group)\""
+        case .keysInSlot(let slot, let count): "\(node) holds \(count.plural("key")) in \(slot.named)"
         case .noKeys: "\(node) holds no keys"
         case .slotClosed(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") closed on \(node)"
         case .slotOpen(let slot): "\(slot.named) \(slot.count == 1 ? "is" : "are") still open on \(node)"
@@ -96,7 +98,7 @@ extension Condition: CustomStringConvertible {
         case .forgotten(let id): "\(node) no longer lists node \(id.short)"
         case .listsAsMaster(let id): "\(node) lists node \(id.short) as a master"
         case .answers: "\(node) responds to PING"
-        case .acceptsLogin(let user, let password): "\(node) accepts \(password.shown) for the user \(user)"
+        case .acceptsLogin(let user, let password): "\(node) accepts \(password.shown) for the user \"\(user)\""
         case .stateOK: "\(node) reports cluster_state:ok"
         }
     }

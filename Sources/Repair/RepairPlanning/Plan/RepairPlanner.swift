@@ -296,7 +296,7 @@ package struct RepairPlanner: Sendable {
             guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
                 continue
             }
-            let title = finding.rule.language.localized("promote \(step.node) even though it has \(setting)")
+            let title = finding.rule.language.localized("promote \(step.node) despite its setting \"\(setting)\"")
             result.options.insert(RepairOption(title: title, steps: result.steps), at: 0)
             // A running master may overwrite the replica's data before the user has chosen.
             let copy = examination.copies[step.node]
@@ -422,7 +422,9 @@ package struct RepairPlanner: Sendable {
             step.loses = files.note(on: step.action, at: step.node) ?? step.loses
             if !rewrite.wasRead {
                 step.loses =
-                    language.localized("the file could not be read beforehand, so any pending edits in it will be lost")
+                    language.localized(
+                        "rcdoctor could not read the file, and will overwrite any edits that the server has not loaded"
+                    )
                     + (examination.hosts.allContainers.isEmpty ? language.localized(" (--ssh checks the file)") : "")
             }
             return step

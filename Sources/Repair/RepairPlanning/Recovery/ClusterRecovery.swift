@@ -271,7 +271,7 @@ struct ClusterRecovery {
     {
         var first = Recovery.step(
             on: node.name,
-            title: "raise the config epoch above those of the lost nodes",
+            title: "raise the config epoch so that this node's slot claims override those of the lost nodes",
             action: .setEpoch(epoch)
         )
         first.guards = [Condition(node.name, kind: .noKeys)]
@@ -297,7 +297,7 @@ struct ClusterRecovery {
             if part.isEmpty { return [] }
             let bump = Recovery.step(
                 on: owner.name,
-                title: "raise the config epoch above those of the lost nodes",
+                title: "raise the config epoch so that this node's slot claims override those of the lost nodes",
                 action: .bumpEpoch
             )
             var step = Recovery.step(

@@ -119,7 +119,7 @@ enum LostNodes {
         var caveats = [unlistedReplicasWarning(in: examination)].compactMap(\.self) + choices.map(\.text)
         if plan.risk == .destructive {
             caveats.append(
-                examination.language.localized("The command below loses some data. Its plan shows the details.")
+                examination.language.localized("Some data will be lost, and the plan shows the details.")
             )
         }
         return NextStep(examination.language.sentences(caveats), command: examination.command(applying: plan))

@@ -186,8 +186,8 @@ struct ReplicationRecovery {
                     language.localized(
                         """
                         The Sentinels keep listing the lost servers, so that any that return become replicas. After \
-                        you have wiped those hosts and replaced any lost Sentinels, reset \(sentinel.group) on each \
-                        Sentinel, 30 s apart (SENTINEL RESET).
+                        you have wiped those hosts and replaced any lost Sentinels, reset the master \
+                        \"\(sentinel.group)\" with SENTINEL RESET on each Sentinel, 30 s apart.
                         """
                     )
                 )

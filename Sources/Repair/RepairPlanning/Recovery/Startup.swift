@@ -59,7 +59,7 @@ enum Startup {
         guard examination.sample.commandLine.hasRemoteShell || Endpoint(node)?.isOnlyLocal == true else {
             return .needsShell
         }
-        return .manual(language.localized("rcdoctor has no access to the host."))
+        return .manual(language.localized("rcdoctor can't start servers without access to their host."))
     }
 
     private static func objection(to server: ServerStart, of node: String, in examination: Examination) -> String? {

@@ -47,7 +47,7 @@ struct AddReplica: Procedure {
             let steps = Replicate(examination).steps(finding, node: node, master: master, why: "which has no replica")
             return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
         }
-        let why = "which has fewer replicas (\(own)) than \(best.donor.name) (\(best.replicas.count))"
+        let why = "which has fewer replicas than the node's current master"
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: spare, master: master, why: why))
     }
 
@@ -57,7 +57,10 @@ struct AddReplica: Procedure {
             examination.sample.nodes.count == examination.clusterMembers.count
         else { return [] }
         let text = examination.language.localized(
-            "No spare node can become a replica. Start a new, empty server with the same configuration, then add it:"
+            """
+            There is no spare node to use as a replica. Start a new, empty server with the same configuration, then \
+            add it:
+            """
         )
         let arguments = ["fix"] + examination.targets + ["NEW_HOST:PORT", "--apply"]
         return [Instruction(text, actions: [.init(.rcdoctor, arguments: arguments)])]

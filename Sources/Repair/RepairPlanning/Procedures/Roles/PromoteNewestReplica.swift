@@ -202,7 +202,7 @@ struct PromoteNewestReplica: Procedure {
         let grants = Set(users).sorted().flatMap { GrantReplication.steps(for: $0, finding: finding, in: examination) }
         let list = Set(users).sorted().joined(separator: ", ")
         let title = finding.rule.language.localized(
-            "allow the user \(list) to replicate, and sync the data from \(replica.name) to \(master)"
+            "allow the user \"\(list)\" to replicate, and sync the data from \(replica.name) to \(master)"
         )
         guard grants.isEmpty else {
             // Grant access only after the roles have changed, or the replica would sync immediately.
@@ -214,8 +214,9 @@ struct PromoteNewestReplica: Procedure {
             advice: [
                 finding.rule.language.localized(
                     """
-                    \(replica.name) and \(master) can't authenticate to each other as \(list). Back up the replica \
-                    with fix --apply before you correct this, because the next sync overwrites its data.
+                    \(replica.name) and \(master) can't authenticate to each other as the user \"\(list)\". The next \
+                    sync will overwrite the replica's data, so back it up with fix --apply before you correct the \
+                    credentials.
                     """
                 )
             ]

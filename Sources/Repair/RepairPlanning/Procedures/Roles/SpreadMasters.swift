@@ -27,9 +27,8 @@ struct SpreadMasters: Procedure {
         let hosts = Set(examination.clusterMembers.map(examination.host)).count
         guard hosts * most >= owners.count else {
             return ProcedureResult(advice: [
-                "\(hosts) hosts are too few for \(owners.count) masters to keep a majority when a host "
-                    + "fails. Start replicas of \(here.map(\.name).joined(separator: ", ")) on another host, then run "
-                    + "rcdoctor fix again."
+                "The masters run on too few hosts to keep a majority when one host fails. Start replicas of "
+                    + "\(here.map(\.name).joined(separator: ", ")) on another host, then run rcdoctor fix again."
             ])
         }
         do {

@@ -205,7 +205,7 @@ struct AlignPasswords: Procedure {
         var step = RepairStep(
             finding,
             on: change.name,
-            title: "let the node authenticate to any master",
+            title: "set the password that the node uses to authenticate to its master",
             action: .set("masterauth", word)
         )
         step.undo = .set("masterauth", change.previous("masterauth"))

@@ -21,7 +21,7 @@ struct AlignSetting: Procedure {
             var step = RepairStep(
                 finding,
                 on: node.name,
-                title: "match the other nodes",
+                title: "use the same value as the other nodes",
                 action: .set(name, .text(new)),
                 risk: .disruptive
             )

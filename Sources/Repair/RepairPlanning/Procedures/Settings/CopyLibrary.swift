@@ -32,7 +32,7 @@ struct CopyLibrary: Procedure {
             result.steps[result.steps.count - 1].resolvedWithin = 10_000
         } else if finding.row["different"]?.integer != 0 {
             result.advice.append(
-                "The masters have different versions of the library \(library). Load the correct version on "
+                "The masters have different versions of the library \"\(library)\". Load the correct version on "
                     + "every master with FUNCTION LOAD REPLACE."
             )
         }

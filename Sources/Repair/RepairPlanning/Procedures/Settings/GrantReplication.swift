@@ -43,7 +43,7 @@ struct GrantReplication: Procedure {
             var step = RepairStep(
                 finding,
                 on: node.name,
-                title: "allow the user \(user) to replicate",
+                title: "allow the user \"\(user)\" to replicate",
                 action: .setUser(user, rules: [.text("on")] + commands.map { .text("+\($0)") })
             )
             if let rules { step.undo = .setUser(user, rules: rules.permissions.map { .text($0) }) }

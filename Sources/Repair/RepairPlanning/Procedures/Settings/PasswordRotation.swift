@@ -30,7 +30,10 @@ struct PasswordRotation {
         let language = examination.language
         guard let password = examination.vault[user, SecretVault.newPassword] else {
             let title = language.localized(
-                "finish the password change of the user \(user) on all nodes (FILE holds the new password)"
+                """
+                finish the password change of the user \"\(user)\" on all nodes (replace FILE with a file that holds \
+                the new password)
+                """
             )
             let arguments = ["--replication-password", ShellWord.quoted("\(user)=FILE")]
             return ProcedureResult(options: [RepairOption(title: title, steps: [], arguments: arguments)])
@@ -40,7 +43,7 @@ struct PasswordRotation {
         guard outdated.count < servers.count else {
             return ProcedureResult(advice: [
                 language.localized(
-                    "No node accepts the password in --replication-password for the user \(user). Check that file."
+                    "No node accepts the password in --replication-password for the user \"\(user)\". Check that file."
                 )
             ])
         }
@@ -74,13 +77,15 @@ struct PasswordRotation {
                 action: action,
                 risk: .disruptive
             )
-            step.loses = language.localized("new connections as \(user) with any other password are refused")
+            step.loses = language.localized(
+                "new connections as the user \"\(user)\" with any other password are refused"
+            )
             return step
         }
         steps +=
             senders.map { .persist(for: finding, on: $0) }
             + outdated.map { .persist(for: finding, on: $0, by: $0.saveUsersAction) }
-        let title = language.localized("finish the password change of the user \(user) on all nodes")
+        let title = language.localized("finish the password change of the user \"\(user)\" on all nodes")
         return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
     }
 }

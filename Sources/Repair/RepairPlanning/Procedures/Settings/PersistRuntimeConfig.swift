@@ -52,7 +52,7 @@ struct PersistRuntimeConfig: Procedure {
                     + "REWRITE does not update included files."
             ])
         }
-        let title = "this included file overrides the config file"
+        let title = "correct the password in this included file, which overrides the main config file"
         let change = FileStep.Edit.copySecret(name: name, from: "requirepass", ofFile: main)
         let edit = FileStep(
             rule: finding.rule.id,

@@ -22,7 +22,7 @@ struct RaiseNodeTimeout: Procedure {
         let setting = "cluster-node-timeout"
         for node in examination.clusterMembers {
             guard let value = node.config?[setting]?.text, let current = Int(value), current < wanted else { continue }
-            let title = "tolerate stalls of this length, at the cost of slower failovers"
+            let title = "raise the node timeout to tolerate these stalls, at the cost of slower failovers"
             result.steps += [
                 RepairStep(finding, on: node, title: title, set: setting, to: String(wanted)),
                 .persist(for: finding, on: node),

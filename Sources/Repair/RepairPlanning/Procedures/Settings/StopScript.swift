@@ -25,7 +25,7 @@ struct StopScript: Procedure {
         let line = examination.clusterMembers.lazy.compactMap { other in
             other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
         }.first
-        let why = "if the script can't be killed because it has written data"
+        let why = "but only if the script can't be killed"
         guard let line, var takeover = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination),
             takeover.action == .failover(.force)
         else {

@@ -91,8 +91,14 @@ struct AddUncoveredSlots: Procedure {
         }
         let slots = SlotSet(gaps.map(\.slots)).subtracting(SlotSet(shares.map(\.slots)))
         if slots.isEmpty { return ProcedureResult(advice: advice) }
-        let reasons = Set(gaps.map { reason($0.reason) }).sorted().joined(separator: "; ")
-        var step = RepairStep(finding, on: owner, title: reasons, action: .addSlots(slots), risk: .disruptive)
+        let reasons = Set(gaps.map { reason($0.reason) }).sorted().joined(separator: " and ")
+        var step = RepairStep(
+            finding,
+            on: owner,
+            title: "assign the slots to this master, which \(reasons)",
+            action: .addSlots(slots),
+            risk: .disruptive
+        )
         // Nodes that still list an old owner learn the new one later.
         let views = examination.sample.nodes.filter { node in
             node.state == .answered
@@ -130,11 +136,11 @@ struct AddUncoveredSlots: Procedure {
 
     private func reason(_ code: String) -> String {
         switch code {
-        case "keys": "this master holds keys in these slots"
-        case "hidden_keys": "only this master has keys outside its own slots"
-        case "neighbours": "this master owns the slots on both sides of the gap"
-        case "one_neighbour": "this master owns adjacent slots"
-        default: "this master has the fewest slots"
+        case "keys": "holds their keys"
+        case "hidden_keys": "probably holds their keys"
+        case "neighbours": "owns the slots before and after them"
+        case "one_neighbour": "owns adjacent slots"
+        default: "has the fewest slots"
         }
     }
 }

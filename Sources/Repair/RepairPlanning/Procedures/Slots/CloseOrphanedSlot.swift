@@ -40,7 +40,7 @@ struct CloseOrphanedSlot: Procedure {
                 unmoved = unmoved.subtracting(started)
             }
             if unmoved.isEmpty { continue }
-            let why = "no running master other than its owner holds keys in it"
+            let why = "only its owner is known to hold its keys"
             var step = CloseOpenSlot.close(
                 unmoved,
                 at: node,

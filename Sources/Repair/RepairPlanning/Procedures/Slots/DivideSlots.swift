@@ -32,7 +32,12 @@ struct DivideSlots: Procedure {
         }
         guard members.allSatisfy({ $0.info?.databases.isEmpty == true }) else {
             let steps = sharesByKeys(in: examination).map { node, slots in
-                FormCluster.assign(slots, to: node, title: "this master holds keys in these slots", for: finding)
+                FormCluster.assign(
+                    slots,
+                    to: node,
+                    title: "assign the slots to this master, which holds their keys",
+                    for: finding
+                )
             }
             return ProcedureResult(steps: steps.checked(by: members.map { Condition($0.name, kind: .stateOK) }))
         }

@@ -38,11 +38,11 @@ struct MigrateStrayKeys: Procedure {
             guard let move = examination.move(.keys, slots: shared, from: node, to: owner) else { continue }
             var step = examination.moveStep(
                 finding,
-                title: "move the keys to the owner of their slots, then close the slots",
+                title: "move the keys to the master that owns their slots, then clear the migration state",
                 move: move
             )
             step.loses = finding.rule.language.localized(
-                "keys that clients have since deleted on the slot's owner will reappear"
+                "if clients have deleted any of these keys on the slot's owner, those keys will reappear"
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= RebalanceSlots.stepSize {

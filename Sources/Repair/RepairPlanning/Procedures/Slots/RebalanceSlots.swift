@@ -2,6 +2,7 @@ import ClusterModel
 import Diagnosis
 import Examination
 import Facts
+import Localization
 import Nodes
 import RuleFormat
 import Rules
@@ -31,7 +32,9 @@ struct RebalanceSlots: Procedure {
                 else {
                     continue
                 }
-                let title = "rebalance \(transfer.slots.count) slots from \(source.name) to \(target.name)"
+                let title =
+                    "move \(transfer.slots.count.plural("slot")) from \(source.name) to \(target.name) to "
+                    + "balance the cluster"
                 var step = examination.moveStep(finding, title: title, move: move)
                 step.guards = [
                     Condition(source.name, kind: .slotsBelong(part, to: owner)),
