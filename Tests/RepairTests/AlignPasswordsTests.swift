@@ -112,7 +112,7 @@ import Testing
         var one = try SampleCluster()
         one[9001].requirepass = "first"
         let lone = try Examining(one).plan(AlignPasswords())
-        #expect(lone.steps.isEmpty && lone.advice.first?.contains("127.0.0.1:9001 does. Choose") == true)
+        #expect(lone.steps.isEmpty && lone.advice.first?.contains("on 127.0.0.1:9001, but not") == true)
     }
 
     @Test(
