@@ -56,7 +56,7 @@ import Testing
             BriefReport(try GoldenReport.broken(language), style: style).text
             + BriefReport(try GoldenReport.healthy(language), style: style).text
         #expect(try text == GoldenFile.expected("terminal/brief-\(language.rawValue).txt", actual: text))
-        #expect(text.split(separator: "\n").count == 5)
+        #expect(text.split(separator: "\n").count == 8)
     }
 
     @Test("the slot bar shows gaps, halves, disputes and slots of a dead master", arguments: [true, false])
