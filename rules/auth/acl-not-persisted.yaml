@@ -23,7 +23,8 @@ sql: |
     AND p.value IS 'allchannels')
   GROUP BY d.node
 message: "The running ACL of {node:node} differs from {file} for {users:plural(user)} ({quoted_names})"
-impact: At the node's next restart, these users will disappear, reappear, or get different permissions or passwords.
+impact: At the node's next restart, each listed user will disappear, reappear, or get different permissions or
+  passwords.
 explain: |
   ACL SETUSER and ACL DELUSER change the running node only. At startup a node loads its users from the aclfile, or from
   the user lines of its config file if it has no aclfile. ACL SAVE writes the aclfile, and CONFIG REWRITE writes the

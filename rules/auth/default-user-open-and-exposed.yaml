@@ -31,11 +31,10 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: If Sentinels monitor these servers, scan a Sentinel instead, because the Sentinels need the password too.
+      - text: If you use Sentinel, scan a Sentinel and follow that report instead. The Sentinels also need the password.
         if: [not in cluster, not node.group]
       - text: >-
-          Choose a password, and give it to the Sentinels, which would otherwise consider the servers down. Replace
-          NEW_PASSWORD with that password.
+          Give the new password (NEW_PASSWORD) to the Sentinels, so that they do not consider the servers down.
         if: node.group
         on: all.sentinels
         run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
@@ -69,11 +68,10 @@ cases:
     fix:
       - advice:
           - text: >-
-              If Sentinels monitor these servers, scan a Sentinel instead, because the Sentinels need the password too.
+              If you use Sentinel, scan a Sentinel and follow that report instead. The Sentinels also need the password.
             if: [not in cluster, not node.group]
           - text: >-
-              Choose a password, and give it to the Sentinels, which would otherwise consider the servers down. Replace
-              NEW_PASSWORD with that password.
+              Give the new password (NEW_PASSWORD) to the Sentinels, so that they do not consider the servers down.
             if: node.group
             on: all.sentinels
             run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}

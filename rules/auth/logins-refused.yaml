@@ -1,4 +1,4 @@
-title: A client or an unlisted replica repeatedly fails to authenticate
+title: A client or replica has wrong or missing credentials
 severity: error
 client_effect: logins_fail
 applies: ">=3.0"
@@ -76,8 +76,7 @@ fix:
         if: why = wrong_login
         run: ACL LOG 20
       - text: >-
-          Find the client's address, and give that client the password. To see the address, capture the traffic as root
-          on the server's host.
+          Identify the client by capturing traffic as root on the server's host. Then give the client the password.
         if: why = no_password
       - if: not in container
         rcdoctor: scan {node} --capture 5s
@@ -135,7 +134,7 @@ cases:
       - { source: "{without:node} INFO server", text: "started {uptime_seconds:duration} ago" }
     fix:
       - advice:
-          - text: If you don't recognize {client}, block it in the firewall, and change nothing else.
+          - text: If you don't recognize {client}, block it in the firewall, and skip the remaining steps.
           - text: >-
               Recreate the user. Replace USER_PASSWORD with its password, and KEY_PATTERN with the pattern of its keys.
               Adjust the command and channel permissions to those that the user had.
@@ -251,7 +250,7 @@ cases:
     fix:
       - advice:
           - text: >-
-              Scan again with the missing replica, so that the passwords can be compared. Replace REPLICA_ADDRESS with
+              Include the replica in the scan, so that the passwords can be compared. Replace REPLICA_ADDRESS with
               its host and port.
             rcdoctor: scan {node} {REPLICA_ADDRESS}
 tests:

@@ -14,7 +14,7 @@ sql: |
     AND n.cluster_enabled IS NOT 0
 message: "The command {what} is renamed or disabled on {node:node}"
 impact: >-
-  Tools such as redis-cli --cluster and rcdoctor cannot inspect or repair the node. Some tools report it as missing.
+  Tools such as redis-cli --cluster and rcdoctor cannot inspect or repair the node.
 explain: |
   rename-command in the config file gives a command another name or disables it. It was used to restrict dangerous
   commands before ACLs were introduced in 6.0. A renamed CLUSTER or CONFIG breaks every tool that manages the cluster.

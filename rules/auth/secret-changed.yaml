@@ -41,8 +41,10 @@ fix:
       - text: >-
           If the change was not intended, restore the old value in the Secret "{secret}". The pods that have started
           since then need the old password too.
-      - text: Otherwise set masterauth and then requirepass to the new value on the remaining servers, and auth-pass on
-          any Sentinels. Don't restart the pods instead, because a restarted replica can't sync from a master with the
+      - text: To keep the new password, set masterauth and then requirepass on the remaining servers,
+          and auth-pass on
+          any Sentinels. Don't apply the change by restarting the pods, because a restarted replica can't sync from a
+          master with the
           old password.
 cases:
   pending:
@@ -55,7 +57,8 @@ cases:
       - advice:
           - text: If the change was not intended, restore the old value in the Secret "{secret}".
           - text: >-
-              Otherwise set masterauth on all servers before a pod restarts. Replace NEW_PASSWORD with the Secret's new
+              To keep the new password, set masterauth on all servers before a pod restarts. Replace NEW_PASSWORD with
+              the Secret's new
               value. Any Sentinels need that value as auth-pass.
             on: all.servers
             set: masterauth {NEW_PASSWORD}

@@ -47,7 +47,7 @@ falsepositives: ["If no node accepts the connection, check the options of the sc
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
-      - text: "Give the node the same kind of port as the other nodes: compare port and tls-port in their config files."
+      - text: "Enable or disable TLS on this node to match the other nodes (port and tls-port in the config file)."
         if: how = tls_only tls_off
       - text: Inspect the handshake, and replace the certificate, key or CA file that is wrong. During a CA rotation,
           the CA file needs both CAs.

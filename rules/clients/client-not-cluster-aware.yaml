@@ -50,7 +50,7 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Identify the client by its address, name and last command.
+      - text: Identify the redirected clients by address, name and last command.
         run: CLIENT LIST TYPE normal
       - text: Enable replica reads in the client library, or make the client use masters only.
         if: how = replica

@@ -1,4 +1,4 @@
-title: Clients keep getting error replies
+title: Clients keep sending commands that a node rejects
 severity: error
 client_effect: requests_fail
 applies: ">=6.2"
@@ -177,7 +177,7 @@ fix:
           {node}.
         if: not in container
         rcdoctor: scan {node} --capture 5s
-      - text: Identify the client by its address, name and last command.
+      - text: Look for the failing commands in the cmd field of the client list.
         run: CLIENT LIST TYPE normal
 cases:
   capture:

@@ -32,9 +32,9 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"
 fix:
   - advice:
-      - text: Give keys that are used together the same hash tag, or send one command for each key.
       - text: Find the affected commands by their rejected_calls counter (6.2 and later).
         run: INFO commandstats
+      - text: Give keys that are used together the same hash tag, or send one command for each key.
 cases:
   capture:
     severity: error

@@ -66,7 +66,7 @@ fix:
         run: FUNCTION LIST LIBRARYNAME {library} WITHCODE
       - if: different
         run: FUNCTION LIST LIBRARYNAME {library} WITHCODE
-      - text: Set LIBRARY_CODE to the code of the library, and load it on the masters that lack the library.
+      - text: Set LIBRARY_CODE to the library's code, and load it on the affected masters.
         if: not different
         on: lacking_nodes
         run: FUNCTION LOAD {LIBRARY_CODE}

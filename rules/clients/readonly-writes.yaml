@@ -39,9 +39,9 @@ cases:
       - { node: node, info: errorstat_READONLY }
     fix:
       - advice:
-          - text: Identify the client by its address, name and last command.
+          - text: To find the clients that send the writes, check each connection's address, name and last command.
             run: CLIENT LIST TYPE normal
-          - text: Make the client send writes to the master, and refresh its slot map after a READONLY error.
+          - text: Make the clients send writes to the master, and refresh their slot map after a READONLY error.
   replication:
     severity: error
     for: replication
@@ -82,7 +82,7 @@ cases:
               If {promoted} should be the master, give it the lowest replica-priority above 0 and fail over through the
               Sentinels. Review the plan first.
             rcdoctor: fix {asked} --drain {master}
-          - text: Identify the client by its address, name and last command.
+          - text: To find the clients that send the writes, check each connection's address, name and last command.
             run: CLIENT LIST TYPE normal
   capture:
     severity: error

@@ -100,7 +100,7 @@ cases:
       - advice:
           - text: Check whether the script is still running, and review the plan that stops it.
             rcdoctor: fix {node}
-          - text: Find the finished script in the slow log, and make it do less work per call.
+          - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10
     breaks: [speed]
     explains: []
@@ -122,7 +122,7 @@ cases:
       - { node: node, config: busy-reply-threshold }
     fix:
       - advice:
-          - text: Find the finished script in the slow log, and make it do less work per call.
+          - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10
     breaks: []
   reported:
@@ -139,7 +139,7 @@ cases:
       - advice:
           - text: Check whether the script is still running, and review the plan that stops it.
             rcdoctor: fix {node}
-          - text: Find the finished script in the slow log, and make it do less work per call.
+          - text: Once the script has ended, find it in the slow log and make it do less work per call.
             run: SLOWLOG GET 10
 tests:
   - name: an endless EVAL

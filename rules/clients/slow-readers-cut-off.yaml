@@ -33,7 +33,7 @@ sql: |
   FROM cut AS e
   -- There is none by default.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
-message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
+message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"
 cause: "the clients read too slowly and exceeded client-output-buffer-limit"
 impact: "The disconnected clients lose their pending replies."
 words:
@@ -60,7 +60,7 @@ fix:
         grep_log: output buffer limits
 cases:
   subscribers:
-    message: "{node:node} has disconnected subscribers {times:plural(time)} within ten minutes"
+    message: "{node:node} has disconnected subscribers {times:plural(time)} in a 10-minute period"
     cause: "the subscribers read too slowly and exceeded client-output-buffer-limit"
     impact: "The disconnected subscribers lose their unread messages."
     fix:
@@ -70,7 +70,7 @@ cases:
             if: not pubsub_raised
             set: client-output-buffer-limit "pubsub 256mb 64mb 60"
   limited:
-    message: "{node:node} has disconnected clients {times:plural(time)} within ten minutes"
+    message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"
     cause: "their replies exceeded the client-output-buffer-limit for normal clients"
     fix:
       - advice:

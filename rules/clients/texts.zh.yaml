@@ -200,8 +200,8 @@ crossslot-errors:
   explain: "涉及多个键的命令（MGET、SUNION、RENAME、事务、脚本）在一个节点上执行，所以这些键必须在同一个槽中。如果键中有花括号，只有第一对括号之间的部分（哈希标签）参与哈希，标签相同的键就在一起。\
     为单个服务器编写的应用迁到集群后会遇到它。手动查看：INFO errorstats 中的 errorstat_CROSSSLOT，每个键的 CLUSTER KEYSLOT。"
   fix:
-    - 为一起使用的键加上相同的哈希标签，或为每个键单独发送命令。
     - 查看哪些命令有 rejected_calls（6.2 及以上）。
+    - 为一起使用的键加上相同的哈希标签，或为每个键单独发送命令。
   cases:
     capture:
       message: "{client} 在 {node:node} 上用一条命令访问多个槽的键（{commands}）：{count:number} 次 CROSSSLOT"

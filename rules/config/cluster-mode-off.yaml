@@ -1,4 +1,4 @@
-title: One config file of a cluster does not enable cluster mode
+title: A node's config file does not enable cluster mode
 severity: error
 fix_kind: repair
 blocks_restart: node

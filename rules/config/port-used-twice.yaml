@@ -33,7 +33,7 @@ words:
   how:
     overridden: ", because an included file overrides their port settings"
     included: ", which is set in an included file"
-    several: ", as do other files"
+    several: ". Other config files use it too"
     two: ""
   kind: { port: host port, address: the address }
 explain: |
@@ -56,7 +56,7 @@ fix:
       - text: Remove the port from the included file at {shared}, and set a different port in each server's own file.
       - text: Change the port at {place} or at {other_place}. In cluster mode, the new port + 10000 must be free as
           well.
-      - text: Check which ports are in use.
+      - text: To find a free port, list the ports in use.
         if: not in container
         shell: ss -ltn
         read_only: true

@@ -1,4 +1,4 @@
-title: An unusual setting is the probable cause of a problem on a node
+title: A node appears to be misconfigured
 severity: warning
 applies: ">=3.0"
 proved_by_files: true
@@ -114,7 +114,7 @@ sql: |
   WHERE (f.harm NOT IN ('sync_wait', 'write_safety', 'defrag') OR m.node IS NOT NULL)
     AND (f.name NOT LIKE 'lfu-%' OR EXISTS (
       SELECT 1 FROM config AS c WHERE c.name = 'maxmemory-policy' AND c.node = f.node AND c.value LIKE '%lfu'))
-message: 'The {name} setting of {node:node} ("{value}") is probably causing problems: {effect}'
+message: 'The {name} setting of {node:node} ("{value}") is probably harmful: {effect}'
 impact: "The problem will recur until the setting is changed."
 words:
   effect:

@@ -41,7 +41,7 @@ references:
   - "src/cluster.c (clusterSaveConfig)"
 fix:
   - advice:
-      - text: As root, give the server's user ownership of the files and access to them.
+      - text: As root, make the server's user the owner of these paths, with read and write access.
         if: not in container
         shell: chown -R {user} {paths:words}
       - shell: chmod -R u+rwX {paths:words}

@@ -53,8 +53,7 @@ fix:
         if: why = cgroup
       - text: Free or add memory on the host.
         if: why = machine
-      - text: Start the server. Its maxmemory should be larger than the dataset, but at most 60% of the available
-          memory.
+      - text: Start the server with maxmemory above the dataset size, but at most 60% of the available memory.
         server: start
 cases:
   restarted:
@@ -119,7 +118,8 @@ cases:
     explains: [topology/failover-stuck, topology/master-majority-lost, host/restart-loop, host/recent-restarts]
     fix:
       - advice:
-          - text: Give the container more memory, so that the dataset and maxmemory are at most 60% of its limit.
+          - text: Raise the container's memory limit if the dataset needs more than 60% of it. Keep maxmemory within
+              that share.
           - text: Set maxmemory to 60% of the current memory limit, which leaves room for buffers and saves.
             set: maxmemory {new_maxmemory}
 tests:

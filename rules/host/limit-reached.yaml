@@ -32,7 +32,7 @@ sql: |
   WHERE amount IS NOT NULL
   GROUP BY p.node, f.resource
 message: "{node:node} is limited to {amount:number} {resource}"
-impact: "The affected operations will keep failing or stalling at this limit."
+impact: "The server stalls or reports errors whenever it reaches this limit."
 words:
   resource:
     tasks: "tasks in its cgroup (TasksMax, pids.max), so it can't fork to save"
@@ -62,7 +62,7 @@ fix:
         if: in docker
       - text: Raise podPidsLimit of the kubelet.
         if: in kubernetes
-      - text: Then save the dataset. A successful save clears the error.
+      - text: Then save the dataset to clear the failed-save status.
         run: BGSAVE
 cases:
   processes:
@@ -75,7 +75,7 @@ cases:
           - text: Raise the ulimit "nproc" in the container's settings or in the container runtime. Fail over before you
               recreate a master, because its newest data is not on disk.
             if: in container
-          - text: Then save the dataset. A successful save clears the error.
+          - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
   file_size:
     fix:
@@ -87,7 +87,7 @@ cases:
           - text: Raise the ulimit "fsize" in the container's settings or in the container runtime. Fail over before you
               recreate a master, because its newest data is not on disk.
             if: in container
-          - text: Then save the dataset. A successful save clears the error.
+          - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
   address_space:
     fix:
@@ -99,7 +99,7 @@ cases:
           - text: Raise the ulimit "as" in the container's settings or in the container runtime. Fail over before you
               recreate a master, because its newest data is not on disk.
             if: in container
-          - text: Then save the dataset. A successful save clears the error.
+          - text: Then save the dataset to clear the failed-save status.
             run: BGSAVE
   cpu:
     sql: |

@@ -1,4 +1,4 @@
-title: The host of an unhealthy node differs from the other hosts
+title: A node's host has an unusual configuration or load
 severity: error
 applies: ">=3.0"
 key: [node]

@@ -16,7 +16,7 @@ sql: |
   LEFT JOIN node AS n ON n.node = p.node
   WHERE p.probe_age_seconds < :within
     AND IIF(p.probe IN ('readiness', 'health'), p.ready = 0 AND n.state = 'answered', p.probe_kills > 0)
-message: The container "{pod}" was killed {kills:plural(time)} because its {probe} probe fails
+message: The container "{pod}" was killed {kills:plural(time)} because its {probe} probe failed
 cause: "{why}"
 impact: "The server is restarted repeatedly, which disconnects its clients each time."
 words:

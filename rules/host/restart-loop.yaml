@@ -31,7 +31,7 @@ message: >-
 impact: "Each restart disconnects the clients and forces a resync in the shard."
 words:
   how: { shut_down: shut down, killed: killed }
-  stage: { while_loading: ". The server is stopped before it finishes loading its data", when_ready: "" }
+  stage: { while_loading: ". The server had no time to finish loading its data", when_ready: "" }
 explain: |
   The server starts normally and does not crash, so something else stops it. Typical causes are a liveness probe that
   lacks the password, and a systemd unit whose Type does not match daemonize and supervised.

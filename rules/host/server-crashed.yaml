@@ -26,7 +26,7 @@ sql: |
   LEFT JOIN known AS k ON a.text GLOB k.pattern
   WHERE n.state = 'answered' AND c.age_seconds < 86400 OR n.state IN ('answered', 'refused') AND c.since_start = 1
   GROUP BY n.node
-message: "{node:node} {state} {times:plural(time)}. The last crash was {age_seconds:duration} ago ({text})"
+message: "{node:node} {state} {times:plural(time)} (last crash {age_seconds:duration} ago: {text})"
 impact: >-
   Each crash disconnects the clients and loses writes that were not saved or replicated. The crash is likely to recur.
 words:

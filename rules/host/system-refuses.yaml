@@ -1,4 +1,4 @@
-title: The operating system rejects a server's file operation or fork
+title: The operating system prevents a server from writing its files
 severity: error
 applies: ">=3.0"
 suspect: true
@@ -28,7 +28,7 @@ sql: |
     'save-failed', 'fork-failed', 'aof-write-failed', 'aof-rewrite-failed', 'disk-full', 'nodes-conf-unwritable')
   GROUP BY e.node
 message: "{node:node} can't write its files, probably because {why}"
-impact: "Writing these files will keep failing until the cause is fixed."
+impact: "Changes that are not on disk are lost if the node restarts."
 words:
   why:
     seccomp: a system call filter (seccomp) forbids fork

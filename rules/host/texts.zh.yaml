@@ -134,7 +134,7 @@ killed-for-memory:
       cause: "{bound}"
       impact: 没有保存的数据会丢失；如果不做改变，它还会被杀死。
       fix:
-        - 给容器增加内存，使数据集和 maxmemory 都不超过其限制的 60%。
+        - 如果数据集需要的内存超过容器限制的 60%，请提高该限制。maxmemory 也不应超过这一比例。
         - 把 maxmemory 设为当前内存限制的 60%，为缓冲区和保存留出空间。
 server-not-started:
   title: 服务器停止后没有人再启动它
@@ -456,7 +456,7 @@ restart-loop:
 system-refuses:
   title: 系统拒绝了文件操作或 fork
   message: "{node:node} 无法写入它的文件，可能是因为{why}"
-  impact: "之后的每次尝试都会同样失败。"
+  impact: "如果节点重启，尚未写入磁盘的变更会丢失。"
   words:
     why:
       seccomp: 系统调用过滤器（seccomp）禁止了 fork

@@ -44,7 +44,7 @@ words:
     pubsub: one subscriber does not read its messages
     normal: one client does not read its replies
   master_link:
-    "0": no single client stands out
+    "0": the memory is spread over multiple clients
     "1": the replication link from its master holds most of the buffer memory
 explain: |
   Replies that a client has not read are buffered in the server's memory. Normal clients have no limit by default
@@ -79,7 +79,7 @@ fix:
         run: CLIENT LIST
       - text: Make the application send smaller transactions and pipelines, and end each MULTI with EXEC or DISCARD.
         if: how = multi input
-      - text: Limit the output buffers. The server then disconnects any client that exceeds the limit.
+      - text: Set a per-client output buffer limit. The server then disconnects any client that exceeds it.
         if: [not master_link, client_host]
         set: client-output-buffer-limit {bound}
 tests:

@@ -33,8 +33,7 @@ sql: |
     AND (m.policy NOT LIKE 'allkeys%' OR (r.per_second >= 10 AND (s.difference > h.difference OR d.node IS NOT NULL)))
 message: "{node:node} evicts {rate:plural(key)} per second under the policy {policy}{why}"
 impact: >-
-  With a volatile policy, keys are evicted before they expire. If most reads miss, the cache is too small for its
-  workload.
+  Evicted keys are lost. If most reads miss, the cache is too small for its workload.
 words:
   why: { lower_limit: " because its maxmemory is lower than on the other nodes", unknown: "" }
 explain: |
@@ -69,7 +68,7 @@ fix:
         set: maxmemory {NEW_MAXMEMORY}
       - text: Alternatively, move slots to a master with free memory, or add a shard.
         if: [in cluster, not new_maxmemory]
-      - text: See which keys use the memory.
+      - text: To reduce memory use, find the keys that use the most.
         rcdoctor: keys {node}
 tests:
   - name: keys with a TTL are evicted early

@@ -65,8 +65,8 @@ fix:
         if: why = no_xack
       - text: Make the application remove processed entries with XTRIM.
         if: [kind = stream, not why = unknown]
-      - text: If the key is a queue, add workers, because trimming deletes jobs. Otherwise, make the application remove
-          old entries or split the key into several.
+      - text: If the key is a queue, add workers to drain it (trimming would delete jobs). Otherwise, make the
+          application remove old entries or split the key into several.
         if: why = unknown
 tests:
   - name: a queue that nobody reads

@@ -1,4 +1,4 @@
-title: Overhead uses a large share of maxmemory
+title: Buffers or other overhead take up a large share of maxmemory
 severity: warning
 applies: ">=4.0"
 key: [node]

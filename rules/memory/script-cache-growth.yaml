@@ -1,4 +1,4 @@
-title: A node caches too many scripts
+title: Cached scripts use too much of a node's memory
 severity: warning
 fix_kind: choice
 applies: ">=3.0"

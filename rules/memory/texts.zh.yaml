@@ -36,7 +36,7 @@ cow-oom-risk:
 evictions-running:
   title: 节点正在丢弃键以腾出内存
   message: "{node:node} 按 {policy} 策略每秒淘汰 {rate:number} 个键{why}"
-  impact: 在 volatile 策略下，数据会提前消失；如果缓存的多数读取都不命中，说明它相对需求太小。
+  impact: 被淘汰的键会丢失；如果缓存的多数读取都不命中，说明它相对需求太小。
   words:
     why: { lower_limit: ，因为它的 maxmemory 比其他节点小, unknown: "" }
   explain: "达到 maxmemory 时，服务器在执行命令之前淘汰键。缓存本来就是这样工作的。使用 volatile 策略时，\

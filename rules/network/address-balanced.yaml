@@ -1,4 +1,4 @@
-title: One address is load-balanced across several servers, including a master
+title: A load balancer sends some of a master's clients to other servers
 severity: error
 applies: ">=3.0"
 for: replication

@@ -47,7 +47,7 @@ impact: "New nodes can't join through this node. If its outgoing connections als
   be failed over."
 words:
   itself:
-    sending: "The node is still sending packets"
+    sending: "Outgoing traffic from the node still gets through"
     silent: "The capture shows no later bus messages from the node"
 explain: |
   Every node has two ports: one for clients and one for the cluster bus, which carries node-to-node traffic. By default,
@@ -85,12 +85,12 @@ fix:
       - text: As root, open the bus port to the other nodes. Don't open it to other hosts, because the cluster bus has
           no password.
         firewall: "{bus_port}"
-      - text: Test the port from another node.
+      - text: Then test the port from another node.
         on: node.peer
         shell: nc -vz -w 3 {host} {bus_port}
         read_only: true
-      - text: If no firewall blocks the port, check which port the node announces. Any value other than 0 must lead to
-          the port on which the bus listens.
+      - text: If no firewall blocks the port, check cluster-announce-bus-port. It must be 0 (the default) or a port
+          that reaches the node's cluster bus.
         run: CONFIG GET cluster-announce-bus-port
 cases:
   capture:
@@ -129,7 +129,7 @@ cases:
       - advice:
           - text: As root, open the bus port to all other nodes.
             firewall: "{server.port}"
-          - text: Test the port from {client}.
+          - text: Then test the port from {client}.
             shell: nc -vz -w 3 {server.host} {server.port}
             where: local
             read_only: true

@@ -33,8 +33,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:
-      - text: Allow outgoing connections to the bus ports of the other nodes. As root, look for the firewall rule that
-          blocks them, and check any cloud security group.
+      - text: Find the firewall rule (as root) or cloud security group that blocks outgoing connections to the other
+          nodes' bus ports. Then allow those connections.
         if: not in kubernetes
         shell: nft -a list ruleset
         where: host

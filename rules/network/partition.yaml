@@ -13,8 +13,8 @@ sql: |
   LEFT JOIN probe AS b ON b.kind = 'bus-port' AND b.node = p.node AND b.result IN ('refused', 'timed_out')
   -- Where the bus port of each lost node is closed, that is the finding.
   HAVING SUM(p.part > 1 AND b.node IS NULL) > 0
-message: The cluster has split into {parts} partitions. {cut_off:plural(node is|nodes are)} cut off from the main
-  partition ({nodes})
+message: The cluster has split into {parts} partitions. The main partition cannot reach {cut_off:plural(node)}
+  ({nodes})
 impact: >-
   Masters in a minority partition stop accepting writes after cluster-node-timeout. Writes accepted since the split may
   be lost.

@@ -65,7 +65,7 @@ fix:
       - on: observer
         shell: ip route get {host}
         read_only: true
-      - text: If the port is blocked, open it to the other nodes as root, also in any firewall between the hosts.
+      - text: If the port is blocked, open it to the other nodes in every firewall on the path (requires root).
         if: not how = packets_lost
         firewall: "{bus_port}"
       - text: Test with large packets. If they are lost, lower the MTU, or allow ICMP "fragmentation needed" on the

@@ -22,7 +22,7 @@ falsepositives:
 references: ["https://man7.org/linux/man-pages/man8/tc.8.html"]
 fix:
   - advice:
-      - text: Check the limit of the traffic shaper. If the limit is intended, raise it.
+      - text: Inspect the traffic shaper. If you need to keep it, raise its rate limit.
         shell: tc -s qdisc show dev {device}
         where: host
         read_only: true

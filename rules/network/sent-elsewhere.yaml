@@ -33,7 +33,7 @@ sql: |
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
 message: "Host {machine} misroutes packets addressed to {peers:plural(other node)}: {how}"
-impact: Connections between host {machine} and these nodes fail in both directions, because replies are misrouted too.
+impact: Connections on this route fail in both directions, because host {machine} also misroutes its replies.
 words:
   how:
     blackhole: "a route discards the packets"

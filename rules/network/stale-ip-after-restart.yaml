@@ -28,7 +28,7 @@ sql: |
     -- Seen through one forwarded port, a healthy cluster has addresses that work only inside.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))
-message: "{observers:plural(node still uses|nodes still use)} the old address {claimed} for {node:node}"
+message: "{node:node} has moved, but {observers:plural(node still uses|nodes still use)} its old address {claimed}"
 impact: "The other nodes can't reach the node and will soon mark it FAIL. Clients are redirected to the old address."
 explain: |
   A node that restarts with a new address (a new container, DHCP lease or host) announces it over its outgoing cluster

@@ -85,7 +85,7 @@ fix:
         if: [in cluster, how = internal]
 cases:
   name:
-    title: The host name of a node does not resolve on this host
+    title: A node's host name does not resolve where rcdoctor runs
     message: "{node:node} looks healthy to the other nodes, but rcdoctor can't reach it"
     cause: the host name {host} does not resolve
     impact: "Clients that use the same DNS as rcdoctor can't connect to the node by this name."
@@ -140,7 +140,7 @@ cases:
       GROUP BY c.server, c.outcome
     message: >-
       {sender:node} redirected {client} to {node:node} (frame {moved_frame}), but the connection attempt failed
-      ({outcome}, frame {first_frame})
+      in frame {first_frame} (SYN {outcome})
     impact: "The affected clients can't access the slots of that node."
     evidence:
       - { source: "{sender:node} to {client}", text: "MOVED, ASK or a slot map names {node}: frame {moved_frame}" }

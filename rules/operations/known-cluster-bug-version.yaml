@@ -22,7 +22,7 @@ sql: |
   GROUP BY n.version, n.flavour, k.bug
 message: "{nodes:plural(node runs|nodes run)} {flavour} {version}, which has a known bug ({bug}). Before version
   {fixed}, {what}"
-impact: "Nothing fails yet. A failover, resharding or a restart can trigger the bug."
+impact: "A failover, resharding or a restart can trigger the bug."
 words:
   flavour: { redis: Redis, valkey: Valkey }
   what:

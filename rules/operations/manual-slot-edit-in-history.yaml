@@ -22,7 +22,7 @@ sql: |
     END
   HAVING COUNT(*) > 0
 message: "The cluster configuration was changed manually with {names} on {nodes:plural(node)}"
-impact: "These commands may have caused the inconsistency, and the person or script that ran them may do so again."
+impact: "Manual changes may be the reason why the cluster is inconsistent. Whoever made them may make more."
 explain: |
   The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
   configuration of one node only, and gossip does not reliably propagate the change. Each command must be sent to all

@@ -19,7 +19,7 @@ end-of-life-version:
 known-cluster-bug-version:
   title: 服务器版本的集群代码有已知缺陷
   message: "{nodes:number} 个节点运行的 {flavour} {version} 有已知缺陷（{bug}）。在 {fixed} 之前，{what}"
-  impact: 现在还没有出问题；缺陷会在故障转移、槽迁移或重启时显现。
+  impact: 缺陷会在故障转移、槽迁移或重启时显现。
   words:
     flavour: { redis: Redis, valkey: Valkey }
     what:

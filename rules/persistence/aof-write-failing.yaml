@@ -44,7 +44,7 @@ fix:
       - shell: grep 'Max file size' /proc/{node.pid}/limits
         read_only: true
       - text: "{node.volume_advice}"
-      - text: If the repair takes long, plan a failover to a replica.
+      - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
         rcdoctor: fix {all.seed} --drain {node}
 cases:

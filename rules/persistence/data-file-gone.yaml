@@ -30,10 +30,10 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice:
-      - text: Don't restart the server, because its data is only in memory. Write a new AOF.
+      - text: Write a new AOF. Don't restart the server yet, because its data is only in memory.
         run: BGREWRITEAOF
-      - text: If the data directory itself was deleted, the rewrite fails. Recreate the directory, and restart the
-          server only when another node is the master and has the data.
+      - text: If the rewrite fails because the data directory was deleted, recreate the directory. Restart the server
+          only after another node has the data and has become the master.
       - if: node.replica
         rcdoctor: fix {all.seed} --drain {node}
       - text: Find out what deleted the file, such as a cleanup job.

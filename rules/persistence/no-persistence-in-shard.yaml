@@ -63,8 +63,7 @@ fix:
     risk: safe
     procedure: save-like-others
   - advice:
-      - text: Enable the AOF on the master and its replicas. Each needs free disk space of twice the size of the
-          dataset.
+      - text: Enable the AOF on the master and its replicas. Each node needs twice its dataset size in free disk space.
         on: master.shard
         set: appendonly yes
 tests:

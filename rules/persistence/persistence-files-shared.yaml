@@ -47,9 +47,8 @@ references:
 fix:
   - advice:
       - text: Give each server its own data directory (dir) or volume, and restart the servers one at a time.
-      - text: Fail over before you restart a master, because the shared file may hold the other server's data. A replica
-          syncs its data from its master.
-      - text: Copy the nodes.conf of each server to its new directory while the server is stopped.
+      - text: Fail over before you restart a master, because the shared file may hold the other server's data.
+      - text: Between stopping and starting each server, copy its nodes.conf to its new directory.
         if: in cluster
 cases:
   unsaved:

@@ -44,8 +44,8 @@ sql: |
   FROM failing AS f
 message: "{node:node} can't save its RDB file {why}. {effect}"
 impact: >-
-  A restart would lose {changes:plural(change)} made since the last successful save. There is no failover, because the
-  process is still running.
+  A restart would lose any unsaved changes (currently {changes:number}). There is no failover, because the process is
+  still running.
 words:
   why:
     disk_full: because the disk is full
@@ -107,7 +107,7 @@ fix:
         if: why = unknown unwritable
       - text: Then save the dataset. A successful save clears the error.
         run: BGSAVE
-      - text: If the repair takes long, plan a failover to a replica.
+      - text: If you can't fix this quickly, plan a failover to a replica.
         if: [effect = refuses, node.replica]
         rcdoctor: fix {all.seed} --drain {node}
 cases:
@@ -121,7 +121,7 @@ cases:
           - text: "{node.volume_advice}"
           - text: Then save the dataset. A successful save clears the error.
             run: BGSAVE
-          - text: If the repair takes long, plan a failover to a replica.
+          - text: If you can't fix this quickly, plan a failover to a replica.
             if: [effect = refuses, node.replica]
             rcdoctor: fix {all.seed} --drain {node}
   set_dir:

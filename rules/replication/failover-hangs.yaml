@@ -25,7 +25,7 @@ fix:
   - advice:
       - text: Abort the failover. Next time, use the TIMEOUT option of FAILOVER.
         run: FAILOVER ABORT
-      - text: Check that the shard has only one master.
+      - text: After aborting, check that the shard has only one master.
         on: node.shard
         run: ROLE
 tests:

@@ -97,7 +97,7 @@ fix:
         set: client-output-buffer-limit "slave {wanted} {wanted_soft} 120"
       - on: master
         set: repl-backlog-size {wanted_backlog}
-      - text: Find out from the logs of both servers why the sync fails.
+      - text: If the sync keeps failing, check the logs of both servers.
         on: master
         server: log
       - on: replica
@@ -130,8 +130,8 @@ cases:
       - { source: "{file}", text: "{text}" }
     fix:
       - advice:
-          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
-              yours are already this high.
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Use limits higher than
+              the current ones.
             if: tunable
             on: master
             set: client-output-buffer-limit "slave 1gb 512mb 120"
@@ -145,7 +145,7 @@ cases:
             set: repl-timeout 300
           - text: Check that the replica has enough disk space, and does not run an older version than the master.
             if: [not tunable, not impatient]
-          - text: Find out from the logs of both servers why the sync fails.
+          - text: If the sync keeps failing, check the logs of both servers.
             on: master
             server: log
           - on: replica

@@ -22,7 +22,7 @@ words:
   why:
     master: the master closes the connection
     timeout: the idle link times out, because repl-timeout is too short for the master's ping interval
-    network: the connection is interrupted
+    network: a network problem is the likely cause
 explain: |
   A replication link normally stays up for months. If it reconnects every minute, possible causes are a timeout in a
   firewall or a load balancer, repl-timeout, the output buffer limit for replicas, lost packets, or a script with CLIENT
@@ -84,8 +84,8 @@ cases:
             if: why = timeout
             on: replica
             set: repl-timeout 60
-          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
-              yours are already this high.
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Use limits higher than
+              the current ones.
             if: why = master
             on: master
             set: client-output-buffer-limit "slave 1gb 512mb 120"

@@ -1,4 +1,4 @@
-title: A master is full, and its maxmemory is lower than its replica's
+title: A master has reached maxmemory, which is set lower than on its replica
 severity: critical
 fix_kind: choice
 applies: ">=3.0"

@@ -54,7 +54,7 @@ fix:
           The replica {fuller} has more keys than {node}. Promote the replica with the newest data, and make {node} a
           replica of that server.
         if: not successor
-      - text: Make the server a replica of the current master, {successor}.
+      - text: Make the moved server a replica of the current master, {successor}.
         run: REPLICAOF {successor.host} {successor.port}
       - run: CONFIG REWRITE
       - text: If addresses change at every start, use host names instead (6.2 and later).

@@ -71,10 +71,9 @@ fix:
     risk: disruptive
     procedure: align-passwords
   - advice:
-      - text: Set masterauth. Replace MASTER_PASSWORD with the password that the other nodes require.
+      - text: If the other nodes require a password, set masterauth, replacing MASTER_PASSWORD with that password.
         set: masterauth {MASTER_PASSWORD}
-      - text: Make sure that all nodes have the same requirepass. If no node requires a password, remove masterauth
-          instead.
+      - text: Make sure that all nodes have the same requirepass. If no node requires a password, remove masterauth.
 tests:
   - name: masters got a password, nobody has a masterauth, the links are still up
     given:

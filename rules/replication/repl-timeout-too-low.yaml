@@ -1,4 +1,4 @@
-title: Replication links time out before the next ping
+title: The replication timeout is too short for the ping interval
 severity: warning
 fix_kind: repair
 applies: ">=5.0"

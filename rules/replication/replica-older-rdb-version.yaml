@@ -1,4 +1,4 @@
-title: A replica cannot read the data format of its newer master
+title: A replica's version is too old to read its master's data
 severity: critical
 applies: ">=3.0"
 key: [replica]

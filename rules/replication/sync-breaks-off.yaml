@@ -101,8 +101,8 @@ cases:
     cause: "writes during the sync overflow the replica output buffer"
     fix:
       - advice:
-          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
-              yours are already this high.
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Use limits higher than
+              the current ones.
             on: master
             set: client-output-buffer-limit "slave 1gb 512mb 120"
           - text: If the buffer still overflows, reduce the write load until the sync completes.
@@ -147,8 +147,8 @@ cases:
             server: log
           - on: replica
             server: log
-          - text: If the master has memory to spare, let it buffer more writes for its replicas. Choose higher values if
-              yours are already this high.
+          - text: If the master has memory to spare, let it buffer more writes for its replicas. Use limits higher than
+              the current ones.
             if: why = master
             on: master
             set: client-output-buffer-limit "slave 1gb 512mb 120"

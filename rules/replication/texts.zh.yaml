@@ -79,7 +79,7 @@ link-flapping:
     why:
       master: 主节点断开连接
       timeout: 主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
-      network: 连接中断
+      network: 可能是网络问题
   explain: "复制链路通常能持续几个月。如果每分钟都要重建，说明有什么在切断它：防火墙或负载均衡器的超时、repl-timeout、从节点的输出缓冲区限制、丢包，或执行 CLIENT KILL 的脚本。单个值就可能超过这个限制。\
     空闲的主节点每隔 repl-ping-replica-period 秒（10）发送一次 ping；repl-timeout 更短的从节点会把这段停顿当作连接已断。手动查看：\
     INFO stats 中的 sync_partial_ok 和 sync_full，以及两边的日志。"

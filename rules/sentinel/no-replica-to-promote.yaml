@@ -93,7 +93,7 @@ fix:
         if: why = unannounced
         on: master.shard
         set: replica-announced yes
-      - text: Allow the Sentinels to promote this replica.
+      - text: Raise replica-priority above 0, so that the Sentinels can promote a replica.
         if: never
         on: never
         set: replica-priority 100

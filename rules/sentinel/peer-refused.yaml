@@ -1,4 +1,4 @@
-title: Sentinels cannot communicate with another Sentinel
+title: Some Sentinels cannot communicate with each other
 severity: error
 applies: ">=3.0"
 key: [node]

@@ -32,7 +32,7 @@ sql: |
 message: "{server:node} is up, but {sentinels:plural(Sentinel)} cannot reach it"
 cause: "{how}{split}"
 impact: >-
-  The Sentinels consider the server down. They may fail over unnecessarily, or be unable to fail over when needed.
+  Each affected Sentinel considers the server down. This can cause a needless failover or prevent a necessary one.
 words:
   how:
     tls: the server requires TLS, which the Sentinels do not use

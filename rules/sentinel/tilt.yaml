@@ -55,7 +55,7 @@ fix:
         read_only: true
 cases:
   name:
-    title: A Sentinel is blocked by a host name that does not resolve
+    title: A Sentinel hangs on failing DNS lookups
     severity: critical
     breaks: [sentinel_quorum, speed]
     explains: [sentinel/server-out-of-reach, sentinel/reaches-nobody]
@@ -66,11 +66,11 @@ cases:
       - advice:
           - text: Make the host name resolve again, for example with an entry in each Sentinel's /etc/hosts. TILT mode
               ends 30 seconds later.
-          - text: Give the servers fixed IP addresses, or names that always resolve. Docker and Kubernetes remove the
-              name of a stopped container.
+          - text: To prevent a recurrence, use fixed IP addresses, or names that resolve even while a server is down.
+              Docker and Kubernetes container names do not.
   # A lookup can take longer than the scan waits for an answer.
   lookup:
-    title: A Sentinel is blocked by a host name that does not resolve
+    title: A Sentinel hangs on failing DNS lookups
     severity: critical
     subjects: { node: node, named: shard }
     optional: [log_event]

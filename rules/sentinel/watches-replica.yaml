@@ -49,8 +49,7 @@ fix:
           change roles.
         if: how = demoted
       - text: >-
-          Make sure that no client of the group "{name}" writes to the server's current master, and then promote the
-          server again.
+          Make sure that no client of "{name}" is writing to the current master. Then promote the demoted server.
         if: how = demoted
         on: server
         run: REPLICAOF NO ONE

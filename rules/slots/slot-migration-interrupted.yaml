@@ -50,7 +50,8 @@ fix:
         if: case = migrate_disabled
       - text: If a key exists on both nodes, review and confirm the repair that keeps both values.
         rcdoctor: fix {node} --apply --keep-both
-      - text: Otherwise, set KEY_NAME to each remaining key, and migrate it as a user that may run MIGRATE. Then repeat
+      - text: If no key exists on both nodes, migrate each remaining key (KEY_NAME) as a user that may run MIGRATE. Then
+          repeat
           the repair. If the target requires a password, add the AUTH2 option.
         if: not case = migrate_disabled
         run: CLUSTER GETKEYSINSLOT {slot} 100

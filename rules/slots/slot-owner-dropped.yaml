@@ -15,7 +15,7 @@ sql: |
 message: "{node:node} no longer claims {slot_count:plural(slot)} ({slots:slots}), but
   {observers:plural(other node still lists|other nodes still list)} it as the
   owner"
-impact: "No node serves these slots. Requests for them fail with CLUSTERDOWN or a redirect loop."
+impact: "Requests for keys in an unclaimed slot fail with CLUSTERDOWN or a redirect loop."
 explain: |
   CLUSTER DELSLOTS was run only on the owner, or a repair was interrupted. The owner dropped the slots in its own view;
   the other nodes were not notified, because a node announces only the slots that it owns. This does not resolve by
@@ -43,7 +43,7 @@ fix:
       - text: Make the node claim its slots again, one range at a time. Before Redis 7.0, add the slots individually.
         if: not slot_count = 1
         run: CLUSTER ADDSLOTSRANGE {first_slot} {last_slot}
-      - text: Scan again after the shard's next failover, because the promoted replica may lack the slots.
+      - text: The problem may return at the shard's next failover, so scan again then.
 tests:
   - name: a slot was deleted at its owner
     given: { slot_disowned: [{ node: "h:9001", slots: "42", slot_count: 1, observers: 5, keys: 3 }] }

@@ -32,7 +32,7 @@ fix:
     risk: disruptive
     procedure: share-slots
   - advice:
-      - text: To rebalance the slots with redis-cli, choose a time when traffic is low.
+      - text: Rebalance the slots with redis-cli when traffic is low.
         cli: --cluster rebalance {most}
         optional: true
 tests:

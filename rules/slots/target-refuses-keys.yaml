@@ -95,8 +95,8 @@ cases:
       - { source: "{target:node} INFO errorstats", text: "errorstat_BUSYKEY {count}" }
     fix:
       - advice:
-          - text: Do not overwrite the keys on the target, whose values may be newer. Review and confirm the repair that
-              finishes the migration and keeps both values where they differ.
+          - text: Finish the migration with --keep-both, which keeps both values of each key that differs. Do not
+              overwrite the keys on the target, because they may be newer.
             rcdoctor: fix {target} --apply --keep-both
   capture:
     title: A slot migration is stuck because MIGRATE fails

@@ -57,7 +57,7 @@ fix:
       - if: other
         on: other
         run: CONFIG GET dir
-      - text: After the backup, stop each server that has the wrong dataset without saving. The writes
+      - text: After the backup, use NOSAVE to stop each server that has the wrong dataset. The writes
           that it accepted since startup are lost.
         run: SHUTDOWN NOSAVE
         optional: true

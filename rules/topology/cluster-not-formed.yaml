@@ -62,7 +62,8 @@ fix:
         cli: --cluster create {addresses:words} --cluster-replicas {replicas_each}
 cases:
   alone:
-    message: "The node runs in cluster mode, but has not joined a cluster and owns no slots. If it used to be in a
+    message: "The scanned node runs in cluster mode, but has not joined a cluster and owns no slots. If it used to be in
+      a
       cluster, it was reset or lost its nodes.conf. In that case, add another node of that cluster to the scan"
 tests:
   - name: six fresh nodes

@@ -80,7 +80,7 @@ fix:
         if: why = no_data
         on: master
         server: start
-      - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+      - text: Start the master only if its data files are current, because any replica that reconnects copies its data.
         if: not why = disabled no_data
       - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
           replica. Writes that were not replicated will be lost.
@@ -123,7 +123,8 @@ cases:
       - { source: "{replica:node}", text: "a live replica, which requested no votes" }
     fix:
       - advice:
-          - text: Start the master only if its data files are current, because its replicas copy whatever it loads.
+          - text: Start the master only if its data files are current, because any replica that reconnects copies its
+              data.
           - text: If the master's data is lost or outdated, keep the master stopped and review the plan for promoting a
               replica. Writes that were not replicated will be lost.
             rcdoctor: fix {successor} --gone {master}

@@ -10,7 +10,7 @@ sql: |
   WHERE b.health = 'handshake'
   GROUP BY b.subject
 message: "{observers:plural(node)} cannot complete the cluster handshake with {address}"
-impact: "The node cannot join the cluster. Each attempt adds a temporary entry with a new node ID to CLUSTER NODES."
+impact: "The node at that address cannot join the cluster. Each attempt adds a temporary entry to CLUSTER NODES."
 explain: |
   CLUSTER MEET, or gossip about an unknown node, starts a handshake. The node connects to the peer's bus port, and lists
   the peer under a temporary ID until it receives the real node ID. This normally takes a fraction of a second. Without

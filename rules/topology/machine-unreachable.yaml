@@ -61,7 +61,7 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: Check that the host is up, then check the routes and firewalls on the path to it. The node rejoins
+      - text: Ping the host, then check the routes and firewalls on the path to it. The node rejoins
           automatically once it is reachable.
         shell: ping -c 3 {host}
         where: local
@@ -174,7 +174,7 @@ cases:
               automatically.
           - if: in kubernetes
             kubectl: get pods -o wide
-          - text: Check why the server in this container does not respond.
+          - text: Check the container whose server does not respond. It may be the same node at a new address.
             if: pod_node
             on: pod_node
             server: status

@@ -29,7 +29,7 @@ impact: "Failovers, redirects and slot migrations that involve this node fail on
   cluster_state stays ok."
 words:
   effect:
-    slots_unserved: ". The missing node's slots appear unassigned there, possibly after an accidental CLUSTER FORGET"
+    slots_unserved: ". Its slots appear unassigned there. An accidental CLUSTER FORGET is a possible cause"
     none: ""
 explain: |
   Membership spreads by gossip, so once a node has joined one member, all members list it within seconds. CLUSTER FORGET

@@ -37,7 +37,7 @@ sql: |
       WHERE n.state = 'answered' AND n.cluster_enabled = 1 AND n.known_nodes = 1 AND n.slots_owned <= g.slot_count)
   GROUP BY g.id
 message: "{node:node} {how}. The cluster still lists the old node ID {old_id}{owns}"
-impact: "If the node was a master, its slots are down. Otherwise its shard has one fewer replica."
+impact: "The shard has lost a node. Any slots assigned to the old node ID are down."
 words:
   owns: { slots: " as the owner of {slot_count:plural(slot)}", none: "" }
   how:
@@ -127,7 +127,7 @@ cases:
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   slots_lost:
     client_effect: slots_down
-    title: A master came back with a new node ID, and its slots are not served
+    title: A master came back empty with a new node ID
     severity: critical
     message: "{node:node} came back empty with a new node ID at {at:time}. Slots {slots} are still assigned to its old
       ID and are not

@@ -55,8 +55,8 @@ fix:
       - text: Check whether the container is paused, is at its CPU or memory limit, or is waiting for its volume.
         if: in container
         server: status
-      - text: If the server is suspended, resume it. After a failover, the former master becomes a replica and discards
-          the writes that it had not replicated.
+      - text: If the server is suspended, resume it. If it was failed over in the meantime, it becomes a replica and
+          discards its unreplicated writes.
         server: resume
       - text: Once the server responds, look for the command that blocked it.
         rcdoctor: why slow {node}

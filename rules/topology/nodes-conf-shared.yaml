@@ -41,7 +41,7 @@ fix:
       - text: If the nodes have run before, check the node ID in the "myself" line of {real_path}. Only that node may
           keep the file.
       - text: Stop the other node, and set dir in its config file ({origin} or {other_origin}) to a separate directory.
-          Keep cluster-config-file a relative path. This also separates the data files.
+          Use a relative path for cluster-config-file.
 cases:
   volume:
     message: "{node:node} and {other:node} both use {real_path} as their cluster-config-file"

@@ -88,7 +88,7 @@ sql: |
   GROUP BY a.node, typed, f.outcome HAVING SUM(t.count) >= 2
   -- Of several outcomes of one command, the most frequent is reported.
   ORDER BY SUM(t.count) DESC
-message: "{client} sent \"{typed}\" to {node:node} at {at:time}. Afterwards, {outcome} (seen {count:plural(time)})"
+message: "{client} sent \"{typed}\" to {node:node} at {at:time}. Afterwards, {outcome} ({count:plural(time)})"
 impact: "The problem can recur as long as {client} is allowed to run this command."
 words:
   outcome:

@@ -1,4 +1,4 @@
-title: A client uses commands or connections incorrectly
+title: A client's requests point to a bug in the application
 severity: error
 applies: ">=3.0"
 key: [client, access_pattern]

@@ -1,4 +1,4 @@
-title: A client fails during connection setup
+title: A client connects but never sends a data command
 severity: error
 applies: ">=3.0"
 key: [client]

@@ -17,7 +17,7 @@ sql: |
     )
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
-message: "{node:node} reports that the cluster is down ({nodes:plural(node)} affected)"
+message: "The cluster is down according to {node:node} (reported by {nodes:plural(node)} in total)"
 impact: "The affected nodes reject requests with CLUSTERDOWN. If full coverage is required, all slots are affected."
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports the cluster as down

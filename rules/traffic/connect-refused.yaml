@@ -80,8 +80,8 @@ fix:
         on: server
         shell: ss -ltnp
         read_only: true
-      - text: Check what listens on the host. Start the server if it is not running, or else correct its port and bind
-          settings.
+      - text: List the listening ports on the host. If the server is stopped, start it. If it is running, correct its
+          port and bind settings.
         if: what = no_listener
         on: server
         shell: ss -ltnp

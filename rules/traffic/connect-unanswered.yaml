@@ -35,7 +35,7 @@ sql: |
   GROUP BY c.server
 message: "{server:node} did not respond to {count:plural(connection attempt)} from {client}. {others}"
 impact: >-
-  Each attempt hangs until the client times out. A firewall is dropping packets, or the host is down or unreachable.
+  Each attempt hangs until the client times out.
 words:
   others:
     dropped: "Other clients can connect, so packets are being dropped between this client and the server"

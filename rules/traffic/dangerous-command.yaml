@@ -16,7 +16,7 @@ sql: |
       SELECT 1 FROM traffic_action AS a
       WHERE a.client = c.client AND a.node = c.node AND a.command = c.command AND a.by_sentinel = 1
     )
-message: "{client} sent the dangerous command {command} to {node:node} {calls:plural(time)}"
+message: "{client} sent the dangerous command {command} {calls:plural(time)} to {node:node}"
 impact: "Such commands can block, slow down or stop a node, change its role, or delete its data."
 explain: |
   These commands are for administrators: KEYS, FLUSHALL, FLUSHDB, MONITOR, SAVE, SHUTDOWN, DEBUG, CLIENT PAUSE, SWAPDB,
@@ -36,8 +36,8 @@ fix:
       - text: Use BGSAVE instead of SAVE.
         if: command = SAVE
       - text: >-
-          Find out who sends the command from {client}. If the sender has its own ACL user, set APP_USER to that user
-          and revoke the dangerous commands. This also revokes INFO and SORT.
+          If the client on {client} has its own ACL user, set APP_USER to that user and revoke the dangerous
+          commands. This also revokes INFO and SORT.
         run: ACL SETUSER {APP_USER} -@dangerous
       - run: ACL SAVE
 cases:

@@ -31,7 +31,7 @@ sql: |
 message: >-
   Packets on {connections:plural(connection)} between {client} and {server:node} were retransmitted for up to {seconds}
   s and never acknowledged{why}
-impact: The dead connection stays open. A client hangs on it until a timeout, and a node counts it toward maxclients.
+impact: A dead connection stays open. A client hangs on it until a timeout, and a node counts it toward maxclients.
 words:
   why:
     forgotten: ". Newer connections work, so a firewall or NAT has dropped the older connections"

@@ -1,4 +1,4 @@
-title: A manual failover lost writes, timed out or was reverted
+title: A manual failover did not complete cleanly
 severity: error
 applies: ">=3.0"
 key: [node]

@@ -1,4 +1,4 @@
-title: Reads on one node miss keys that were seen on another node
+title: A node is missing keys that existed on another node
 severity: warning
 applies: ">=3.0"
 key: [node]

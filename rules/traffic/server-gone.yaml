@@ -45,14 +45,14 @@ sql: |
     -- SHUTDOWN itself has no reply, and the node's own host polls until it is up again.
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
-message: "{node:node} was down {outages}, starting at {at:time}{cause}. {afterwards}"
+message: "{node:node} went down at {at:time}{cause}. {afterwards} ({outages})"
 impact: Clients lost their connections and could not reconnect while the node was down.
 words:
   afterwards:
     back: The node has since restarted
     still_down: The node was still down at the end of the capture
     no_bus: The node restarted without its cluster bus, so cluster-enabled is probably not set
-  outages: { once: "for {seconds} s", repeated: "{times:plural(time)} for up to {seconds} s each" }
+  outages: { once: "{seconds} s of downtime", repeated: "down {times:plural(time)}, for up to {seconds} s each" }
   cause: { command: ", right after {command} from {client}", unknown: "" }
 explain: |
   All connections to a node close at once, and its host rejects new connections with RST. The host is therefore up, but

@@ -171,7 +171,7 @@ connect-refused:
 connect-unanswered:
   title: 到某个端口的连接完全没有应答
   message: "{server:node} 不应答 {client}：{count:number} 次尝试；{others}"
-  impact: 客户端每次都要等到超时；原因可能是丢弃数据包的防火墙、已不在的主机，或者通不到任何地方的地址。
+  impact: 客户端每次都要等到超时。
   explain: SYN 数据包发出后，既没有应答也没有拒绝。如果主机在线而端口上没有程序，它会拒绝连接，所以是有什么吞掉了数据包：防火墙规则（DROP）、安全组、路由、已关机的主机，或者已满的 accept 队列。
   words:
     others:

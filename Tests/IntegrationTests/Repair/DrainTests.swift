@@ -24,7 +24,7 @@ extension RealClusters {
                 try #require(spread.exit == 0, "\(spread.text)")
                 #expect(try writer.lost() == [] && writer.acknowledged.withLock(\.count) > 0)
                 let again = try await group.apply("--drain", group[0].name)
-                #expect(again.exit == 0 && again.output.hasPrefix("No masters remain"), "\(again.text)")
+                #expect(again.exit == 0 && again.output.hasPrefix("The drain of"), "\(again.text)")
             }
         }
 

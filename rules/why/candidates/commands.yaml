@@ -19,8 +19,8 @@ keys-in-several-slots:
 
 not-in-cluster-mode:
   title:
-    en: The command is not supported in cluster mode
-    zh: 集群模式不支持该命令
+    en: The application uses a standalone-only command, such as SELECT 1
+    zh: 应用使用了仅限单机模式的命令，例如 SELECT 1
   check:
     - text: Check whether the application selects a database other than 0.
       zh: 查看应用是否配置了 0 以外的数据库编号。
@@ -144,8 +144,8 @@ wrong-type:
 
 command-refused:
   title:
-    en: The server rejected the command
-    zh: 服务器拒绝了命令本身
+    en: The application sends a command that the server can't execute
+    zh: 应用发送了服务器无法执行的命令
   confirmed_by: [clients/commands-refused]
   suggested_by:
     - sql: |

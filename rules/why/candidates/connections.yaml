@@ -106,7 +106,7 @@ seed-name:
 
 master-down:
   title:
-    en: A master, or a former master, is down
+    en: A current or former master is down
     zh: 有主节点或原主节点已宕机
   about_address: true
   about_role: master

@@ -2,7 +2,7 @@
 
 stalling-command:
   title:
-    en: One command blocks all other clients
+    en: A long-running command blocks all other clients
     zh: 一个命令让其他客户端都在等待
   confirmed_by:
     - sql: |

@@ -96,7 +96,7 @@ struct FixCommand: ReportCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Confirm the plan without a prompt, by passing the text that you would type.",
+            "Answer the confirmation prompt with this text.",
             valueName: "word"
         )
     )
@@ -132,7 +132,7 @@ struct FixCommand: ReportCommand {
 
     @Option(
         help: ArgumentHelp(
-            "With --drain or --spread: how long to wait for the replicas, such as 90s or 10m.",
+            "With --drain or --spread: how long to wait for replicas to sync, such as 90s or 10m.",
             valueName: "duration"
         )
     )

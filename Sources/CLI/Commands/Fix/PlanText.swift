@@ -132,15 +132,15 @@ struct PlanText {
         ]
         let isMerged = group.addresses.count > 1
         if isMerged {
-            lines.append((style.localized("with"), group.addresses.joined(separator: ", ")))
+            lines.append((style.localized("meet"), group.addresses.joined(separator: ", ")))
         } else if procedureTitle(of: step.rule) == nil {
             lines.append((style.localized("why"), labels.applied(to: step.title)))
         }
         let passwords = (step.run + (step.undo?.argv ?? [])).compactMap(passwordNote)
-        if let first = passwords.first { lines.append((style.localized("with"), first)) }
+        if let first = passwords.first { lines.append((style.localized("note\(hint: "label")"), first)) }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
         let saves = step.saves.map {
-            style.localized("rcdoctor backs up \($0.joined(separator: ", ")) first.")
+            style.localized("rcdoctor backs up \($0.joined(separator: ", ")) before this step.")
         }
         let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
         if !data.isEmpty { lines.append((style.localized("data"), labels.applied(to: data))) }

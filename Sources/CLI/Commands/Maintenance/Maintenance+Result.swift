@@ -25,7 +25,7 @@ extension Maintenance {
             )
         )
         return TerminalText.clean(
-            style.localized("No masters remain on \(style.language.names(selection.names)).\n")
+            style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
         )
             + next.text(style, labels: examination.diagnosis.labels)
     }

@@ -38,7 +38,7 @@ struct ConnectionFlags: ParsableArguments {
     var clusters: String?
 
     static var clustersHelp: ArgumentHelp {
-        ArgumentHelp("List of named clusters. Default: ~/.config/rcdoctor/clusters.yaml.", valueName: "file")
+        ArgumentHelp("File of named clusters. Default: ~/.config/rcdoctor/clusters.yaml.", valueName: "file")
     }
 
     @Option(
@@ -56,7 +56,7 @@ struct ConnectionFlags: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "File with the new password of the replication user (masteruser), to finish a password change.",
+            "Read the new password of the replication user (masteruser) from a file.",
             valueName: "user=file"
         )
     )

@@ -8,7 +8,7 @@ struct HostFlags: ParsableArguments {
     @Flag(
         help: """
             Also examine each node's host (logs, files, limits, kernel), using your SSH configuration and keys. A \
-            scan installs and changes nothing on the hosts.
+            scan does not install or change anything on the hosts.
             """
     )
     var ssh = false
@@ -27,7 +27,7 @@ struct HostFlags: ParsableArguments {
     )
     var via: String?
 
-    @Flag(help: "Run as root, using passwordless sudo.")
+    @Flag(help: "Run commands on remote hosts as root, using passwordless sudo.")
     var sudo = false
 
     @Option(

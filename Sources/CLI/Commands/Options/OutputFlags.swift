@@ -38,7 +38,7 @@ extension ReportCommand {
 struct OutputFlags<Format: OutputFormat>: ParsableArguments {
     @Option(
         name: .customLong("format"),
-        help: ArgumentHelp("Print the result as \(Format.names).", valueName: "format")
+        help: ArgumentHelp("Output format: \(Format.names).", valueName: "format")
     )
     var namedFormat: Format?
 

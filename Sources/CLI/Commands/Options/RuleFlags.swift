@@ -34,7 +34,7 @@ struct RuleFlags: ParsableArguments {
     var config: String?
 
     @Option(
-        help: ArgumentHelp("Count only findings that are new since this snapshot.", valueName: "file.rcd"),
+        help: ArgumentHelp("Ignore findings that are already in this snapshot.", valueName: "file.rcd"),
         completion: Completions.snapshot
     )
     var baseline: String?

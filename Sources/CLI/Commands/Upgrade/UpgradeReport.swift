@@ -20,7 +20,7 @@ struct UpgradeReport {
                 + line(style.localized("All nodes already run \(plan.target)."), indent: 2)
         }
         var text = head + "  " + style.bold("\(old) \(style.arrow) \(plan.target)") + "\n"
-        text += entry(style.localized("first"), text: openProblems)
+        text += entry(style.localized("problem"), text: openProblems)
         if report.diagnosis.cluster.service == nil { text += entry(style.localized("rollback"), text: rollback) }
         text += plan.notes.map { entry(style.localized("note\(hint: "label")"), text: report.labels.applied(to: $0)) }
             .joined()
@@ -50,7 +50,7 @@ struct UpgradeReport {
         guard let worst = problems.first else { return "" }
         let more = problems.count > 1 ? style.language.andMoreLikeIt(problems.count - 1) : ""
         let summary = worst.findings.first?.message ?? worst.rule.title
-        return style.localized("Repair the existing problems before you upgrade. \(summary)\(more)")
+        return style.localized("\(summary)\(more). Repair this before you upgrade.")
     }
 
     private var rollback: String {

@@ -46,7 +46,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "When a critical problem begins, save this much of the preceding traffic (requires root or CAP_NET_RAW).",
+            "Save the last <time> of traffic when a critical problem begins (requires root or CAP_NET_RAW).",
             valueName: "time"
         )
     )

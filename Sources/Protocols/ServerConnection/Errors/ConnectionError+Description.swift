@@ -14,7 +14,7 @@ extension ConnectionError: CustomStringConvertible {
         case .hostUnreachable:
             "can't be reached: there is no route to the host. Check the address, the network and the firewall."
         case .unresolvable(let host):
-            "can't be resolved: \(host) has no address. Correct the name, or use the IP address."
+            "can't be resolved: DNS has no address for \(host). Correct the name, or use the IP address."
         case .lookupTimedOut(let host):
             "can't be resolved: the DNS lookup of \(host) timed out. Check the name and the DNS server."
         case .tls(let fault): "failed the TLS handshake: \(fault)."

@@ -139,7 +139,7 @@ struct SlotMigrator {
         return RepairError(
             text
                 + "Clients read the values on \(importer == source ? target : source). To finish without "
-                + "losing data, run rcdoctor fix with --keep-both, which renames the other node's duplicates",
+                + "losing data, run rcdoctor fix with --keep-both, which renames the duplicates on \(importer)",
             cause: .duplicateKeys
         )
     }

@@ -120,7 +120,10 @@ struct AdviceGate {
             else { return nil }
             let (own, new) = (copy.summary(gate.language), master.summary(gate.language))
             return gate.language.localized(
-                "Back up \(node) first. Its data (\(own)) will be overwritten by a sync from \(master.node) (\(new))."
+                """
+                Back up \(node) (\(own)) before you fix this problem. The fix may let it sync from its master \
+                \(master.node) (\(new)), which would overwrite its data.
+                """
             )
         }
     }
