@@ -203,7 +203,7 @@ struct RepairTrial: Codable, Sendable {
     }
 
     private static func confirmation(_ errors: String) -> String? {
-        errors.firstMatch(of: #/then add --confirm (\S+)\./#).map { String($0.1) }
+        errors.firstMatch(of: #/then add --confirm (\S+)/#).map { String($0.1) }
     }
 
     private static func tail(_ run: ProcessRun) -> String {

@@ -65,7 +65,10 @@ import Testing
         ("compose-containers-start", [], []),
         (
             "kubernetes-configmap", [],
-            ["cache-5:6379 accepts network connections", "with protected mode disabled", "nothing keeps 6 pods"]
+            [
+                "cache-5:6379 accepts network connections", "with protected mode disabled",
+                "6 pods may be scheduled on the same host",
+            ]
         ),
         ("unit", ["config/refused-by-server"], ["rejects line 3 of", "redis-7100.service: maxmemory takes"]),
         (

@@ -56,7 +56,7 @@ import Testing
         let logMessage = "The interpreter has not yielded for 5002 ms"
         let changed = try logs("script-busy-redis-7.2.11").mapValues { $0.replacing(/Slow script.*/, with: logMessage) }
         let found = try await findings(in: changed)
-        #expect(found.map(\.severity) == ["warning"] && found.allSatisfy { $0.message.hasSuffix(logMessage) })
+        #expect(found.map(\.severity) == ["warning"] && found.allSatisfy { $0.message.contains(logMessage) })
     }
 
     @Test("a node ID gets the address that another log has for it")

@@ -34,7 +34,7 @@ extension RealClusters {
 
                 let fix = try await cluster.doctor(["fix", witness[0], "--apply", "--yes"])
                 #expect(fix.exit == 1, "advice only")
-                #expect(fix.output.contains(/back\s+up\s+the\s+data\s+files/))
+                #expect(fix.output.contains(/back\s+up\s+the\s+replicas'\s+data\s+files/))
             }
         }
 

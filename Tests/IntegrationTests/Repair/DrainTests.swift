@@ -38,7 +38,9 @@ extension RealClusters {
                 try group[2].askAll([["CONFIG", "SET", "replica-read-only", "no"], ["SET", "own", "1"]])
                 for node in group.members.prefix(3) { try node.execute("ACL", "SETUSER", "app", "on", ">secret") }
                 let refused = try await group.apply("--drain", group[0].name)
-                for phrase in ["RDB format", "is writable", "ACL user app"] { #expect(refused.errors.contains(phrase)) }
+                for phrase in ["RDB format", "is writable", #"ACL user "app""#] {
+                    #expect(refused.errors.contains(phrase))
+                }
                 try group[4].execute("ACL", "SETUSER", "app", "on", ">secret")
                 let plan = try await group.doctor("fix", group[0].name, "--drain", group[0].name)
                 #expect(plan.output.contains("promote \(group[4].name)"), "\(plan.text)")

@@ -51,7 +51,10 @@ extension RealClusters {
                     }
                 }
                 let unasked = try await cluster.doctor("fix", others[0].name, "--apply", "--yes")
-                #expect(unasked.output.contains(/though\s+it\s+has\s+cluster-replica-no-failover/), "\(unasked.text)")
+                #expect(
+                    unasked.output.contains(/despite\s+its\s+setting\s+"cluster-replica-no-failover/),
+                    "\(unasked.text)"
+                )
                 _ = try await cluster.doctor("fix", others[0].name, "--only", "node-identity-lost", "--apply", "--yes")
                 let fix = try await cluster.doctor("fix", others[0].name, "--apply", "--yes")
                 #expect(fix.exit == 0, "\(fix.text)")

@@ -156,7 +156,7 @@ extension RealClusters {
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(
                     group.directory.read(file)?.contains("maxmemory 100mb") == true
-                        && fix.output.contains(/is\s+not\s+rewritten/),
+                        && fix.output.contains(/will\s+not\s+rewrite/),
                     "\(fix.text)"
                 )
                 try await wait(for: "the link: \(fix.text)") { try group[1].info("master_link_status") == "up" }

@@ -135,7 +135,7 @@ extension RealClusters {
                     "--only",
                     "failover-stuck"
                 )
-                #expect(fix.text.contains(/contents\s+unknown/) && fix.exit == 3, "\(fix.text)")
+                #expect(fix.text.contains(/size\s+unknown/) && fix.exit == 3, "\(fix.text)")
                 #expect(try group[replica].info("role") == "slave", "\(fix.text)")
                 group[0].thaw()
                 #expect(try group[0].keyCount() == 50)
@@ -197,7 +197,10 @@ extension RealClusters {
                     try group[1].keyCount() == 0 && group[1].info("master_link_status") == "up"
                 }
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect(fix.output.contains(/has\s+not/) && (try? group[0].info("aof_enabled")) == "0", "\(fix.text)")
+                #expect(
+                    fix.output.contains(/did\s+not\s+load/) && (try? group[0].info("aof_enabled")) == "0",
+                    "\(fix.text)"
+                )
             }
         }
 

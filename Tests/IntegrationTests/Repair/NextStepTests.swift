@@ -93,7 +93,7 @@ extension RealClusters {
 
                 let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
                 #expect(!fix.output.contains("CLUSTER FAILOVER"), "\(fix.text)")
-                #expect(try cluster[0].info("master_port") == "\(cluster.ports[3])", "\(fix.text)")
+                #expect((try? cluster[0].info("master_port")) == "\(cluster.ports[3])", "\(fix.text)")
                 expectAllKeys(in: cluster, after: fix)
             }
         }

@@ -178,7 +178,7 @@ extension RealClusters {
 
                 _ = try server.askAll([["ACL", "SETUSER", "default", "-memory"]])
                 let refused = try await server.directory.doctor(["keys", server.name, "--sample", "500"])
-                #expect(refused.exit == 2 && refused.output.contains("refuses MEMORY USAGE"), "\(refused.text)")
+                #expect(refused.exit == 2 && refused.output.contains("rejected MEMORY USAGE"), "\(refused.text)")
             }
         }
 

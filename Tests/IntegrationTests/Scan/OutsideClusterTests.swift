@@ -46,7 +46,7 @@ extension RealClusters {
                 defer { application.cancel() }
                 try await wait(for: "the failing command to be named") {
                     let run = try await scan(server, ["\(server.endpoint)"]).run
-                    return run.exit == 1 && run.text.contains("answers HGET with WRONGTYPE")
+                    return run.exit == 1 && run.text.contains("replies to HGET with WRONGTYPE")
                 }
             }
         }

@@ -447,7 +447,7 @@ queue-unread:
     - sql: |
         SELECT q.*, 1 AS has_keys, CASE
           WHEN q.consumed = 0 THEN 'no entries were consumed'
-          WHEN q.unaccounted IS NULL THEN 'consumption is unknown, because INFO commandstats was reset or could not be read'
+          WHEN q.unaccounted IS NULL THEN 'consumption is unknown, because INFO commandstats was reset or unreadable'
           ELSE 'these unattributed calls may have consumed entries: ' || q.unaccounted END AS pops
         FROM queue AS q
         WHERE q.consumed IS NOT 1 AND q.kind = 'list'

@@ -40,7 +40,7 @@ struct PlanConfirmation {
                 localized:
                     """
                     this plan has steps that may lose data. To allow them, add --allow destructive. In a script, also \
-                    add --confirm \(word). Nothing was changed.
+                    add --confirm \(word) to the command. Nothing was changed.
                     """
             )
         }
@@ -50,8 +50,8 @@ struct PlanConfirmation {
                     .fixFailed,
                     localized:
                         """
-                        --confirm \(confirm) does not match this plan, which requires --confirm \(word). Nothing was \
-                        changed.
+                        --confirm \(confirm) does not match this plan, which requires --confirm \(word) instead. \
+                        Nothing was changed.
                         """
                 )
             }
@@ -71,7 +71,7 @@ struct PlanConfirmation {
             let hint =
                 word == "yes"
                 ? Language.current.localized("Add --yes.")
-                : Language.current.localized("Review the steps, then add --confirm \(word).")
+                : Language.current.localized("Review the steps, then add --confirm \(word) to the command.")
             throw CommandError(
                 .fixFailed,
                 localized: "confirmation is required, but there is no terminal. \(hint) Nothing was changed."

@@ -92,7 +92,8 @@ struct ManualPage {
         .SH "EXIT STATUS"
         .TP
         \\fB0\\fR
-        No findings at or above \\fB\\-\\-fail\\-on\\fR; after a repair, the cluster is healthy.
+        No findings at or above \\fB\\-\\-fail\\-on\\fR.
+        After a repair, the cluster is healthy.
         .TP
         \\fB1\\fR
         There are findings, a plan, advice or differences.

@@ -213,7 +213,7 @@ package struct TerminalReport {
     private var why: String {
         guard report.mentionsWhy else { return "" }
         let message = style.localized("If the application still fails:")
-        let command = report.command("why \"ERROR MESSAGE\"" + (report.isFromContainers ? "" : " HOST:PORT"))
+        let command = report.command("why \"MESSAGE\"" + (report.isFromContainers ? "" : " HOST:PORT"))
         return "  \(message) \(TerminalText.clean(command))\n"
     }
 

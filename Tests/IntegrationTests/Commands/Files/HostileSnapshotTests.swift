@@ -37,7 +37,7 @@ import Testing
             (try change("other.rcd", at: 68, value: [0, 0, 0, 1]), "is not an rcdoctor snapshot"),
             (try change("later.rcd", at: 60, value: [0, 0, 0, 99]), "newer rcdoctor"),
             (try change("earlier.rcd", at: 60, value: [0, 0, 0, 1]), "older rcdoctor"),
-            (try change("odd.rcd", at: 60, value: [255, 255, 255, 255]), "its format is -1"),
+            (try change("odd.rcd", at: 60, value: [255, 255, 255, 255]), "invalid format version -1"),
             (try link("nowhere.rcd", to: "/nowhere/at/all"), "broken symbolic link"),
             (try link("loop.rcd", to: directory.file("loop.rcd")), "can't be read"),
             (try link("device.rcd", to: "/dev/zero"), "is not a regular file"),
