@@ -125,6 +125,6 @@ import Testing
         sample.nodes[4] = NodeSample(endpoint: sample.nodes[4].endpoint, seed: false, state: state)
         let result = AlignPasswords().plan(made.finding, in: made.with(sample))
         #expect(!result.steps.contains { $0.node == "127.0.0.1:9005" } && !result.steps.isEmpty)
-        #expect(result.advice.count == 1 && result.advice[0].contains("127.0.0.1:9005; --node-password"))
+        #expect(result.advice.count == 1 && result.advice[0].contains("127.0.0.1:9005. Supply it with --node-password"))
     }
 }

@@ -61,7 +61,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
         Self("it gets worse", "'it kills {node'", "12:19", "'{' without '}' in: it kills {node"),
         Self("{state}", "{state:duration}", "11:27", "':duration' requires an integer, but 'state' is text"),
         Self("{state}", "{ms:bytes}", "11:27", "':bytes' requires an integer, but 'ms' is real"),
-        Self("{seconds:duration}", "{seconds:node}", "11:41", "':node' wants a string, and 'seconds' is integer"),
+        Self("{seconds:duration}", "{seconds:node}", "11:41", "':node' requires a string, but 'seconds' is integer"),
         Self(
             "explain: because",
             "explain: because\nevidence: [{ node: nodd, info: role }]",
