@@ -112,6 +112,8 @@ package struct RepairLoop: Sendable {
         while view.awaitsElection, WaitClock.now < deadline, !Task.isCancelled {
             await WaitClock.wait(for: .seconds(1))
             view = try await reexamine()
+            // This scan may have read some nodes before the promotion and others after it.
+            if !view.awaitsElection { view = try await reexamine() }
         }
         return view
     }
