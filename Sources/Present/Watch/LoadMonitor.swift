@@ -118,7 +118,10 @@ struct LoadMonitor {
                 update.attachments += Self.findings(findings, about: key).map { ($0.id, nil) }
             }
         }
-        incidents = incidents.filter { now - $0.value.lastSeen < Self.quietPeriod }
+        // An incident outlasts its measurement; otherwise the next trigger would discard the result.
+        incidents = incidents.filter {
+            now - $0.value.lastSeen < Self.quietPeriod || measuredNodes.contains($0.key.node)
+        }
         guard let examination else { return update }
         backoffs = backoffs.filter { now - $0.value.until < .seconds(3600) }
         for node in examination.sample.nodes where node.isOverloaded {
