@@ -11,25 +11,18 @@ import Testing
     private func why(_ complaint: String, on server: TestServer, beside commands: [String], seconds: Int = 1)
         async throws -> Candidates
     {
-        @Sendable func send(_ number: Int) throws {
-            let lines = ["MULTI"] + commands.map { $0.replacingOccurrences(of: "#", with: "\(number)") } + ["EXEC"]
-            let replies = try Self.send(lines, to: server).last?.array
-            try #require(replies?.allSatisfy { $0.error == nil } == true)
+        @Sendable func transaction(_ number: Int) -> [[String]] {
+            (["MULTI"] + commands + ["EXEC"]).map { $0.replacing("#", with: "\(number)").components(separatedBy: " ") }
         }
-        try send(0)
-        let client = Task {
-            for number in 1... {
-                guard (try? await Task.sleep(for: .milliseconds(20))) != nil else { return }
-                try send(number)
-            }
-        }
-        defer { client.cancel() }
+        let replies = try server.askAll(transaction(0)).last?.array
+        try #require(replies?.allSatisfy { $0.error == nil } == true)
+        // A thread, because other tests can block the cooperative pool for the whole measurement.
+        let client = RepeatingClient(of: server, host: 1, pause: 0.02) { transaction($0 + 1) }
+        defer { client.stop() }
         let run = try await server.directory.doctor([
             "why", complaint, server.name, "--for", "\(seconds)s", "--timeout", "30", "--no-host",
             "--include-user-data", "--format", "json",
         ])
-        client.cancel()
-        try await client.value
         let all = try #require(JSON(parsing: Data(run.output.utf8))["candidates"]?.array, "\(run.text)")
         return all.reduce(into: [:]) { result, cause in
             let evidence = (cause["evidence"]?.array ?? []).compactMap { $0["text"]?.string }
@@ -38,9 +31,8 @@ import Testing
         }
     }
 
-    @discardableResult
-    private static func send(_ lines: [String], to server: TestServer) throws -> [RESPValue] {
-        try server.askAll(lines.map { $0.components(separatedBy: " ") })
+    private static func send(_ lines: [String], to server: TestServer) throws {
+        _ = try server.askAll(lines.map { $0.components(separatedBy: " ") })
     }
 
     /// The texts of the confirmed candidates, by name.
