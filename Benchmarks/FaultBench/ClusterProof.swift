@@ -58,7 +58,7 @@ struct ClusterProof: Sendable {
                 let replication = replies[2].string ?? ""
                 if replication.contains("master_link_status:down") { complaints.append("\(port) has its link down") }
             } catch {
-                complaints.append("\(port) can't be asked: \(error)")
+                complaints.append("\(port) can't be queried: \(error)")
             }
         }
         if Set(maps.values).count > 1 { complaints.append("views differ") }
@@ -94,7 +94,7 @@ struct ClusterProof: Sendable {
                 guard set.contains(name), let kept = written(name, on: port), kept != Self.plain(value) else {
                     continue
                 }
-                complaints.append("\(port) has not kept \(name)")
+                complaints.append("\(port) has not persisted \(name)")
             }
         }
         return complaints
@@ -150,7 +150,7 @@ struct ClusterProof: Sendable {
     }
 
     private func ask(_ port: Int, commands: [[String]]) throws -> [RESPValue] {
-        guard let password = password(port) else { throw TestError("no password opens it") }
+        guard let password = password(port) else { throw TestError("all passwords were rejected") }
         var client = try NodeClient(port: port, password: password.isEmpty ? nil : password)
         return try client.send(commands)
     }

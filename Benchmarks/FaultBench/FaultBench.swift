@@ -15,43 +15,43 @@ struct FaultBench: AsyncParsableCommand {
         abstract: "Break clusters, and ask rcdoctor and redis-cli what is wrong."
     )
 
-    @Option(help: "The rcdoctor to judge.")
+    @Option(help: "The rcdoctor binary to test.")
     var rcdoctor: String
 
-    @Option(help: "First client port; each job takes twenty from there.")
+    @Option(help: "First client port. Each job uses 20 ports.")
     var port = 9_200
 
     @Option(help: "redis-server or valkey-server (default: found in PATH).")
     var server: String?
 
-    @Option(help: "Folder with a server in each subfolder; a fresh cluster of each must be called healthy.")
+    @Option(help: "Directory with one server per subdirectory. A new cluster of each must scan as healthy.")
     var servers: String?
 
-    @Option(help: "Only these faults and states, by the beginning of their names; may be repeated.")
+    @Option(help: "Run only the faults and states with this name prefix. Repeatable.")
     var only: [String] = []
 
     @Flag(help: "The ten most valuable faults and three states, about a minute.")
     var short = false
 
-    @Flag(help: "Also what shows only after ten minutes and more.")
+    @Flag(help: "Include faults that take ten minutes or more to appear.")
     var slow = false
 
-    @Flag(help: "Repair the faults that can be repaired online, beside redis-cli --cluster fix; nothing else.")
+    @Flag(help: "Only run the online repairs, and compare them with redis-cli --cluster fix.")
     var repair = false
 
-    @Option(help: "Repair this many random pairs of faults, injected together; nothing else.")
+    @Option(help: "Only repair this many random pairs of faults, injected together.")
     var pairs: Int?
 
-    @Option(help: "Repair this pair, named as --pairs names it; may be repeated.")
+    @Option(help: "Repair this pair, using the name that --pairs prints. Repeatable.")
     var pair: [String] = []
 
-    @Option(help: "Which pairs: the same number gives the same ones.")
+    @Option(help: "Random seed for --pairs.")
     var seed: UInt64 = 1
 
     @Flag(inversion: .prefixedNo, help: "With --repair: try redis-cli --cluster fix as well.")
     var rival = true
 
-    @Option(help: "Clusters at the same time.")
+    @Option(help: "Number of clusters to run in parallel.")
     var jobs = 1
 
     @Option(help: "Write the result to this file as well.")

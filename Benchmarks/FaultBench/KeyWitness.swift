@@ -18,7 +18,7 @@ struct KeyWitness: Sendable {
         self.databases = databases
         guard try send("SET", arguments: { [Self.value(database: $0, number: $1)] }).allSatisfy({ $0.value.isOK })
         else {
-            throw TestError("not all keys were taken")
+            throw TestError("not all keys were written")
         }
     }
 

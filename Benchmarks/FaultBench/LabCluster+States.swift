@@ -35,7 +35,7 @@ extension LabCluster {
         let deadline = ContinuousClock.now + .seconds(30)
         var next = ContinuousClock.now
         while lab.process(member.port)?.pid == pid {
-            guard ContinuousClock.now < deadline else { throw TestError("\(member.endpoint) does not end") }
+            guard ContinuousClock.now < deadline else { throw TestError("\(member.endpoint) did not exit") }
             if ContinuousClock.now >= next {
                 _ = try? await run(RESPCommand("SHUTDOWN"), on: member)
                 next = .now + .seconds(12)

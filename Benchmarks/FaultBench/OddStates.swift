@@ -7,7 +7,7 @@ import TestSupport
 /// Odd but healthy states that a lab of six nodes can be brought into.
 enum OddStates {
     static let all: [OddState] = [
-        OddState("just-formed", "scanned in the moment in which it was formed") { _ in nil },
+        OddState("just-formed", "scanned immediately after the cluster was created") { _ in nil },
         OddState("reshard-running", "slots move from one master to another during the scan") { cluster in
             let (source, target) = (cluster.masters[0], cluster.masters[1])
             return Task {
@@ -119,11 +119,11 @@ enum OddStates {
             try await Task.sleep(for: .seconds(4))
             return nil
         },
-        OddState("idle", "six nodes to which nothing happens, half a minute after they were formed") { _ in
+        OddState("idle", "six nodes without traffic, 30 s after the cluster was created") { _ in
             try await Task.sleep(for: .seconds(25))
             return nil
         },
-        OddState("second-replica-by-plan", "a replica for other purposes may not take over, another one may") {
+        OddState("second-replica-by-plan", "failover is disabled on one of a master's two replicas") {
             cluster in
             let lab = cluster.lab
             let spare = try await lab.startExtra(lines: ["cluster-replica-no-failover yes"])

@@ -16,11 +16,11 @@ struct RepairTable {
     var summary: String {
         let rivals = tried.filter { $0.rival != nil }
         let advice = tried.count { $0.outcome == .adviceOnly }
-        let adviceNote = advice == 0 ? "" : " For \(advice) it has words for a person, and changes nothing."
+        let adviceNote = advice == 0 ? "" : " For \(advice) of the faults, it only gave advice."
         return """
             rcdoctor fix repaired \(share(.a)) faults of class A and \(share(.b)) of class B, and lost \
-            \(tried.reduce(0) { $0 + $1.keysLost }) keys.\(adviceNote) Of the same \(rivals.count), redis-cli --cluster fix \
-            repaired \(rivals.count { $0.rival?.isEmpty == true }), and lost \
+            \(tried.reduce(0) { $0 + $1.keysLost }) keys.\(adviceNote) Of the same \(rivals.count) faults, \
+            redis-cli --cluster fix repaired \(rivals.count { $0.rival?.isEmpty == true }), and lost \
             \(rivals.reduce(0) { $0 + $1.rivalKeysLost }) keys.
             """
     }

@@ -4,10 +4,12 @@ struct ResultTable {
 
     var markdown: String {
         if results.faults.isEmpty, results.repairs != nil { return RepairTable(results: results).markdown }
-        var lines = ["| fault injected | rcdoctor says | beside it | redis-cli --cluster check |", "|---|---|---|---|"]
+        var lines = [
+            "| fault injected | rcdoctor finding | other findings | redis-cli --cluster check |", "|---|---|---|---|",
+        ]
         lines += results.faults.sorted { ($0.area, $0.name) < ($1.area, $1.name) }.map(row)
         lines += ["", summary, ""]
-        lines += ["| odd but healthy | errors and criticals | warnings and notices |", "|---|---|---|"]
+        lines += ["| unusual but healthy | errors and criticals | warnings and notices |", "|---|---|---|"]
         lines += results.states.map { state in
             let alarms = state.failure.map { "not tried: \($0)" } ?? list(state.alarms)
             return "| \(state.name): \(state.summary) | \(cell(alarms)) | \(list(state.remarks)) |"
@@ -24,10 +26,10 @@ struct ResultTable {
         let silent = results.states.filter(\.isSilent).count
         func count(_ verdict: CheckResult.Verdict) -> Int { asked.filter { $0.verdict == verdict }.count }
         return """
-            rcdoctor named \(found) of \(judged.count) faults by cause and place. Of the \(asked.count) that it could be \
-            asked about, redis-cli --cluster check found \(count(.found)), passed \(count(.passed)) as healthy, called \
-            \(count(.misnamed)) something else, and hung on \(count(.hung)). \(silent) of \(results.states.count) odd but \
-            healthy states gave no error.
+            rcdoctor identified the cause and the node for \(found) of \(judged.count) faults. redis-cli --cluster check \
+            was run on \(asked.count) of these faults. It found \(count(.found)), reported \(count(.passed)) as healthy, \
+            misdiagnosed \(count(.misnamed)), and hung on \(count(.hung)). rcdoctor reported no error in \(silent) of \
+            \(results.states.count) unusual but healthy states.
             """
     }
 

@@ -73,7 +73,7 @@ import Testing
         ("unit", ["config/refused-by-server"], ["rejects line 3 of", "redis-7100.service: maxmemory takes"]),
         (
             "script-with-loop", ["config/refused-by-server"],
-            ["node.conf:3: unknown directive", "but not its bus port 17102"]
+            ["Line 3 of", "node.conf is invalid: unknown directive", "but not its bus port 17102"]
         ),
         ("script-fills-in-template", [], []),
         ("two-replicas-of-an-absent-master", [], []),
@@ -87,7 +87,7 @@ import Testing
             "compose-features",
             ["config/refused-by-server", "topology/nodes-conf-shared", "persistence/persistence-files-shared"],
             [
-                "base.yaml:4: Redis 6.2 does not support the directive \"cluster-port\"",
+                "Redis 6.2 does not support the directive \"cluster-port\" on line 4 of", "base.yaml",
                 "\"first\" has a memory limit", "compose.yaml:12)",
                 "\"cache\" sets the environment variable REDIS_PASSWORD", "third:7104 stores its data in",
             ]

@@ -124,10 +124,11 @@ import Testing
                 to: "more.conf"
             )
             let report = try await cluster.scan().report
-            let messages = report.findings.map(\.message).sorted()
+            let messages = report.findings.map(\.message).sorted(by: >)
             try #require(messages.count == 2, "\(messages)")
-            #expect(messages[0].contains("9001/redis.conf:6:") && messages[0].contains("for \"cluster-node-timeout\""))
-            #expect(messages[1].contains("9002/more.conf:3:") && messages[1].contains("for \"slave-priority\""))
+            #expect(messages[0].hasPrefix("Line 6 of") && messages[1].hasPrefix("Line 3 of"))
+            #expect(messages[0].contains("9001/redis.conf") && messages[0].contains("for \"cluster-node-timeout\""))
+            #expect(messages[1].contains("9002/more.conf") && messages[1].contains("for \"slave-priority\""))
         }
     }
 

@@ -28,7 +28,8 @@ import Testing
             #expect(plan.exit == 1, "\(plan.text)")
             #expect(try await cluster.doctor("fix").output == plan.output, "without a target it means the last scan")
             #expect(
-                plan.output.contains("appendonyl -> appendonly") && plan.output.contains("masterauth <requirepass>")
+                plan.output.contains("change appendonyl to appendonly")
+                    && plan.output.contains("masterauth <requirepass>")
             )
             #expect(try String(contentsOfFile: cluster.file(9001), encoding: .utf8) == before[0])
 

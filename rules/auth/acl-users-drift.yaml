@@ -73,9 +73,8 @@ falsepositives:
 references: ["redis/redis#6738", "redis/redis#7144", "redis/redis#9554"]
 fix:
   - advice:
-      - text: >-
-          If the user "{user}" is correct on {holder}, copy it to the nodes that differ. This replaces the user's
-          permissions and passwords on those nodes.
+      - text: "If the user \"{user}\" is correct on {holder}, copy that user to the nodes that differ. Copying replaces
+          the user's permissions and passwords on those nodes."
         if: not how = extra
         shell: >-
           {holder.cli} ACL LIST | awk -v u={user} '$2 == u' | cut -d ' ' -f 3- | tr ' \n' '\0\0' | xargs -0 -r

@@ -158,10 +158,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: >-
-              Correct the client according to the error: enable TLS for "wrong version number", add a client certificate
-              for "peer did not return a certificate", or add the server's CA for "unknown ca" and "bad certificate".
-              Ignore failures from health checks that only open the port.
+          - text: "Check that the client has TLS enabled, trusts the server's CA and sends any required certificate.
+              Ignore failures from health checks that only open the port."
   # Redis 6.2.6 with tls-cluster no lists the plain-text ports in CLUSTER SLOTS and MOVED, also over TLS; 7.2 does not.
   plain_redirects:
     title: TLS clients are redirected to plain-text ports

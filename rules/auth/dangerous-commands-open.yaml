@@ -39,8 +39,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/acl/"]
 fix:
   - advice:
-      - text: Check that the user needs no command of the category @dangerous, which includes INFO, KEYS, SORT and the
-          commands of replicas. Then revoke the category.
+      - text: Check that the user needs no @dangerous command, such as INFO, KEYS, SORT or the replication commands.
+          Then revoke that category.
         if: kind = user
         on: holders
         run: ACL SETUSER {what} -@dangerous

@@ -15,7 +15,7 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.name IN ('requirepass', 'masterauth')
-message: "{name} is set on {node:node} but not in its config file, so it will be lost at the next restart"
+message: "{name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart"
 impact: >-
   After a restart, clients or replicas may be locked out, or the server may be open to anyone. Replication can stop
   silently.
@@ -48,10 +48,12 @@ fix:
         if: case = only_in_file
 cases:
   only_in_file:
-    message: "{name} is not set on {node:node} but is in its config file, so it will take effect at the next restart"
+    message: "{name} is not set on {node:node} but is in its config file, so the setting will take effect at the next
+      restart"
     evidence: [{ source: "{node:node} CONFIG GET {name}", text: "not set" }, { source: "{place}", text: "{name} set" }]
   different:
-    message: "{name} on {node:node} differs from the value in its config file, so it will change at the next restart"
+    message: "{name} on {node:node} differs from the value in its config file, so the setting will change at the next
+      restart"
     evidence:
       - { source: "{node:node} CONFIG GET {name}", text: "a different password" }
       - { source: "{place}", text: "{name} set" }

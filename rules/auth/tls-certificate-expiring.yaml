@@ -30,8 +30,8 @@ falsepositives: ["The certificate is renewed automatically a few days before it 
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
-      - text: Replace the certificate and key files with the renewed ones. Then set the certificate path again, which
-          reloads both without a restart (6.2+).
+      - text: Replace the certificate and key files with the renewed ones. Then set the certificate path again to
+          reload the two files without a restart (6.2+).
         run: CONFIG SET tls-cert-file {CERT_FILE}
 tests:
   - name: ten days left

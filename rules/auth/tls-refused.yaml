@@ -55,8 +55,8 @@ fix:
         shell: openssl s_client -connect {node} -showcerts < /dev/null
         where: local
         read_only: true
-      - text: Then set tls-cert-file again from a client that can still connect, which reloads all TLS files. If no
-          client can connect, restart the server.
+      - text: To reload all TLS files, set tls-cert-file again from a client that can still connect. If no client can
+          connect, restart the server.
         if: not how = tls_only tls_off
 cases:
   other_port:

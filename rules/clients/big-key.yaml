@@ -33,7 +33,8 @@ fix:
   - advice:
       - text: Find the names of the large keys.
         rcdoctor: keys {node}
-      - text: Split each large key into several keys. Until then, read them in batches and delete them only with UNLINK.
+      - text: Split each large key into several keys. Until then, read large keys in batches and delete them only with
+          UNLINK.
 cases:
   logged:
     key: [node, direction, command]

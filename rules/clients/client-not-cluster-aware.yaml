@@ -54,8 +54,8 @@ fix:
         run: CLIENT LIST TYPE normal
       - text: Enable replica reads in the client library, or make the client use masters only.
         if: how = replica
-      - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. Its ACL user needs the
-          permissions +cluster|slots, +cluster|shards and +cluster|nodes.
+      - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. The client's ACL user
+          needs the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
 cases:
   never_asks:
     key: [client]
@@ -85,8 +85,8 @@ cases:
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"
     fix:
       - advice:
-          - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. Its ACL user needs
-              the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
+          - text: Use the cluster class of the client library, such as RedisCluster or JedisCluster. The client's ACL
+              user needs the permissions +cluster|slots, +cluster|shards and +cluster|nodes.
   capture:
     severity: warning
     key: [client, node]

@@ -78,7 +78,7 @@ fix:
         if: effect = writes
         run: CLIENT UNPAUSE
       - text: Stop the tool that pauses the node, and wait for the pause to expire. A pause of all commands can also
-          block the command that would end it.
+          block the command that ends the pause.
         if: effect = all
 tests:
   - name: writes are paused, and nobody has tried one yet

@@ -81,7 +81,8 @@ fix:
       - text: Read the server's analysis of the latency event.
         if: kind = event
         run: LATENCY DOCTOR
-      - text: If such stalls can't be avoided, raise the node timeout on all nodes. Failovers then take longer to start.
+      - text: If such stalls can't be avoided, raise the node timeout on all nodes. Failovers will then take longer to
+          start.
         if: kind = event
         on: all.servers
         set: cluster-node-timeout {wanted_timeout_ms}

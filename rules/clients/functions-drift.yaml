@@ -70,9 +70,8 @@ fix:
         if: not different
         on: lacking_nodes
         run: FUNCTION LOAD {LIBRARY_CODE}
-      - text: >-
-          Decide which version is correct. Set LIBRARY_CODE to its code, and load it on all masters. This overwrites the
-          other versions.
+      - text: "Decide which version is correct. Set LIBRARY_CODE to its code, and load it on all masters. The other
+          versions will be overwritten."
         if: different
         on: all.masters
         run: FUNCTION LOAD REPLACE {LIBRARY_CODE}

@@ -67,7 +67,7 @@ cases:
       - { source: "{node:node}", text: "{requests:plural(request)}, {percent}% of the total" }
     fix:
       - advice:
-          - text: Look for hot keys first, because rebalancing would only move them to another node.
+          - text: Look for hot keys first, because rebalancing would only move a hot key to another node.
             rcdoctor: keys {node}
           - text: Check whether the node owns more slots than the other masters, and rebalance the cluster if so.
             rcdoctor: status {node}

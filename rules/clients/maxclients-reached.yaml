@@ -72,7 +72,8 @@ fix:
   - advice:
       - text: Check the application on {client_host} for a connection leak or an oversized pool. Restarting the
           application frees its connections.
-      - text: Count the connections of each client host. Restart and fix an application that holds most of them.
+      - text: Count the connections of each client host. If one application holds most of the connections, restart and
+          fix that application.
         if: not client_host
         shell: ss -Htn state established sport = :{port} | tr -s ' ' | cut -d' ' -f4 | sed 's/:[0-9]*$//' | sort | uniq
           -c | sort -rn | head

@@ -47,16 +47,16 @@ references:
 fix:
   - { title: kill the script, risk: disruptive, procedure: stop-script }
   - advice:
-      - text: Kill the script. The client that called it gets an error.
+      - text: Kill the script. The client that called it will get an error.
         if: busy_with = script
         run: SCRIPT KILL
-      - text: Kill the function. The client that called it gets an error.
+      - text: Kill the function. The client that called it will get an error.
         if: busy_with = function
         run: FUNCTION KILL
       - text: Wait for the module command to finish, because it can't be killed.
         if: busy_with = module
-      - text: Only if the node stays busy and you can't wait, promote a replica. Writes that were not
-          replicated are lost.
+      - text: Only if the node stays busy and you can't wait, promote a replica. Writes that were not replicated will
+          be lost.
         if: [in cluster, last_resort = failover]
         on: node.replica
         run: CLUSTER FAILOVER FORCE
@@ -67,9 +67,8 @@ fix:
         on: node
         run: SHUTDOWN NOSAVE
         optional: true
-      - text: >-
-          Only if the node stays busy and you can't wait, stop it and start it again. Without an AOF, this loses all
-          writes since the last save. With an AOF, it loses only the script's writes.
+      - text: "Only if the node stays busy and you can't wait, stop it and start it again. Without an AOF, all writes
+          since the last save will be lost. With an AOF, only the script's writes will be lost."
         if: last_resort = shutdown
         on: node
         run: SHUTDOWN NOSAVE

@@ -112,9 +112,8 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: >-
-              Find the client in the addr field of the log line, and make it read faster or fetch less at once.
-              Otherwise, raise client-output-buffer-limit for its class.
+          - text: "Find the client in the addr field of the log line, and make it read faster or fetch less at once.
+              If that is not possible, raise client-output-buffer-limit for that client class."
 tests:
   - name: a subscriber that does much between two messages
     given:

@@ -37,7 +37,8 @@ fix:
       - text: >-
           Restore any missing replica. Make the application call WAIT with a timeout and check the result. WAIT must not
           request more replicas than exist.
-      - text: Release the client that has waited longest. Its WAIT returns as if it had timed out.
+      - text: Release the client that has waited longest. The client's WAIT command will return as if it had timed
+          out.
         run: CLIENT UNBLOCK {client_id}
 cases:
   capture:

@@ -33,7 +33,7 @@ words:
   how:
     overridden: ", because an included file overrides their port settings"
     included: ", which is set in an included file"
-    several: ". Other config files use it too"
+    several: ". Other config files use that port too"
     two: ""
   kind: { port: host port, address: the address }
 explain: |

@@ -61,7 +61,7 @@ cases:
       FROM config_problem AS p
       LEFT JOIN unnamed AS u ON u.code = p.text
       WHERE p.kind = 'unknown-directive'
-    message: "{file}:{line}: {fault}"
+    message: "Line {line} of {file} is invalid: {fault}"
     evidence: [{ source: "{file}:{line}", text: "{fault}" }]
     fix:
       - title: "correct the line, and start the server if it is down"
@@ -105,7 +105,7 @@ cases:
       JOIN server AS s ON s.origin = y.origin
       GROUP BY y.node, y.origin, y.file, y.line
       HAVING TOTAL(s.num >= IIF(s.flavour = 'valkey', y.valkey_since, y.redis_since)) = 0
-    message: '{file}:{line}: {server} does not support the directive "{name}"'
+    message: '{server} does not support the directive "{name}" on line {line} of {file}'
     evidence:
       - { source: "{file}:{line}", text: "{name}" }
       - { source: "{name}", text: "supported since Redis {redis_since}" }

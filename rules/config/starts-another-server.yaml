@@ -11,7 +11,8 @@ sql: |
   JOIN node AS n ON n.node = s.node
   LEFT JOIN config_file AS f ON f.file = s.config_file AND f.node = s.node
   WHERE s.config_port <> n.port
-message: "{node:node} is not running on host {machine} because {how}. {file} now starts a server on port {port}{mode}"
+message: '{node:node} is not running on host "{machine}" because {how}. {file} now starts a server on port
+  {port}{mode}'
 impact: "The node stays missing from the cluster even if its service is restarted."
 words:
   how:

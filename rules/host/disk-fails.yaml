@@ -55,9 +55,9 @@ fix:
         rcdoctor: fix {all.seed} --drain {node}
 cases:
   errors:
-    message: The data disk of {node:node} ({path} on host {machine}) has errors
+    message: The data disk of {node:node} ({path} on host "{machine}") has errors
   unmounted:
-    message: The data disk of {node:node} ({path} on host {machine}) is not mounted
+    message: The data disk of {node:node} ({path} on host "{machine}") is not mounted
     evidence: [{ source: "{machine} /proc/mounts", text: "/etc/fstab expects a disk on {mount_point}" }]
     fix:
       - advice:
@@ -70,7 +70,7 @@ cases:
             if: not stopped
             rcdoctor: ok-to-stop {all.seed} {node}
   read_only:
-    message: The data disk of {node:node} ({path} on host {machine}) is mounted read-only
+    message: The data disk of {node:node} ({path} on host "{machine}") is mounted read-only
     evidence: [{ source: "{machine} /proc/mounts", text: "{device} {file_system} ro" }]
     fix:
       - advice:
@@ -81,7 +81,7 @@ cases:
             where: host
           - text: "{node.volume_advice}"
   sandboxed:
-    message: The data disk of {node:node} ({path} on host {machine}) is read-only inside the sandbox of its service
+    message: The data disk of {node:node} ({path} on host "{machine}") is read-only inside the sandbox of its service
     fix:
       - advice:
           - text: Add ReadWritePaths={path} to the [Service] section of the server's systemd unit, reload systemd, and

@@ -15,7 +15,7 @@ sql: |
   WHERE k.age_seconds < 3600 AND (k.kind IN ('conntrack-full', 'neighbours-full', 'hung-task', 'lockup', 'file-max')
     OR k.kind = 'denied' AND (k.text LIKE '%redis%' OR k.text LIKE '%valkey%'))
   GROUP BY k.machine, k.kind
-message: The kernel on host {machine} logged that {kind} (most recently {age_seconds:duration} ago)
+message: The kernel on host "{machine}" logged that {kind} (most recently {age_seconds:duration} ago)
 impact: "The kernel problem may be the cause of other findings on this host."
 words:
   kind:

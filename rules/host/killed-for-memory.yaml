@@ -17,7 +17,7 @@ sql: |
       'stopped', 'aof-corrupt', 'rdb-corrupt', 'nodes-conf-corrupt', 'nodes-conf-in-use', 'port-in-use', 'crash')
   )
   GROUP BY s.node
-message: The OOM killer on host {machine} killed {node:node}
+message: The OOM killer on host "{machine}" killed {node:node}
 cause: "{why}"
 impact: "The node is down until it is restarted, and will be killed again unless the memory shortage is fixed."
 words:

@@ -213,8 +213,8 @@ cases:
             shell: ss -tanp
             read_only: true
   ports_leaked:
-    message: "{node:node} can't open connections, because a client on host {machine} leaks connections and has used all
-      {amount:number} local ports (ip_local_port_range). Use ss -tnp to find the client"
+    message: "{node:node} can't open connections, because a client on host \"{machine}\" leaks connections and has used
+      all {amount:number} local ports (ip_local_port_range). Use ss -tnp to find the client"
     fix:
       - advice:
           - text: As root, find the client that holds the connections. Restart that client, and make it close or reuse

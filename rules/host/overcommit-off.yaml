@@ -13,7 +13,7 @@ sql: |
   GROUP BY h.machine, h.overcommit_memory, h.memory_available_bytes
   -- The heuristic refuses a fork only if the process is larger than what could be had.
   HAVING MAX(p.rss_bytes) > h.memory_available_bytes
-message: vm.overcommit_memory is {overcommit} on host {machine}, so a fork may fail. The largest server uses
+message: vm.overcommit_memory is {overcommit} on host "{machine}", so a fork may fail. The largest server uses
   {largest_bytes:bytes} of memory, and {available_bytes:bytes} is available
 impact: "BGSAVE, BGREWRITEAOF and full syncs may fail with \"Can't save in background: fork: Cannot allocate memory\"."
 explain: |

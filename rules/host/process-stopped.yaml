@@ -29,7 +29,7 @@ sql: |
   -- A traced process stops at each system call, and still answers.
   WHERE p.stopped = 1 AND n.state IS NOT 'answered' OR p.frozen = 1 OR k.how IS NOT NULL
 message: "{node:node} is frozen"
-cause: process {pid} on host '{machine}' is {how}
+cause: process {pid} on host "{machine}" is {how}
 impact: "Requests to the node hang, and the other nodes mark it as failed. A master is failed over if it has an eligible
   replica."
 words:

@@ -44,7 +44,7 @@ sql: |
     AND (NOT e.ran OR e.kind = 'last-word')
     -- Pasted logs have the case `reported`, unless the reason has advice of its own.
     AND ("case" IS NOT NULL OR d.node NOT IN (SELECT l.node FROM server_log AS l, run WHERE run.kind = 'pasted'))
-message: "{node:node} is not running because it exits on startup. Last log message: {text}"
+message: '{node:node} is not running because it exits on startup. The last log message is "{text}"'
 impact: "The server will fail on every start until the cause is fixed."
 words:
   machine: { not_known: its host }
@@ -126,7 +126,7 @@ cases:
     message: "{node:node} is not running"
     cause: "its data file has the wrong owner or permissions. The server logged \"{text}\""
   while_running:
-    message: "{node:node} started successfully but exited later. Last log message: {text}"
+    message: '{node:node} started successfully but exited later. The last log message is "{text}"'
     fix:
       - { title: "start the server again after the cause is fixed", risk: disruptive, procedure: recover-nodes }
       - advice: *steps
@@ -135,12 +135,12 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text,
         IIF(r.text LIKE '%Background Jobs%', 'no_threads', 'reported') AS "case"
       FROM reported_fault AS r WHERE r.kind = 'exits'
-    message: "{node:node} exited with this log message: {text}"
+    message: '{node:node} exited with the log message "{text}"'
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Correct the error in the message. If it concerns a data file, back up that file first. An older server
-              may be unable to read a file from a newer version.
+          - text: Correct the error in the log message. If the error concerns a data file, back up that file first. An
+              older server may be unable to read a file from a newer version.
           - text: Then start the server.
             server: start
   no_threads:

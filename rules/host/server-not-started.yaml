@@ -25,7 +25,7 @@ sql: |
         AND o.text NOT LIKE 'Server initialized%' AND o.text NOT LIKE 'Configuration loaded%'
         AND o.text NOT LIKE '%just started'
     )
-message: "{node:node} is not running on host '{machine}'"
+message: '{node:node} is not running on host "{machine}"'
 cause: "{what}"
 impact: "The server is unavailable to clients, and one fewer node holds its data."
 words:

@@ -11,7 +11,7 @@ sql: |
   JOIN host_process AS p ON p.machine = h.machine
   WHERE h.clocksource IN ('xen', 'hpet', 'acpi_pm', 'jiffies')
   GROUP BY h.machine, h.clocksource, h.clocksources
-message: Host {machine} uses the clock source "{clocksource}", which costs a system call per clock read
+message: Host "{machine}" uses the clock source "{clocksource}", which costs a system call per clock read
 impact: "Every command reads the clock several times, so throughput drops by 10% or more."
 explain: |
   A server reads the clock for every command. With the clock sources tsc, kvm-clock and arch_sys_counter, a read takes a

@@ -10,7 +10,7 @@ sql: |
   JOIN config AS c ON c.node = p.node AND c.name = 'tcp-backlog' AND c.origin = 'live'
   WHERE CAST(c.value AS INTEGER) > h.somaxconn
   GROUP BY h.machine, h.somaxconn
-message: Servers on host {machine} set tcp-backlog to {backlog}, but net.core.somaxconn limits it to {somaxconn}
+message: Servers on host "{machine}" set tcp-backlog to {backlog}, but net.core.somaxconn limits it to {somaxconn}
 impact: "When many clients connect at once, as after a failover, some get timeouts although the server has capacity."
 explain: |
   A new connection waits in a queue until the server accepts it. tcp-backlog sets the length of that queue, but the

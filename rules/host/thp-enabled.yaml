@@ -10,7 +10,7 @@ sql: |
   -- Little memory forks quickly in any case, and some of jemalloc's own is always huge where the kernel may choose.
   WHERE p.huge_bytes > 256 * 1024 * 1024
     AND p.huge_pages_off IS NOT 1
-message: "{node:node} on host {machine} has {huge_bytes:bytes} of memory in transparent huge pages"
+message: '{node:node} on host "{machine}" has {huge_bytes:bytes} of memory in transparent huge pages'
 impact: >-
   After a fork, copy-on-write copies 2 MB per page instead of 4 kB. Saves use much more memory and cause latency spikes.
 explain: |

@@ -13,7 +13,7 @@ sql: |
   GROUP BY h.machine, h.nodes, h.cpus
   -- A cluster on loopback is a test setup.
   HAVING MIN(l.loopback) = 0
-message: Host {machine} runs {nodes} servers on only {cpus:plural(CPU)}
+message: Host "{machine}" runs {nodes} servers on only {cpus:plural(CPU)}
 impact: >-
   The servers compete for CPU under load, especially during saves. A stalled node may be considered down.
 explain: |

@@ -20,9 +20,8 @@ sql: |
   LEFT JOIN host AS m ON m.machine = h.machine
   WHERE c.bytes > 67108864
     AND (c.bytes > m.memory_available_bytes OR c.bytes > h.cgroup_limit_bytes - h.cgroup_used_bytes)
-message: >-
-  The last background save on {node:node} needed {copied_bytes:bytes} for copy-on-write, but only {free_bytes:bytes} of
-  memory is free on host {machine}
+message: 'The last background save on {node:node} needed {copied_bytes:bytes} for copy-on-write, but only
+  {free_bytes:bytes} of memory is free on host "{machine}"'
 impact: "The kernel may kill the server or its child process during the next save."
 explain: |
   A save runs in a child process that shares memory with its parent. Each page that the parent modifies during the save

@@ -17,9 +17,8 @@ sql: |
   JOIN memory AS m ON m.node = p.node AND m.limit_bytes > 0
   GROUP BY h.machine, h.memory_bytes
   HAVING SUM(m.limit_bytes) > h.memory_bytes
-message: >-
-  Host {machine} has only {memory_bytes:bytes} of RAM, but runs {nodes:plural(server)} with a total maxmemory of
-  {sum_bytes:bytes}
+message: 'Host "{machine}" has only {memory_bytes:bytes} of RAM, but runs {nodes:plural(server)} with a total maxmemory
+  of {sum_bytes:bytes}'
 impact: "As the datasets grow, the kernel will swap or kill a server before maxmemory takes effect."
 explain: |
   Each server enforces its own maxmemory, regardless of other servers or its cgroup. A server also needs memory beyond
@@ -38,8 +37,8 @@ fix:
           fit in the new limit.
         on: too_high
         set: maxmemory {new_maxmemory}
-      - text: Add memory, move servers to other hosts, or lower maxmemory, until the limits total about 60% of the
-          host's memory. A limit below a server's used memory causes evictions or OOM errors.
+      - text: Add memory or lower maxmemory until the limits total about 60% of the host's memory. A limit below a
+          server's used memory causes evictions or OOM errors.
         if: not new_maxmemory
 cases:
   container:

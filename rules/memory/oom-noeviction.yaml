@@ -54,7 +54,7 @@ words:
     all: "has evicted every key, but the server's buffers alone exceed the limit"
     volatile: evicts only keys with a TTL, and no key has one
   how:
-    no_unit: . The limit is below 1 MB, so its unit may be missing or wrong
+    no_unit: . The unit of maxmemory may be missing or wrong
     long_ttl: ". The TTLs are decades long, which suggests that a client passes a timestamp as a duration"
     idle_master: . Another master has free memory, but owns no slots
     full: ""

@@ -33,7 +33,7 @@ fix:
     risk: disruptive
     on: node
     run: [SCRIPT, FLUSH, ASYNC]
-    loses: "clients that use EVALSHA get NOSCRIPT once and load their scripts again"
+    loses: "clients that use EVALSHA will get NOSCRIPT once and must load their scripts again"
     check: { gone_within: 10s }
   - advice:
       - text: Flush the script cache, which may block the server briefly. Clients that use EVALSHA must then load their

@@ -8,10 +8,9 @@ sql: |
   FROM host_process AS p
   -- Pages that were used at the start and never again may stay in swap forever, and harm nobody.
   WHERE p.swap_bytes > 64 * 1024 * 1024 AND p.swap_bytes * 20 > p.rss_bytes
-message: "{node:node} has {swap_bytes:bytes} of memory swapped out on host {machine}"
-impact: >-
-  Each access to swapped memory stalls the server for milliseconds. A save reads all of it, and may stall the node until
-  it is flagged FAIL.
+message: '{node:node} has {swap_bytes:bytes} of memory swapped out on host "{machine}"'
+impact: "Each access to swapped memory stalls the server for milliseconds. A save reads all swapped pages, and may
+  stall the node until it is flagged FAIL."
 explain: |
   A server accesses its memory randomly, from a single thread. Each access to a swapped-out page blocks the entire
   server until the disk responds. During a save or a full sync all memory is read, and a node can stall for longer than

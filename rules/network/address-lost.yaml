@@ -53,8 +53,8 @@ falsepositives:
 references: ["redis/redis#2527", "redis/redis#7460"]
 fix:
   - advice:
-      - text: Check which addresses the node (ID {id}) listens on. If the announced address is correct but not among
-          them, add it to bind in the config file.
+      - text: Check which addresses the node (ID {id}) listens on. The bind setting in its config file must include
+          the address that the other nodes should use.
         if: how = bound_elsewhere refused unreachable
       - if: not in container
         shell: ss -ltnp
@@ -108,7 +108,7 @@ cases:
       - { source: "{twin} ip address", text: "{twin_address}" }
     fix:
       - advice:
-          - text: On host {twin}, find the interface that has the duplicate address, and remove the address from it.
+          - text: On host "{twin}", remove the duplicate address from its network interface.
             shell: ip -br address show to {twin_address}
             where: local
             read_only: true

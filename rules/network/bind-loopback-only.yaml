@@ -41,7 +41,7 @@ impact: >-
   loopback address.{/cluster}
 words:
   source:
-    sockets: sockets of host {machine}
+    sockets: sockets of host "{machine}"
 explain: |
   bind sets the addresses on which a server listens, and since 3.2 the default redis.conf sets it to 127.0.0.1. A node
   also makes its bus connections from the first of these addresses, so it can't connect to other hosts. The log repeats
@@ -60,8 +60,8 @@ fix:
       - text: Make sure that a password or a firewall protects the server. Then add the host's network address at the
           start of the bind setting, and restart the server.
         config: bind {HOST_IP} 127.0.0.1
-      - text: If bind already lists that address with a leading "-", the host did not have it yet at startup, and a
-          restart is enough.
+      - text: If bind already lists that address with a leading "-", the host did not have the address yet at startup.
+          In that case, a restart is enough.
         if: source = sockets
 cases:
   container:

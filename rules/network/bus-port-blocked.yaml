@@ -82,8 +82,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"
 fix:
   - advice:
-      - text: As root, open the bus port to the other nodes. Don't open it to other hosts, because the cluster bus has
-          no password.
+      - text: As root, open the bus port to the other nodes. Don't open the port to any other host, because the
+          cluster bus has no password.
         firewall: "{bus_port}"
       - text: Then test the port from another node.
         on: node.peer

@@ -36,7 +36,7 @@ references:
 fix:
   - advice:
       - text: Use SPUBLISH and SSUBSCRIBE (7.0+) instead of PUBLISH and SUBSCRIBE, so that messages stay within one
-          shard. Otherwise send fewer and smaller messages, or move Pub/Sub to separate servers.
+          shard. If that is not possible, publish less data or move Pub/Sub to separate servers.
 cases:
   capture:
     parameters:

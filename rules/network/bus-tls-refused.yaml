@@ -44,8 +44,9 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/encryption/"]
 fix:
   - advice:
-      - text: Set PEER_CA to the CA file of the other nodes, and verify this node's certificate against it. The
-          certificate must allow client authentication. Also check that this node trusts the other nodes' certificates.
+      - text: Set PEER_CA to the CA file of the other nodes, and verify this node's certificate against that CA. The
+          certificate must allow client authentication. Also check that this node trusts the other nodes'
+          certificates.
         shell: openssl verify -purpose sslclient -CAfile {PEER_CA} -untrusted {CERT_FILE} {CERT_FILE}
         read_only: true
       - text: Replace the wrong files in place. Then set the certificate path again, which reloads all TLS files.

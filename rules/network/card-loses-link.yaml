@@ -24,7 +24,7 @@ sql: |
   -- A few losses since the start are usual: drivers and switches are set up.
   WHERE k.kind IS NOT NULL
     OR c.link_losses >= 3 AND (c.link_losses * 3600 > h.uptime_seconds OR c.node IN (SELECT t.node FROM trouble AS t))
-message: "Host {machine} keeps losing its network link: {device} went down {times:plural(time)}"
+message: "Host \"{machine}\" keeps losing its network link: {device} went down {times:plural(time)}"
 impact: "{node:node} is unreachable for clients and other nodes while the link is down. A longer outage can trigger a
   failover."
 explain: |
@@ -44,7 +44,7 @@ fix:
       - text: Plan a failover to a replica, so that the shard does not depend on this link.
         if: node.replica
         rcdoctor: fix {all.seed} --drain {node}
-      - text: Replace the cable or the switch port of host {machine}; for a VM, check the virtual switch. Then check
+      - text: Replace the cable or the switch port of host "{machine}". For a VM, check the virtual switch. Then check
           that the number of carrier transitions stops growing.
         shell: ip -s -s link show dev {device}
         where: host

@@ -66,8 +66,8 @@ fix:
         firewall: "{node.bus_port}"
       - if: what = nodes
         firewall: "{node.port}"
-      - text: As root, find the rule "{filter}", and exempt the traffic of the nodes and their clients from it. Only
-          nodes need the bus port.
+      - text: As root, find the rule "{filter}", and add an exception for the nodes and their clients. Only nodes need
+          the bus port.
         shell: nft -a list ruleset
         where: host
         read_only: true

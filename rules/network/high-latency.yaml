@@ -46,8 +46,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - advice:
-      - text: The traffic control (tc) rule "{queue}" on {shaped} delays packets. Unless that is intended, remove it as
-          root.
+      - text: The traffic control (tc) rule "{queue}" on interface {shaped} delays packets. Unless that is intended,
+          remove the rule as root.
         shell: tc qdisc del dev {shaped} root
         where: host
       - text: Find the hop that adds the latency.

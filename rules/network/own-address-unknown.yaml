@@ -26,8 +26,8 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-slots/"
 fix:
   - advice:
-      - text: Make the node announce its address. If clients reach the node at an address other than {host}, use that
-          one.
+      - text: Make the node announce its address. If clients reach the node at an address other than {host}, put that
+          address in the command.
         set: cluster-announce-ip {host}
 tests:
   - name: one node with all slots

@@ -59,8 +59,8 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency/"]
 fix:
   - advice:
-      - text: The traffic control (tc) rule "{queue}" on {shaped} can drop packets. Unless that is intended, remove it
-          as root.
+      - text: The traffic control (tc) rule "{queue}" on interface {shaped} can drop packets. Unless that is intended,
+          remove the rule as root.
         shell: tc qdisc del dev {shaped} root
         where: host
       - text: Measure the loss at each hop.

@@ -40,7 +40,7 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/"]
 fix:
   - advice:
-      - text: Send no writes to a minority partition, because they can be lost when the partitions rejoin.
+      - text: Send no writes to a minority partition, because those writes can be lost when the partitions rejoin.
       - text: "Restore the connections between the bus ports in both directions: check firewalls, routes and switches.
           Test from the nodes that are isolated."
         on: nodes

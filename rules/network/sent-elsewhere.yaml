@@ -32,8 +32,8 @@ sql: |
   JOIN node AS n ON n.node = w.peer AND NOT (n.state = 'refused' AND COALESCE(w.route, '') LIKE 'local %')
   LEFT JOIN host_process AS h ON h.node = w.node
   GROUP BY w.node
-message: "Host {machine} misroutes packets addressed to {peers:plural(other node)}: {how}"
-impact: Connections on this route fail in both directions, because host {machine} also misroutes its replies.
+message: "Host \"{machine}\" misroutes packets addressed to {peers:plural(other node)}: {how}"
+impact: Connections on this route fail in both directions, because host "{machine}" also misroutes its replies.
 words:
   how:
     blackhole: "a route discards the packets"

@@ -78,8 +78,8 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM address_claim AS o WHERE o.address = n.node AND o.id <> n.id)
       GROUP BY n.node
     message: '{observers:plural(node has|nodes have)} no address for {node:node} (flagged "noaddr" in CLUSTER NODES)'
-    impact: Clients are redirected to an empty address for any slots of the node, and failover votes can't be exchanged
-      with it.
+    impact: Clients are redirected to an empty address for any slots of the node. The node also can't exchange
+      failover votes.
     evidence: [{ source: "CLUSTER NODES of {observers:plural(other node)}", text: ":0@0 noaddr" }]
     fix:
       - { title: "reconnect {node} to the cluster", risk: safe, procedure: meet-node }

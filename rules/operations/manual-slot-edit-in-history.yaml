@@ -22,7 +22,7 @@ sql: |
     END
   HAVING COUNT(*) > 0
 message: "The cluster configuration was changed manually with {names} on {nodes:plural(node)}"
-impact: "Manual changes may be the reason why the cluster is inconsistent. Whoever made them may make more."
+impact: "Manual changes may be the reason why the cluster is inconsistent. More manual changes may follow."
 explain: |
   The server counts calls by subcommand (7.0+). DELSLOTS, FLUSHSLOTS, FORGET, RESET and BUMPEPOCH change the
   configuration of one node only, and gossip does not reliably propagate the change. Each command must be sent to all

@@ -49,7 +49,7 @@ sql: |
       AS packages
   FROM found AS f
   JOIN installer AS i ON i.rank = f.rank
-message: "On host {machine}, {problem}"
+message: "On host \"{machine}\", {problem}"
 impact: "Commands that set up or repair the cluster with this tool will fail on this host."
 words:
   problem:
@@ -83,7 +83,7 @@ falsepositives:
 references: ["redis/redis#4288", "https://redis.io/docs/latest/operate/oss_and_stack/management/scaling/"]
 fix:
   - advice:
-      - text: "As root on host {machine}, install or upgrade these packages: {packages}."
+      - text: "As root on host \"{machine}\", install or upgrade these packages: {packages}."
       - if: installer = apt-get
         shell: apt-get install -y {packages:words}
         where: local
@@ -110,7 +110,7 @@ fix:
         if: problem = no_zlib
         shell: gem pristine zlib
         where: local
-      - text: On host {machine}, install the version of the redis gem that redis-trib.rb supports.
+      - text: On host "{machine}", install the version of the redis gem that redis-trib.rb supports.
         if: problem = no_gem new_gem
         shell: gem install redis -v 3.3.5
         where: local
@@ -149,12 +149,13 @@ cases:
       SELECT f.machine AS machine, f.name AS tool, f.path AS path, COALESCE(f.version, 'unknown') AS version,
         f.problem AS problem
       FROM found AS f
-    message: "{tool} on host {machine} is too old for this cluster: {problem}"
+    message: "{tool} on host \"{machine}\" is too old for this cluster: {problem}"
     impact: "Commands that rcdoctor or the Redis documentation suggests may fail or hang on this host."
     evidence: [{ source: "{machine} {path}", text: "version {version}" }]
     fix:
       - advice:
-          - text: Install a current command line client on host {machine}. On Debian and Ubuntu, the package is
+          - text: >-
+              Install a current command line client on host "{machine}". On Debian and Ubuntu, the package is
               redis-tools or valkey-tools.
   ruby:
     optional: [node]

@@ -97,8 +97,8 @@ cases:
     fix:
       - advice:
           - text: If a replica has the data, promote that replica.
-          - text: Otherwise, back up the AOF before any repair, which discards everything after the damage. Set DATA_DIR
-              to the data directory, and check how much would be lost.
+          - text: Otherwise, back up the AOF, because a repair discards everything after the damage. Set DATA_DIR to
+              the data directory, and check how much would be lost.
             rcdoctor: scan {DATA_DIR}
 tests:
   - name: junk at the end, nothing running

@@ -32,7 +32,7 @@ fix:
     run: [CONFIG, SET, appendfsync, everysec]
     undo: [CONFIG, SET, appendfsync, always]
     check: { gone_within: 10s }
-    loses: "writes of the last second or two if the host fails"
+    loses: "if the host fails, the writes of the last second or two will be lost"
   - { title: persist the change, risk: disruptive, on: node, run: [CONFIG, REWRITE] }
 tests:
   - name: always

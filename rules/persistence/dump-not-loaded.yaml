@@ -67,7 +67,7 @@ fix:
       - text: Back up the file before it is overwritten.
         shell: cp -pn {path} {path}.keep
       - text: Loading the file discards all writes since startup, so export those that you need. Prevent a failover
-          during the restart, or a replica's dataset replaces the restored one.
+          during the restart, because a promoted replica would overwrite the restored data.
       - text: If the AOF directory has files that are newer than the RDB, back them up and restore their manifest
           instead of loading the RDB.
         if: why = aof_missing

@@ -39,8 +39,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"
 fix:
   - advice:
-      - text: Wait until the dataset is loaded; loading_eta_seconds shows the remaining time. A restart would load it
-          from the beginning.
+      - text: Wait until the dataset is loaded (loading_eta_seconds shows the remaining time). After a restart, loading
+          would start over.
         run: INFO persistence
       - text: If you can't wait, promote a replica. Writes that the replica has not received are lost.
         if: sentinel

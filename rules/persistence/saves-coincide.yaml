@@ -24,8 +24,8 @@ sql: |
   )
   GROUP BY s.machine
   HAVING COUNT(*) >= 2 AND SUM(s.used_bytes) * 4 > MAX(s.host_bytes)
-message: "{nodes:plural(node)} on host {machine} save at the same time ({used_bytes:bytes} of data, {host_bytes:bytes}
-  of host memory)"
+message: '{nodes:plural(node)} on host "{machine}" save at the same time ({used_bytes:bytes} of data,
+  {host_bytes:bytes} of host memory)'
 impact: >-
   Copy-on-write memory and disk load peak on all these nodes at once, which can trigger the OOM killer.
 explain: |

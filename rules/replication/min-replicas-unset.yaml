@@ -18,7 +18,8 @@ sql: |
 message: >-
   min-replicas-to-write is 0 on {node:node}, while {masters_with} of {masters} masters require at least
   {usual:plural(replica)} to accept writes
-impact: "During a network partition, the master keeps accepting writes. They are lost if its replica is promoted."
+impact: "During a network partition, the master keeps accepting writes. These writes are lost if its replica is
+  promoted."
 explain: |
   With min-replicas-to-write N a master refuses writes while fewer than N replicas are connected and no more than
   min-replicas-max-lag seconds behind. The setting limits the writes lost in a partition, at the price of availability.

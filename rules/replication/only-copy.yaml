@@ -24,9 +24,8 @@ sql: |
   ) AS p ON p.node = c.node
   WHERE c.in_master = 'lacking'
 message: "The replica {replica:node} ({keys:plural(key)}) {how} its master {master:node} ({master_keys:plural(key)})"
-impact: >-
-  The data survives only while the replication link is down. As soon as the replica reconnects, a full sync will
-  overwrite it.
+impact: "The data survives only while the replication link is down. As soon as the replica reconnects, a full sync will
+  overwrite the data."
 words:
   how:
     flushed: is disconnected, and still holds the data that was flushed from

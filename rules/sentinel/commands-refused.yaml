@@ -39,7 +39,7 @@ sql: |
   WHERE l.node IS NOT NULL OR (g.node IS NOT NULL AND (v.node IS NOT NULL OR m.node IS NOT NULL OR r.node IS NOT NULL))
   GROUP BY n.node
 message: "{server:node} rejects commands that Sentinels need"
-cause: "the Sentinels' ACL user \"{user}\" needs \"{permissions}\" in its rules"
+cause: "the ACL user \"{user}\" lacks \"{permissions}\""
 impact: "The Sentinels cannot promote a replica, so every failover is aborted."
 explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC. If any of these

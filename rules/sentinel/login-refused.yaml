@@ -78,8 +78,8 @@ fix:
         on: nodes
         run: SENTINEL SET {name} auth-pass {MASTER_PASSWORD}
       - text: >-
-          Give the replica the master's password (MASTER_PASSWORD in the command), because Sentinels use one password
-          for both. The replica's clients will need that password, too.
+          Give the replica the master's password (MASTER_PASSWORD in the command), because Sentinels use the same
+          password for a master and its replicas. The replica's clients will need that password, too.
         if: role = replica
         on: server
         set: masterauth {MASTER_PASSWORD}

@@ -25,7 +25,7 @@ sql: |
   GROUP BY m.name, m.master
   -- Fewer than three are another finding.
   HAVING MAX(m.sentinels) > 2 AND (MAX(m.sentinels) - SUM(p.machine = q.machine)) * 2 <= MAX(m.sentinels)
-message: "Host {machine} runs both the master \"{name}\" and {here} of its Sentinels"
+message: "Host \"{machine}\" runs both the master \"{name}\" and {here} of its Sentinels"
 impact: "If that host fails, the remaining Sentinels have no majority and cannot promote a replica."
 explain: |
   Sentinels have to survive a failure of the master's host. More than half of them must run on hosts other than the

@@ -35,7 +35,7 @@ cause: "{how}"
 impact: "The Sentinel cannot discover the current master, and may give clients an outdated address."
 words:
   how:
-    cut_off: rcdoctor can reach them, so this Sentinel is isolated from the network
+    cut_off: this Sentinel is isolated from the network
     gone: they are all down, or their addresses have changed
 explain: |
   Sentinels learn of each other, and of new addresses, only through the servers that they monitor. If all servers change
@@ -58,7 +58,7 @@ fix:
         if: how = cut_off
         shell: nc -zv -w 3 {master.host} {master.port}
         read_only: true
-      - text: Check whether the master has moved to {free}, where a master runs that no Sentinel monitors.
+      - text: An unmonitored master is running at {free}. Check whether it is the same master at a new address.
       - text: >-
           If the servers have moved, monitor the master at its new address. Replace MASTER_HOST and MASTER_PORT with
           that address. Afterwards, set auth-pass and any other options for this master again.

@@ -47,8 +47,8 @@ references:
 fix:
   - advice:
       - text: >-
-          Make the replica announce a reachable address. Replace REAL_ADDRESS with the address where you can connect to
-          it, and REPLICA_HOST and REPLICA_PORT with an address that the Sentinels can reach.
+          Make the replica announce a reachable address. Replace REAL_ADDRESS with the address that you use to connect
+          to the replica. Replace REPLICA_HOST and REPLICA_PORT with an address that the Sentinels can reach.
         on: REAL_ADDRESS
         set: replica-announce-ip {REPLICA_HOST}
       - on: REAL_ADDRESS
@@ -60,8 +60,9 @@ fix:
         run: CLIENT KILL TYPE master
       - on: nodes
         run: SENTINEL RESET {name}
-      - text: The Sentinels learn the new address only from the master, which is down. Start the master if it has an
-          AOF, and otherwise promote the replica.
+      - text: >-
+          The Sentinels learn the new address only from the master, which is down. If the master has an AOF, start the
+          master. Otherwise, promote the replica.
         if: not reset_on
 cases:
   in_files:

@@ -36,7 +36,7 @@ impact: >-
 words:
   how:
     tls: the server requires TLS, which the Sentinels do not use
-    tls_port: their requests get no response on this TLS-only port
+    tls_port: Sentinel requests get no response on this TLS-only port
     silent: "requests to the server time out"
     protected: the server is in protected mode
     errors: the server replies with errors

@@ -66,8 +66,9 @@ cases:
       - advice:
           - text: Make the host name resolve again, for example with an entry in each Sentinel's /etc/hosts. TILT mode
               ends 30 seconds later.
-          - text: To prevent a recurrence, use fixed IP addresses, or names that resolve even while a server is down.
-              Docker and Kubernetes container names do not.
+          - text: >-
+              To prevent a recurrence, use fixed IP addresses, or names that resolve even while a server is down. Docker
+              and Kubernetes names stop resolving when the container stops.
   # A lookup can take longer than the scan waits for an answer.
   lookup:
     title: A Sentinel hangs on failing DNS lookups

@@ -33,7 +33,8 @@ fix:
   - advice:
       - text: Find the large keys, and split them before you continue the reshard.
         rcdoctor: keys {node}
-      - text: If they can't be split, raise the node timeout on all nodes, and give the reshard tool a timeout at least
+      - text: >-
+          If the keys can't be split, raise the node timeout on all nodes, and give the reshard tool a timeout at least
           as long. Restore the node timeout to {timeout_ms} ms afterwards.
         on: all.servers
         run: CONFIG SET cluster-node-timeout {wanted_timeout_ms}

@@ -42,8 +42,9 @@ fix:
     risk: disruptive
     procedure: settle-owners
   - advice:
-      - text: Stop writes to these slots, and compare their keys on both nodes, one slot at a time. The node that loses
-          a slot deletes its keys in that slot, so back them up first.
+      - text: >-
+          Stop writes to these slots, and compare their keys on both nodes, one slot at a time. The node that loses a
+          slot deletes its keys in that slot, so back up those keys first.
         run: CLUSTER GETKEYSINSLOT {first_slot} 100
       - on: other
         run: CLUSTER GETKEYSINSLOT {first_slot} 100

@@ -45,8 +45,9 @@ fix:
           only there will be lost.
         if: peer
         rcdoctor: fix {node} --gone {peer}
-      - text: The other node has left the cluster, so recover any keys of the slot from its data files first. Then clear
-          the migration state, after which clients see only the owner's keys.
+      - text: >-
+          The other node has left the cluster, so recover any keys of the slot from its data files first. Then clear the
+          migration state. Clients will see only the owner's keys.
         if: not peer
         run: CLUSTER SETSLOT {slot} STABLE
         optional: true

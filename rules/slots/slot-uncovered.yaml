@@ -139,8 +139,9 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Check whether the slots are unassigned, or whether their master is down or refuses the password. Do
-              not assign them to another master before you know.
+          - text: >-
+              Check whether the slots have an owner before you assign them to another master. The owner may just be down
+              or rejecting the password.
             rcdoctor: scan {node}
   unlisted:
     severity: warning

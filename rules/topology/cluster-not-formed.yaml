@@ -62,9 +62,9 @@ fix:
         cli: --cluster create {addresses:words} --cluster-replicas {replicas_each}
 cases:
   alone:
-    message: "The scanned node runs in cluster mode, but has not joined a cluster and owns no slots. If it used to be in
-      a
-      cluster, it was reset or lost its nodes.conf. In that case, add another node of that cluster to the scan"
+    message: >-
+      The scanned node runs in cluster mode, but has not joined a cluster and owns no slots. If the node used to be in a
+      cluster, add another node of that cluster to the scan
 tests:
   - name: six fresh nodes
     given:

@@ -69,8 +69,9 @@ cases:
       - { source: "{other_file}, own line", text: "config epoch {epoch}" }
     fix:
       - advice:
-          - text: Compare the slots in the "myself" lines of {file} and {other_file}. If they do not overlap, start both
-              nodes, which then resolve the collision.
+          - text: >-
+              Compare the slots in the "myself" lines of {file} and {other_file}. If the slots do not overlap, start
+              both nodes. The collision will resolve automatically.
           - text: If the slots overlap, start only the node with the correct data, and set CORRECT_NODE to its address.
               Give that node a new config epoch before you start the other node.
             on: CORRECT_NODE
@@ -93,8 +94,9 @@ cases:
           text: "both still report config epoch {epoch} when the capture ends: frame {frame}" }
     fix:
       - advice:
-          - text: Review the plan for giving one master a new config epoch. If both claim the same slots, first decide
-              which has the correct data, because the higher epoch wins.
+          - text: >-
+              Review the plan for giving one master a new config epoch. If the two masters claim the same slots, first
+              decide which master has the correct data, because the higher epoch wins.
             rcdoctor: fix {node} {other}
 tests:
   - name: two owners

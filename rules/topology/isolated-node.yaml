@@ -49,8 +49,9 @@ fix:
     risk: disruptive
     procedure: meet-node
   - advice:
-      - text: Add the node as a replica, unless it is a spare or is meant to become a master. If the command hangs,
-          check the cluster bus ports in both directions.
+      - text: >-
+          If the node is meant to be a replica, add it to the cluster. If the command hangs, check the cluster bus ports
+          in both directions.
         if: not keys
         cli: --cluster add-node {node} {living} --cluster-slave
       - text: Only an empty node can be added. Back up any keys that you need, empty the node and scan again.

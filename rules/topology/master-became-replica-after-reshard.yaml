@@ -42,8 +42,9 @@ references:
   - "valkey-io/valkey#466"
 fix:
   - advice:
-      - text: If the node can remain a replica, no action is needed. To make it an empty master again, reset the node
-          and add it back to the cluster. The reset deletes its dataset.
+      - text: >-
+          Only if you need the node as an empty master again, reset it and add it back to the cluster. The reset deletes
+          its dataset.
       - text: In future, turn off cluster-allow-replica-migration on a master before you move its last slot.
 tests:
   - name: emptied by a reshard

@@ -117,8 +117,9 @@ cases:
       - advice:
           - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
             rcdoctor: scan {node}
-          - text: If the node is stopped and has a replica, start it only after the failover, because the replica copies
-              whatever it loads. Use its original nodes.conf and data files.
+          - text: >-
+              If a stopped master has a replica, start the master only after the failover, because the replica copies
+              whatever the master loads. Use the original nodes.conf and data files.
   suspected:
     title: A node may be down
     severity: warning

@@ -71,7 +71,7 @@ fix:
     risk: disruptive
     procedure: meet-node
   - advice:
-      - text: The server may belong to another cluster. Check that before you change its files or reset it.
+      - text: Check whether the server belongs to another cluster before you change its files or reset it.
         if: how = foreign displaced
       - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop the
           server, restore the files and start the server again.
@@ -140,8 +140,9 @@ cases:
       - advice:
           - text: Look for the old nodes.conf and data files, for example on an unmounted volume. If they exist, stop
               the server, restore the files and start the server again.
-          - text: If the files are permanently lost, review the plan for reassigning the slots, whose keys must then
-              come from a backup. Do not run CLUSTER FORGET for the old node ID before that.
+          - text: >-
+              If the files are permanently lost, review the plan for reassigning the slots. Their keys must then come
+              from a backup. Do not run CLUSTER FORGET for the old node ID while it owns slots.
             rcdoctor: fix {other} {node} --gone {old_id}
     breaks: [responses, election, slot_owners]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]

@@ -18,8 +18,9 @@ sql: |
   WHERE r.nodes >= 3
 message: "{node:node} took {ms:number} ms to respond, compared with {usual_ms:number} ms for the other nodes. It was
   slow in two consecutive checks"
-impact: "All clients of the node see this latency.{#cluster} If it exceeds cluster-node-timeout, the node is marked as
-  failed.{/cluster}"
+impact: >-
+  All clients of the node see this latency.{#cluster} If the latency exceeds cluster-node-timeout, the node is marked as
+  failed.{/cluster}
 explain: |
   The node's host accepts connections immediately and no packets are lost, so the server itself is slow. Possible causes
   are CPU throttling or contention, swapping, and a continuous series of slow commands.

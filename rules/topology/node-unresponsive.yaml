@@ -47,18 +47,18 @@ references:
   - "redis/redis#6205"
 fix:
   - advice:
-      - text: "Check whether the process is suspended (state T) or waiting for the disk or swap (state D). Any other
-          state suggests a slow command or CLIENT PAUSE, and both end without intervention."
+      - text: "Check the process state. T means suspended, and D means waiting for the disk or swap."
         if: not in container
         shell: ps -C redis-server,valkey-server -o pid,stat,wchan:24,etime,cmd
         read_only: true
       - text: Check whether the container is paused, is at its CPU or memory limit, or is waiting for its volume.
         if: in container
         server: status
-      - text: If the server is suspended, resume it. If it was failed over in the meantime, it becomes a replica and
-          discards its unreplicated writes.
+      - text: >-
+          If the server is suspended, resume it. A master that was already replaced in a failover will lose its
+          unreplicated writes.
         server: resume
-      - text: Once the server responds, look for the command that blocked it.
+      - text: Once the server responds, look for slow commands.
         rcdoctor: why slow {node}
 tests:
   - name: a replica was stopped

@@ -16,8 +16,9 @@ sql: |
     -- Older servers rewrite the file in place, so a scan may catch it halfway.
     AND (r.node IS NULL OR COALESCE(n.age_seconds, 2) >= 2)
 message: "The cluster state file {file} of {node:node} is corrupt ({problem})"
-impact: "The server cannot start with this file. Emptying or deleting the file drops the node from the cluster, which
-  leaves its slots unserved if it was a master without a replica."
+impact: >-
+  The server cannot start with this file. Emptying or deleting the file drops the node from the cluster. The slots of a
+  master without a replica are then not served.
 explain: |
   The server writes nodes.conf itself. The file contains the node ID, the other nodes, the slot assignments and, in the
   final vars line, the epochs. It is the only cluster state that persists across restarts. A full disk, a host crash or

@@ -40,8 +40,9 @@ fix:
   - advice:
       - text: Use either Redis or Valkey on all nodes. If the nodes of one kind own no slots, stop them and remove them
           from the cluster.
-      - text: If both kinds own slots, copy the keys to a separate cluster with a client and switch the applications to
-          it. Replication cannot bridge incompatible RDB formats.
+      - text: >-
+          If Redis nodes and Valkey nodes both own slots, copy the keys to a separate cluster with a client and switch
+          the applications to that cluster. Replication cannot bridge incompatible RDB formats.
 tests:
   - name: the Redis node was reached
     given:

@@ -61,8 +61,7 @@ fix:
     risk: disruptive
     procedure: recover-nodes
   - advice:
-      - text: If the master is suspended, resume it. Otherwise, start it with its original nodes.conf and data files. If
-          the start fails, the log shows why.
+      - text: Start the master with its original nodes.conf and data files, or resume it if it is only suspended.
         on: master
         server: start
       - on: master
@@ -72,8 +71,9 @@ fix:
         if: replicas
         on: master
         run: DBSIZE
-      - text: If the data is missing, search for it, including on nodes that have a new node ID. Review the plan for
-          reassigning the slots only if the data is permanently lost, because the slots will then be empty.
+      - text: >-
+          Look for missing data on nodes that have a new node ID. Only if the data is permanently lost, review the plan
+          for reassigning the slots. The reassigned slots will be empty.
         rcdoctor: fix {all.seed} --gone {members}
 cases:
   reported:

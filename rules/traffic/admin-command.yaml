@@ -129,7 +129,7 @@ references:
   - "https://redis.io/docs/latest/commands/"
 fix:
   - advice:
-      - text: Find out why {client} sent the command. Check whether its effect persists, and undo the command if so.
+      - text: Find out why {client} sent the command. If the command is still in effect, undo it.
         rcdoctor: scan {node}
 cases:
   interrupted:
@@ -197,7 +197,7 @@ cases:
       GROUP BY a.node, typed HAVING COUNT(DISTINCT f.stream) >= 2
     fix:
       - advice:
-          - text: Find the job on {client} that kills connections, and stop it or narrow its filter.
+          - text: Find the job on {client} that kills connections, and stop the job or narrow its filter.
   keys_stranded:
     sql: |
       -- A migration was called off after keys had arrived, and none went back.

@@ -60,9 +60,8 @@ fix:
           connections.
         if: why = idle_reset
         set: tcp-keepalive 60
-      - text: >-
-          Search the log for an exceeded buffer limit. If you find one, raise that limit or make the client fetch less
-          at once. Otherwise, check the firewalls and proxies on the path.
+      - text: "Search the log for an exceeded buffer limit. Raise that limit, or make the client fetch less at once.
+          If nothing is logged, check the firewalls and proxies on the path."
         if: why = reset big_reply
         grep_log: output buffer limits|Evicting client
 tests:

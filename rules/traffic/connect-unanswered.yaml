@@ -61,8 +61,8 @@ fix:
   - advice:
       - text: Remove {server:address} from the configuration of the application on {client}.
         if: others = no_member
-      - text: On {client}, test the connection. If it times out and the server's host is up, check the firewalls and
-          security groups between the two.
+      - text: On {client}, test the connection. If the test times out, check that the server's host is up and that no
+          firewall or security group blocks the port.
         if: not others = no_member
         on: server
         shell: nc -vz -w 3 {server.host} {server.port}

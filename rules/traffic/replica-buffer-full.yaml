@@ -46,8 +46,8 @@ references:
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
 fix:
   - advice:
-      - text: Raise the master's buffer limit for replicas, so that it holds all writes during a sync. The host needs
-          that much free memory.
+      - text: Raise the master's buffer limit for replicas, so that the buffer can hold all writes during a sync. The
+          host needs that much free memory.
         on: master
         set: client-output-buffer-limit "replica {wanted_mb}mb 0 0"
 tests:

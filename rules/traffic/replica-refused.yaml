@@ -41,7 +41,7 @@ fix:
         if: refusal = LOADING
         on: master
         run: INFO persistence
-      - text: Check the node that refuses the sync. If it is a replica itself, repair the link to its own master first.
+      - text: Check the node that refuses the sync. If that node is also a replica, repair its replication link first.
         if: not refusal = LOADING
         on: master
         run: INFO replication

@@ -27,7 +27,7 @@ sql: |
   )
   SELECT o.node AS node, COUNT(*) AS times, MIN(o.began_at) AS at, SUM(o.connections) AS connections,
     SUM(o.requests) AS requests, SUM(o.attempts) AS attempts, MIN(o.frame) AS frame, MIN(o.stream) AS stream,
-    PRINTF('%.1f', MAX(o.seconds)) AS seconds, MIN(k.command) AS command, MIN(k.client) AS client,
+    PRINTF('%.1f', MAX(MAX(o.seconds), 0.1)) AS seconds, MIN(k.command) AS command, MIN(k.client) AS client,
     IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause, IIF(COUNT(*) = 1, 'once', 'repeated') AS outages,
     CASE WHEN MAX(o.ended_at IS NULL) THEN 'still_down'
       WHEN b.last_s < MIN(o.ended_s) AND x.last_at > MAX(o.ended_at) AND x.seconds > MAX(o.seconds) + 2 THEN 'no_bus'

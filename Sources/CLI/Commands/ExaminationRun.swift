@@ -155,7 +155,7 @@ struct ExaminationRun {
         if hasResult { return }
         let message = reasons(nodes)
         if InterruptHandler.wasInterrupted {
-            throw CommandError(.interrupted, localized: "interrupted before any node was examined: \(message)")
+            throw CommandError(.interrupted, localized: "interrupted before any node was examined. \(message)")
         }
         let hint =
             "\n          "
@@ -163,7 +163,7 @@ struct ExaminationRun {
                 Language.current.localized("Correct the password in \($0), or use --askpass.")
             } ?? Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user)."))
         if nodes.contains(where: { $0.state == .wrongPassword }) {
-            throw CommandError(.authentication, localized: "the password was rejected: \(message)\(hint)")
+            throw CommandError(.authentication, localized: "the password was rejected. \(message)\(hint)")
         }
         let needingPassword = nodes.filter { $0.state == .noPassword }.map(\.name)
         if !needingPassword.isEmpty {
@@ -187,6 +187,6 @@ struct ExaminationRun {
             "If all servers are stopped, start them safely with rcdoctor fix (requires --ssh or --server-config)."
         )
         let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          \(start)\n            \(repair)" : ""
-        throw CommandError(.unreachable, localized: "no target could be examined: \(message + advice)")
+        throw CommandError(.unreachable, localized: "no target could be examined. \(message + advice)")
     }
 }

@@ -42,7 +42,7 @@ extension String {
         do {
             try self.init(textFile: path)
         } catch {
-            throw CommandError(.unreadableInput, "\(option): \(error)")
+            throw CommandError(.unreadableInput, "\(error) (check \(option))")
         }
     }
 }

@@ -33,7 +33,7 @@ package struct HostCapture: Sendable {
             for await (host, result) in group {
                 switch result {
                 case .success(let recording): recordings.append(recording)
-                case .failure(let failure): failures.append("cannot capture traffic on host \(host): \(failure)")
+                case .failure(let failure): failures.append("cannot capture traffic on host '\(host)': \(failure)")
                 }
             }
             return (recordings.sorted { $0.host < $1.host }, failures.sorted())

@@ -33,7 +33,7 @@ package struct LabHosts: Sendable {
         guard geteuid() == 0 else { throw LabError.hosts("lab hosts require namespaces: run rcdoctor as root") }
         guard (3...50).contains(count) else { throw LabError.hosts("a lab must have 3 to 50 hosts, not \(count)") }
         guard try open(directory) == nil, !directory.hasRecord else {
-            throw LabError.hosts("there is already a lab in \(directory.path); stop it first: rcdoctor lab down")
+            throw LabError.hosts("there is already a lab in \(directory.path). Stop it first: rcdoctor lab down")
         }
         let server = try ServerBinary.locate(server)
         let network = (0..<200).first { !FileManager.default.fileExists(atPath: "/sys/class/net/rcdoctor\($0)") } ?? 0

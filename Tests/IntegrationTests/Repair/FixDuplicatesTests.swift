@@ -76,8 +76,8 @@ extension RealClusters {
                 }
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 3)
-                #expect(fix.output.contains("1 key can't be compared"), "\(fix.text)")
-                #expect(fix.output.contains("the values of 6 keys differ"), "\(fix.text)")
+                #expect(fix.output.contains("1 key that can't be compared"), "\(fix.text)")
+                #expect(fix.output.contains("6 keys with different values"), "\(fix.text)")
                 #expect(try [source.keyCount(), target.keyCount()] == [7, 10])
 
                 let command = try #require(fix.output.firstMatch(of: /rcdoctor fix --resume .*/)).0

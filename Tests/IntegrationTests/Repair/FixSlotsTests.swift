@@ -150,7 +150,7 @@ extension RealClusters {
                 try owner.execute("SET", key + "diff", "new")
                 let fix = try await cluster.apply()
                 #expect(fix.exit == 3)
-                #expect(fix.output.contains("the values of 1 key differ"), "\(fix.text)")
+                #expect(fix.output.contains("1 key with different values"), "\(fix.text)")
                 #expect(!fix.output.contains(key))
                 #expect(try owner.ask("GET", key).string == "lost")
                 #expect(try owner.ask("GET", key + "diff").string == "new")

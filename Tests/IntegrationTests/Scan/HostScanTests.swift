@@ -91,7 +91,7 @@ extension RealClusters {
                 try await hosts.inject("host-out-of-memory", on: 2)
                 try await hosts.inject("host-not-started", on: 6)
                 let fixed = try await hosts.doctor(["fix", hosts.node(1), "--apply", "--yes"] + hosts.ssh)
-                #expect(fixed.output.contains("apendonly -> appendonly"), "\(fixed.text)")
+                #expect(fixed.output.contains("change apendonly to appendonly"), "\(fixed.text)")
                 let after = try await hosts.scan()
                 let serious = after.findings.filter { $0.severity == "critical" || $0.severity == "error" }
                 #expect(serious.map(\.message) == [], "\(fixed.text)")

@@ -35,8 +35,8 @@ slots-uncovered:
       zh: 确认每个节点都显示 cluster_slots_assigned:16384。
       run: CLUSTER INFO
   fix:
-    - text: This node does not know the owner of every slot. Set OTHER_NODE to another node of the cluster. Scan both to
-        see whether they are connected and which node should own the remaining slots.
+    - text: This node does not know the owner of every slot. Set OTHER_NODE to another node of the cluster. Scan both
+        nodes to see whether they are connected and which node should own the remaining slots.
       zh: "该节点不知道所有槽的归属。请把它与一个它本应认识的节点（OTHER_NODE）一起扫描，查看它们是否已互相认识，\
         以及其余的槽应归谁。"
       rcdoctor: scan {node} {OTHER_NODE}

@@ -110,8 +110,8 @@ library-bug:
     zh: 客户端库存在缺陷
   suggested_by: [clients/library-fault]
   check:
-    - text: If the error occurs only under load or when the topology changes, search the library's changelog for it, and
-        try the latest version.
+    - text: If the error occurs only under load or when the topology changes, search the library's changelog for the
+        error, and try the latest version.
       zh: 如果错误只在高负载或成员变化时出现，请在客户端库的更新日志中搜索该错误，并尝试最新版本。
 
 script-not-loaded:

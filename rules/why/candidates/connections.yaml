@@ -35,7 +35,7 @@ seed-down:
       read_only: true
   fix:
     - text: Start the server, or correct the host and port in the application. A server with bind 127.0.0.1 refuses
-        other hosts, and in a container, localhost is the container itself.
+        other hosts. In a container, localhost is the container itself.
       zh: "启动服务器，或更正应用中的主机和端口。bind 127.0.0.1 的服务器会拒绝其他主机；\
         容器中的 localhost 指的是容器自己。"
     - text: Configure several seed nodes in the application.
@@ -339,8 +339,8 @@ other-servers:
       source: INFO errorstats
       text: no {error} since startup on {nodes:plural(node)}
   check:
-    - text: Print the host and port that the running application uses. If its setting is not loaded, most libraries fall
-        back to localhost:6379.
+    - text: Print the host and port that the running application uses. If no address is configured, most libraries
+        fall back to localhost:6379.
       zh: 打印运行中的应用实际使用的主机和端口。配置没有生效时，多数客户端库会使用默认的 localhost:6379。
 
 two-clusters:

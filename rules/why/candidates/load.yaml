@@ -555,8 +555,8 @@ group-unacknowledged:
       {pending:number} 项待确认，最早的至少已有 {unacknowledged_seconds:duration}。"
   check: *again
   fix:
-    - text: Look for errors in the logs of the consumers. They must send XACK after each entry, or read with NOACK if
-        losing entries is acceptable.
+    - text: Look for errors in the logs of the consumers. Each consumer must send XACK after each entry, or read with
+        NOACK if losing entries is acceptable.
       zh: 在消费者的日志中查找错误。它们必须在处理每一项之后发送 XACK；如果允许丢失，可以用 NOACK 读取。
     - *names
 

@@ -207,8 +207,8 @@ no-password:
     - text: Check whether the password is set for all nodes of the client, not only in the URI of the seed.
       zh: 确认密码对客户端连接的所有节点都生效，而不只是写在种子节点的 URI 中。
   fix:
-    - text: "Give the application the password. In a cluster client, set it in the options for all nodes: a password in
-        the URI of a seed may be used for that seed alone."
+    - text: "Give the application the password. In a cluster client, set the password in the options for all nodes. A
+        password in a seed URI may apply only to that seed."
       zh: 为应用配置密码。集群客户端要在对所有节点生效的选项中设置：种子节点 URI 中的密码可能只用于该节点。
   options: [password]
 
@@ -283,8 +283,8 @@ password-not-set:
     - text: Check whether the application has a password, even an empty one, in its settings.
       zh: 查看应用的配置中是否有密码（空密码也算）。
   fix:
-    - text: Remove the password from the application, or set it on the server. If the server should have one, it may
-        have been started without its config file, or the password was never saved.
+    - text: Remove the password from the application, or set it on the server. A server can lose its password if it
+        starts without its config file, or if the password was never saved.
       zh: 从应用中去掉密码，或在服务器上设置密码。如果服务器本应有密码，它可能启动时没有加载配置文件，或者密码从未保存。
   options: [password]
 

@@ -289,8 +289,8 @@ memory-full:
       zh: 在每个主节点上比较 used_memory 和 maxmemory。
       run: INFO memory
   fix:
-    - text: Raise maxmemory if the host has memory to spare; otherwise add masters or delete keys. Enable eviction only
-        if you can afford to lose any key.
+    - text: Raise maxmemory if the host has memory to spare. Otherwise, add masters or delete keys. Enable eviction
+        only if you can afford to lose any key.
       zh: 如果主机还有内存，请调大 maxmemory；否则增加主节点或删除键。只有所有键都允许丢失时，才可改用淘汰策略。
     - text: See which keys use the memory.
       zh: 查看是哪些键占用了内存。

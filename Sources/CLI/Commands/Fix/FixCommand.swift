@@ -227,9 +227,9 @@ struct FixCommand: ReportCommand {
             ("--server", server != nil), ("--replace", replace), ("--prefix", prefix != nil),
         ]
         for (option, isGiven) in given where isGiven && option != mode.rawValue && !mode.options.contains(option) {
-            let needsApply = mode == .show && Mode.apply.options.contains(option)
+            let needed = Mode.apply.options.contains(option) ? "--apply" : "--restore"
             throw ValidationError(
-                needsApply ? "\(option) needs --apply" : "\(option) and \(mode.rawValue) can't be combined"
+                mode == .show ? "\(option) needs \(needed)" : "\(option) and \(mode.rawValue) can't be combined"
             )
         }
         if mode == .show, try flags.save != nil || !flags.files().isEmpty {

@@ -21,7 +21,7 @@ struct LabClusterBuilder {
         let plan = RepairPlanner.plan(examination, only: Selection(rule: "topology/cluster-not-formed"))
         guard !plan.steps.isEmpty else {
             let reason = plan.advice.first?.text
-            throw ClusterCreationError(reason ?? "the nodes are not empty cluster nodes; see rcdoctor lab status")
+            throw ClusterCreationError(reason ?? "the nodes are not empty cluster nodes. See rcdoctor lab status")
         }
         // Forming a practice cluster is never undone, so its journal is kept only if it fails.
         let directory = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")

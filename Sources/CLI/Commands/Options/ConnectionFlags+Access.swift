@@ -73,7 +73,7 @@ extension ConnectionFlags {
             )
         }
         let file = typed == nil ? passwordFile : nil
-        let given = try typed ?? file.map { try Self.password(inFile: $0, option: "password-file") }
+        let given = try typed ?? file.map { try Self.password(inFile: $0, option: "the password-file option") }
         let environment = Environment.variables
         let kept =
             given
@@ -160,7 +160,7 @@ extension ConnectionFlags {
         do throws(TLSError) {
             return try TLSContext(options)
         } catch {
-            throw CommandError(.unreadableInput, "cannot set up TLS: \(error)")
+            throw CommandError(.unreadableInput, "cannot set up TLS (\(error))")
         }
     }
 

@@ -106,8 +106,7 @@ struct UpgradeReport {
         }
         for (index, step) in plan.steps.enumerated() {
             let number = "\(index + 1)"
-            let title =
-                "\(style.bold(TerminalText.clean(report.labels[step.node])))  \(TerminalText.clean(describe(step.reason)))"
+            let title = style.bold(TerminalText.clean(describe(step.reason, on: report.labels[step.node])))
             text += "\n  " + number + String(repeating: " ", count: max(1, 4 - number.count)) + title + "\n"
             // A container that is shut down starts again with its old image.
             if inContainers, step.kind == .restart { continue }
@@ -119,17 +118,17 @@ struct UpgradeReport {
 
     private func count(_ kind: UpgradeStep.Kind) -> Int { plan.steps.count { $0.kind == kind } }
 
-    private func describe(_ reason: UpgradeStep.Reason) -> String {
+    private func describe(_ reason: UpgradeStep.Reason, on node: String) -> String {
         switch reason {
-        case .replica(let master): style.localized("restart this replica of \(report.labels[master])")
-        case .withoutSlots: style.localized("restart this master, which has no slots")
-        case .takesOver(let master): style.localized("promote this replica in place of \(report.labels[master])")
+        case .replica(let master): style.localized("Restart \(node), a replica of \(report.labels[master])")
+        case .withoutSlots: style.localized("Restart \(node), a master without slots")
+        case .takesOver(let master): style.localized("Promote \(node) in place of \(report.labels[master])")
         case .replaced:
-            style.localized("fail over to a replica (clients must switch to the new master)")
-        case .formerMaster: style.localized("restart this former master, which then needs a full sync")
+            style.localized("Fail over \(node) to a replica (clients must switch to the new master)")
+        case .formerMaster: style.localized("Restart the former master \(node) (it will need a full sync)")
         case .alone:
-            style.localized("restart this master, with downtime because no replica can replace it")
-        case .sentinel: "Sentinel"
+            style.localized("Restart the master \(node), with downtime because no replica can replace it")
+        case .sentinel: style.localized("Restart the Sentinel \(node)")
         }
     }
 

@@ -173,7 +173,7 @@ package struct BackupRestore: Sendable {
         var reader = try BackupFile.Reader(path: file.path)
         while case let keys = try reader.nextKeys(), !keys.isEmpty {
             if Task.isCancelled {
-                throw RepairError("interrupted; run the command again to restore the remaining keys")
+                throw RepairError("the restore was interrupted. Run the command again to restore the remaining keys")
             }
             let now = Self.now
             let unexpired = Batch(

@@ -48,7 +48,7 @@ struct SentinelHandover {
             result = try await send(RESPCommand("REPLICAOF", .text(successor.host), .number(successor.port)))
         } catch {
             throw RepairError(
-                "\(error). Writes to \(plan.master) stay paused for up to 30 s; a later failover would lose new writes",
+                "\(error). Writes to \(plan.master) stay paused for up to 30 s. A later failover would lose new writes",
                 mayHaveSideEffects: true
             )
         }

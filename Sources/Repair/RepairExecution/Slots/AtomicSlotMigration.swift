@@ -31,7 +31,7 @@ struct AtomicSlotMigration {
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: source)
         guard reply.isOK, let job = try await jobs().first(where: { $0.slots == Set(left) }) else { return false }
         if let failure = try await waitForEnd(of: job.name) {
-            report("\(source) aborted the atomic slot migration (\(failure)); falling back to MIGRATE")
+            report("\(source) aborted the atomic slot migration (\(failure)). Falling back to MIGRATE")
             return false
         }
         return true

@@ -123,23 +123,22 @@ struct SlotMigrator {
         let slot = slots.min() ?? 0
         let groups = Dictionary(grouping: keys.values, by: \.self).map { outcome, keys in
             guard case .unknown(let reason) = outcome else {
-                return "the values of \(keys.count.plural("key")) differ"
+                return "\(keys.count.plural("key")) with different values"
             }
-            return "the values of \(keys.count.plural("key")) can't be compared (\(reason))"
+            return "\(keys.count.plural("key")) that can't be compared (\(reason))"
         }
         let text =
-            "\(source) and \(target) hold duplicate keys in \(slots.named), and "
-            + "\(groups.sorted().joined(separator: " and ")). Neither copy was changed. To list the keys, run "
-            + "CLUSTER GETKEYSINSLOT \(slot) 100 on \(source). "
+            "\(source) and \(target) both hold \(groups.sorted().joined(separator: " and ")) in \(slots.named). "
         guard let importer = try await KeyMigrator(connections: connections, move: move).importingNode(of: slot) else {
             return RepairError(
-                text + "Both nodes serve clients: delete the unwanted copies with DEL, then run rcdoctor fix again"
+                text + "Both nodes serve clients. List the keys with CLUSTER GETKEYSINSLOT \(slot) 100 on \(source), "
+                    + "delete the unwanted copies with DEL, then run rcdoctor fix again"
             )
         }
         return RepairError(
             text
-                + "Clients read the values on \(importer == source ? target : source). To finish without "
-                + "losing data, run rcdoctor fix with --keep-both, which renames the duplicates on \(importer)",
+                + "Clients read from \(importer == source ? target : source). To finish without "
+                + "losing data, run rcdoctor fix with --keep-both, which renames each duplicate on \(importer)",
             cause: .duplicateKeys
         )
     }

@@ -253,7 +253,7 @@ struct CommandRenderer {
             append(container.tool + ["delete", "pod", container.name])
         case (.stop, .kubernetes), (.restart, .kubernetes):
             isIncomplete = true
-            notes.append(language.localized("kubectl can't do this for a single container; change the pod's spec."))
+            notes.append(language.localized("kubectl can't do this for a single container. Change the pod's spec."))
         case (.resume, .kubernetes): append(container.execCommand() + ["sh", "-c", "kill -CONT 1 -1"])
         case (.start, .kubernetes), (.status, .kubernetes):
             append(container.tool + ["describe", "pod", container.name])

@@ -138,7 +138,7 @@ extension Examination {
         let message = finding.message.hasSuffix(".") ? String(finding.message.dropLast()) : finding.message
         let texts = (advice ?? RepairPlanner.advice([finding.id], in: self).advice).map(\.text)
         var step = NextStep(
-            ([language.localized("Fix this problem manually. \(message).")] + texts).joined(separator: "\n")
+            ([language.localized("Manually fix the following problem. \(message).")] + texts).joined(separator: "\n")
         )
         step.findings = [finding.id]
         return step

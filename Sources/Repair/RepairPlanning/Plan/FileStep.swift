@@ -31,7 +31,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     /// Describes the change; passwords appear by name only.
     package var summary: String {
         switch edit {
-        case .rename(let line, let from, let to): "line \(line): \(from) -> \(to)"
+        case .rename(let line, let from, let to): "line \(line): change \(from) to \(to)"
         case .set(let name, let value): "\(name) \(value)"
         case .copySecret(let name, let from, _): "\(name) <\(from)>"
         case .rebuild(let peer, _): "rebuild from \(peer)"

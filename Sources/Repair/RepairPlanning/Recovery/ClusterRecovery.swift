@@ -315,7 +315,9 @@ struct ClusterRecovery {
             }
             markDataLoss(of: master, in: &step)
             if node?.importedSlots.intersection(part).isEmpty == false {
-                step.loses = language.localized("only the keys that were already migrated to \(owner.name) are kept")
+                step.loses = language.localized(
+                    "only the keys that were already migrated to \(owner.name) will be kept"
+                )
             }
             return [bump, step]
         }
@@ -323,7 +325,7 @@ struct ClusterRecovery {
 
     private func markDataLoss(of master: Member, in step: inout RepairStep) {
         step.risk = .destructive
-        step.loses = language.localized("all keys of \(master.name) are lost, so its slots start empty")
+        step.loses = language.localized("all keys of \(master.name) will be lost, and its slots will be empty")
     }
 
     private func introduce(_ node: NodeSample, to members: [NodeSample]) -> [RepairStep] {

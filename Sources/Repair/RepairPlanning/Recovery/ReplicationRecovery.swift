@@ -282,7 +282,7 @@ struct ReplicationRecovery {
     private func markDataLoss(of master: String, ifEmpty replica: NodeSample, in step: inout RepairStep) {
         guard examination.hasNoCopy(replica) else { return }
         step.risk = .destructive
-        step.loses = language.localized("no replica has the data of \(master), so the new master starts empty")
+        step.loses = language.localized("no replica has the data of \(master), so the new master will start empty")
     }
 
     private func redirectAdvice(from master: String, to successor: String) -> String {

@@ -199,7 +199,8 @@ extension RealClusters {
                 try session.directory.write("port 9001\ncluster-enabled：启用集群模式。\nappendonly:yes\n", to: "redis.conf")
                 let prose = try await session.run("rcdoctor scan redis.conf --brief").output
                 #expect(
-                    prose.contains(":2: this line is plain text") && prose.contains(":3: a directive and"),
+                    prose.contains("Line 2 of") && prose.contains("invalid: this line is plain text")
+                        && prose.contains("Line 3 of") && prose.contains("invalid: a directive and"),
                     "\(prose)"
                 )
                 for server in servers {

@@ -40,7 +40,7 @@ struct ClearForeignNode: Procedure {
             risk: .destructive
         )
         empty.loses = finding.rule.language.localized(
-            "the node's \(keys)keys are deleted, including any that are missing on \(master.name)"
+            "the node's \(keys)keys will be deleted, including any that are missing on \(master.name)"
         )
         if let id = master.id {
             empty.guards = [Condition(master.name, kind: .slotsBelong(own.slots, to: id))]

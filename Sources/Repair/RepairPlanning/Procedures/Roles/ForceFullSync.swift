@@ -38,7 +38,7 @@ struct ForceFullSync: Procedure {
         )
         // The promotion changes the replication ID, which prevents a partial resync.
         copy.first = [.promote]
-        copy.loses = finding.rule.language.localized("the replica serves no reads while it loads the data")
+        copy.loses = finding.rule.language.localized("the replica will not serve reads while it loads the data")
         copy.settle = 1000
         copy.checks = [Condition(replica.name, kind: .linkUp)]
         copy.checkWithin = 120_000

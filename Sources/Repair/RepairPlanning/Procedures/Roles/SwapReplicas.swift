@@ -30,7 +30,7 @@ struct SwapReplicas: Procedure {
         }
         guard let best else { return ProcedureResult() }
         let replicate = Replicate(examination)
-        let why = "which shares the host \(host) with all its replicas"
+        let why = "which shares host '\(host)' with all its replicas"
         return ProcedureResult(
             steps: replicate.steps(finding, node: best.replica, master: master, why: why)
                 + replicate.steps(

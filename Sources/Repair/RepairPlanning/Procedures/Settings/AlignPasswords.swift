@@ -253,7 +253,7 @@ struct AlignPasswords: Procedure {
         step.undo = .set("requirepass", change.previous("requirepass"))
         step.guards = [.init(change.name, kind: .config(name: "requirepass", oneOf: [change.previous("requirepass")]))]
         step.checks = [.init(change.name, kind: .config(name: "requirepass", oneOf: [reference.word("requirepass")]))]
-        step.loses = finding.rule.language.localized("new connections without the password are refused")
+        step.loses = finding.rule.language.localized("new connections without the password will be refused")
         return step
     }
 

@@ -78,7 +78,7 @@ struct PasswordRotation {
                 risk: .disruptive
             )
             step.loses = language.localized(
-                "new connections as the user \"\(user)\" with any other password are refused"
+                "new connections as the user \"\(user)\" with any other password will be refused"
             )
             return step
         }

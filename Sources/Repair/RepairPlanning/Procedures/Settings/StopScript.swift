@@ -19,7 +19,7 @@ struct StopScript: Procedure {
         else { return ProcedureResult() }
         let action = Action.killScript(isFunction: kill == "FUNCTION KILL")
         var step = RepairStep(finding, on: node, title: "kill the script", action: action, risk: .disruptive)
-        step.loses = finding.rule.language.localized("the client that runs the script gets an error")
+        step.loses = finding.rule.language.localized("the client that started the script will get an error")
         step.checks = [Condition(node, kind: .answers)]
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
         let line = examination.clusterMembers.lazy.compactMap { other in

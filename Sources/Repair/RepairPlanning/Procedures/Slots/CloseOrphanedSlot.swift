@@ -50,7 +50,7 @@ struct CloseOrphanedSlot: Procedure {
             )
             if half.direction == .migrating, node.nodes?[half.peer] != nil {
                 step.loses = finding.rule.language.localized(
-                    "keys that were already migrated to the lost node stay unreachable until it returns"
+                    "keys that were already migrated to the lost node will stay unreachable until it returns"
                 )
             }
             result.steps.append(step)
