@@ -58,8 +58,7 @@ cases:
           - text: If the change was not intended, restore the old value in the Secret "{secret}".
           - text: >-
               To keep the new password, set masterauth on all servers before a pod restarts. Replace NEW_PASSWORD with
-              the Secret's new
-              value. Any Sentinels need that value as auth-pass.
+              the Secret's new value. Any Sentinels need that value as auth-pass.
             on: all.servers
             set: masterauth {NEW_PASSWORD}
           - text: Then require that password on all nodes. Clients need it from this point on.

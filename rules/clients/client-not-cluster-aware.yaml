@@ -28,7 +28,7 @@ words:
   how: { replica: "use this replica without READONLY or treat it as a master", master: ignore the slot map }
   why:
     discards_map: >-
-      . The client keeps fetching the slot map, so it either discards the map or miscalculates slots (hash tags)
+      . The client fetches the slot map, but either ignores the map or calculates slots incorrectly
 explain: |
   A cluster client caches the slot map and sends each request directly to the right node. MOVED means that the map is
   stale, and the client fetches it again. A few redirects are therefore normal after a reshard or failover. A steady

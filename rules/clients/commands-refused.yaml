@@ -289,8 +289,8 @@ cases:
       - { source: "{client} to {node:node}", text: "{commands}: unknown, first in frame {first_frame}" }
     fix:
       - advice:
-          - text: Use the Sentinel class of the client library, which asks a Sentinel only for the address of the
-              master.
+          - text: Use the Sentinel class of the client library. That class looks up the master and sends all commands
+              there.
             if: why = sentinel
           - text: Make the application avoid the disabled commands, or remove their rename-command lines from the config
               file.

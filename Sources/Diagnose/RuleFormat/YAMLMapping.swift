@@ -39,7 +39,7 @@ struct YAMLMapping {
 
     func required(_ key: String) -> Node? {
         if let value = node(key) { return value }
-        context.report("the key '\(key)' is missing", at: node)
+        context.report("the required field '\(key)' is missing", at: node)
         return nil
     }
 

@@ -112,7 +112,8 @@ private struct Headline {
     // MARK: - No evidence of client impact
 
     private var withoutClientImpact: [String?] {
-        let state = sourcePrefix(for: nil) + (served ?? language.localized("the effect on clients is not known"))
+        let state =
+            sourcePrefix(for: nil) + (served ?? language.localized("it is unknown whether clients are affected"))
         guard served != nil else { return [state, firstProblem ?? incomplete] }
         if let problem = diagnosis.problems.first, problem.worst >= .warning { return [state, firstProblem] }
         guard diagnosis.isComplete else { return [state, incomplete] }

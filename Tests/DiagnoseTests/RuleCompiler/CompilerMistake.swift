@@ -172,7 +172,7 @@ struct CompilerMistake: Sendable, CustomTestStringConvertible {
             "a pair must have one subject of kind 'from' and one of kind 'to'"
         ),
         Self("  limit: {", "  Limit: {", "6:3", "'Limit' is not a valid name; write lower_case"),
-        Self("default: 30, ", "", "6:10", "the key 'default' is missing"),
+        Self("default: 30, ", "", "6:10", "the required field 'default' is missing"),
         Self("default: 30", "default: ~", "6:21", "the default of ':limit' must be a number or string"),
     ]
 }

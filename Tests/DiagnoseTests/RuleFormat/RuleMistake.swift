@@ -35,8 +35,8 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
         RuleMistake("key: [node]", "key: node", "4:6", "'key' must be a list"),
         RuleMistake("key: [node]", "key: [[node]]", "4:7", "'key' must be a string"),
         RuleMistake("impact: it gets worse", "impact: [a, b]", "8:9", "'impact' must be a string"),
-        RuleMistake("title: A node is unwell\n", "", "1:1", "the key 'title' is missing"),
-        RuleMistake("key: [node]\n", "", "1:1", "the key 'key' is missing"),
+        RuleMistake("title: A node is unwell\n", "", "1:1", "the required field 'title' is missing"),
+        RuleMistake("key: [node]\n", "", "1:1", "the required field 'key' is missing"),
         RuleMistake(
             "key: [node]",
             "key: [node]\nconfirm: soon",
@@ -58,7 +58,7 @@ struct RuleMistake: Sendable, CustomTestStringConvertible {
             "11:5",
             "expected a mapping with the keys title, risk, on, run, undo, check, loses, procedure, advice"
         ),
-        RuleMistake("given: {}, ", "", "17:5", "the key 'given' is missing"),
+        RuleMistake("given: {}, ", "", "17:5", "the required field 'given' is missing"),
         RuleMistake("node: [{ node: \"h:1\" }]\n", "node: none\n", "15:13", "expected a list of rows"),
         RuleMistake(
             "node: [{ node: \"h:1\" }]\n",

@@ -29,8 +29,12 @@ import Testing
         #expect(found.contains("unknown key 'severty', did you mean 'severity'?"))
         #expect(found.contains("'key' must be a list"))
         #expect(
-            Set(["title", "severity", "sql", "message", "name", "expect"].map { "the key '\($0)' is missing" })
-                .isSubset(of: found)
+            Set(
+                ["title", "severity", "sql", "message", "name", "expect"].map {
+                    "the required field '\($0)' is missing"
+                }
+            )
+            .isSubset(of: found)
         )
     }
 

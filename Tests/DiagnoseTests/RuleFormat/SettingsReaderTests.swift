@@ -50,7 +50,7 @@ import Testing
         "a mistake is reported with its place",
         arguments: [
             ("mute:", "mutes:", "1:1 unknown key 'mutes', did you mean 'mute'?"),
-            ("reason: known, ", "", "2:5 the key 'reason' is missing"),
+            ("reason: known, ", "", "2:5 the required field 'reason' is missing"),
             ("2026-12-31", "soon", "2:62 'soon' is not a date; write 2026-12-31"),
             ("count: 2", "count: 0", "2:81 'count' must be a positive number of findings to accept"),
             (

@@ -44,7 +44,7 @@ import Testing
     @Test("a master that requires a password has responded, but proves nothing about its slots")
     func refusals() throws {
         let locked = try report([], changing: "UPDATE node SET state = 'no_password' WHERE node <= '127.0.0.1:9003'")
-        #expect(locked.headline(.english).hasPrefix("The effect on clients is not known"))
+        #expect(locked.headline(.english).hasPrefix("It is unknown whether clients are affected"))
         let text = TerminalReport(locked, style: TerminalStyle(color: false, unicode: true, width: 80)).text
         #expect(text.contains("6 of 6 nodes responded, 3 with NOAUTH"), "\(text)")
     }

@@ -46,7 +46,7 @@ struct WatchCommand: AsyncParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Save the last <time> of traffic when a critical problem begins (requires root or CAP_NET_RAW).",
+            "Buffer traffic for this long, and save it when a critical problem begins (requires root or CAP_NET_RAW).",
             valueName: "time"
         )
     )

@@ -96,7 +96,7 @@ enum LostNodes {
         )
         let list = lost.map(\.name).joined(separator: ", ")
         let warning = examination.language.localized(
-            "Writes that existed only on \(list) are lost. This recovery cannot be undone. "
+            "Writes that existed only on \(list) are lost. This repair cannot be undone. "
         )
         let returning = examination.language.localized(
             """
