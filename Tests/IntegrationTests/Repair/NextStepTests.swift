@@ -125,6 +125,26 @@ extension RealClusters {
             }
         }
 
+        @Test("a master that only a replica's nodes.conf refers to is a stale node ID, not an unreachable host")
+        func unknownMaster() async throws {
+            try await withCluster { cluster in
+                cluster[3].kill()
+                let path = cluster[3].path + "/nodes.conf"
+                try String(contentsOfFile: path, encoding: .utf8)
+                    .replacing(/myself,slave \w+/, with: "myself,slave " + String(repeating: "ab", count: 20))
+                    .write(toFile: path, atomically: true, encoding: .utf8)
+                try await cluster[3].start()
+                try await wait(for: "the failure reports") {
+                    try cluster[3].ask("CLUSTER", "NODES").string?.contains(":0@0 fail ") == true
+                }
+                let run = try await scan(cluster.names[0], in: cluster, until: "Run the repair")
+                #expect(run.output.contains("topology/ghost-node"), "\(run.text)")
+                let fix = try await follow(run, in: cluster)
+                #expect(try cluster[3].info("master_port") == "\(cluster.ports[0])", "\(fix.text)")
+                #expect(try cluster[3].ask("CLUSTER", "NODES").string?.contains(":0@0") == false, "\(fix.text)")
+            }
+        }
+
         @Test("a hung master is neither started nor treated as lost")
         func hungMaster() async throws {
             try await withCluster(nodeTimeout: 15_000) { cluster in

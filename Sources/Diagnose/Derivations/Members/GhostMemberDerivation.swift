@@ -33,7 +33,9 @@ package enum GhostMemberDerivation: Derivation {
             LEFT JOIN marked AS f ON f.id = m.id
             LEFT JOIN replaced AS r ON r.id = m.id
             WHERE m.id NOT IN (SELECT id FROM node WHERE state = 'answered' AND id IS NOT NULL)
-                AND (coalesce(o.id, r.new_id) IS NOT NULL OR m.id IN (SELECT subject_id FROM node_view WHERE health = 'noaddr'))
+                AND (coalesce(o.id, r.new_id) IS NOT NULL OR m.id IN (SELECT subject_id FROM node_view WHERE health = 'noaddr')
+                    -- Redis 7.0.15 lists an ID that nodes.conf only refers to as ":0@0", without the noaddr flag.
+                    OR m.node LIKE 'node %' AND m.config_epoch = 0 AND m.slot_count = 0 AND m.fail_votes > 0)
             ORDER BY m.id
             """
         return try db.rows(sql).map { row in

@@ -31,6 +31,14 @@ struct ForgetNode: Procedure {
                     + "removes the old ID."
             ])
         }
+        // A replica can't forget its master.
+        if let replica = examination.liveReplicas(of: id).first {
+            return ProcedureResult(advice: [
+                examination.language.localized(
+                    "rcdoctor can remove this node ID once \(replica.name) has another master."
+                )
+            ])
+        }
         // An unreachable member would reintroduce the ID through gossip.
         let hasAbsentMembers = examination.absentMembers.contains {
             ![.replaced, .addressLost].contains(Absence(rawValue: $0.reason))
