@@ -73,7 +73,9 @@ import Testing
     @Test("a loop of SCANs that leaves the server idle ranks above the network")
     func idleScans() async throws {
         try await TestServer.with(settings: Self.settings) { server in
-            let client = try await Client(Array(repeating: ["SCAN", "0"], count: 20), to: server)
+            // Without keys, all calls together may take less than the 1 ms from which a command is listed.
+            try server.ask("EVAL", "for i=1,1000 do redis.call('SET', i, i) end", "0")
+            let client = try await Client(Array(repeating: ["SCAN", "0", "COUNT", "50"], count: 20), to: server)
             let possible = try await why(server, beside: [client]).candidates.filter { $0.status == "open" }
             #expect(possible.first?.cause == "costly-command")
         }
