@@ -22,6 +22,8 @@ struct StreamSample: Sendable {
     /// Entries ever added (7.0+).
     private let added: Int?
     private var groups: [Group] = []
+    /// Entries that arrived while the groups were read; a group's figures may already include them.
+    private var lateEntries = 0
 
     private static let (maxGroups, maxConsumers) = (20, 1000)
 
@@ -56,6 +58,11 @@ struct StreamSample: Sendable {
             }
             groups.append(group)
         }
+        if groups.contains(where: { $0.pending > 0 && $0.entriesRead == nil }),
+            let later = Self.number(await reader.ask(RESPCommand("XLEN", key)))
+        {
+            lateEntries = max(0, later.minus(length))
+        }
     }
 
     /// The entries added since an earlier sample; before 7.0, less those that were trimmed.
@@ -79,7 +86,8 @@ struct StreamSample: Sendable {
                 fact.consumed = false
             }
             guard let oldest = now.oldest.first, oldest.id == before.oldest.first?.id else { return fact }
-            let read = Self.increase(from: before.entriesRead, to: now.entriesRead) ?? stream.growth
+            let read =
+                Self.increase(from: before.entriesRead, to: now.entriesRead) ?? stream.growth.minus(earlier.lateEntries)
             let gained = now.pending.minus(before.pending)
             let hasNeverAcknowledged = now.pending == now.entriesRead || activity.lacksAcknowledgements
             if gained > 0, gained >= read || hasNeverAcknowledged {
