@@ -20,6 +20,8 @@ struct ExaminationRun {
     var examinesHost = true
     /// See `Examination.lost`.
     var lost: Set<String>?
+    /// The members that each scan of a repair examines, even while no running node lists them.
+    var knownMembers: Set<Endpoint> = []
 
     /// Examines a running cluster.
     func examine(_ seeds: [Endpoint]) async throws -> Examination {
@@ -42,7 +44,9 @@ struct ExaminationRun {
         var sources = Sources(seeds: seeds, access: access)
         sources.examinesHost = examinesHost
         sources.knownServers = ScanStore.knownServers
+        sources.recordedGroups = ScanStore.recordedGroups
         sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: examinesHost, watched: HistoryCommand.addresses)
+        sources.lostNodes.knownMembers = knownMembers
         return sources
     }
 
@@ -79,18 +83,23 @@ struct ExaminationRun {
                 if isDown(whole) || ScanStore.neighbours(of: sources.seeds).isEmpty { return whole }
             }
             // If the seeds are down, try other nodes from their last scan.
-            let others =
+            let examined = Set(first.sample.nodes.map(\.endpoint))
+            let remembered =
                 isDown(first) && sources.access.containers == nil
-                ? ScanStore.neighbours(of: sources.seeds).prefix(maxNeighbours) : []
+                ? ScanStore.neighbours(of: sources.seeds).filter { !examined.contains($0) } : []
+            let others = remembered.prefix(maxNeighbours)
             guard !others.isEmpty, !Task.isCancelled else { return first }
             Output.error(
                 "rcdoctor: \(reasons(first.sample.nodes))\n          "
                     + Language.current.localized("Trying other nodes from the last scan: ")
                     + others.map(\.description).joined(separator: " ")
             )
-            var sources = sources
-            sources.seeds = (allowsUnreachable ? sources.seeds : []) + others
-            return try await examiner.examine(sources) { Output.progress($0) }
+            var fallback = sources
+            fallback.seeds = (allowsUnreachable ? sources.seeds : []) + others
+            let second = try await examiner.examine(fallback) { Output.progress($0) }
+            guard isDown(second), !Task.isCancelled else { return second }
+            fallback.seeds = sources.seeds + remembered
+            return try await examiner.examine(fallback) { Output.progress($0) }
         }
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
@@ -182,7 +191,9 @@ struct ExaminationRun {
                     """
             )
         }
-        let repair = arguments.command("fix", arguments: nodes.filter(\.isSeed).map { ShellWord.quoted($0.name) })
+        let needsShell = !arguments.hasRemoteShell && nodes.contains { !$0.endpoint.isOnlyLocal }
+        let targets = nodes.filter(\.isSeed).map { ShellWord.quoted($0.name) }
+        let repair = arguments.command("fix", arguments: targets + (needsShell ? ["--ssh"] : []))
         let start = Language.current.localized(
             "If all servers are stopped, start them safely with rcdoctor fix (requires --ssh or --server-config)."
         )

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Deployments
 package import Facts
 import Platform
@@ -11,7 +11,8 @@ extension ConfigSample {
 
     private var hasOwnLoopback: Bool { hasOwnNetwork && container?.sharesNetworkOf == nil }
 
-    var isSentinel: Bool { start?.isSentinel ?? (last("sentinel") != nil && !isYes("cluster-enabled")) }
+    /// Whether the file configures a Sentinel.
+    package var isSentinel: Bool { start?.isSentinel ?? (last("sentinel") != nil && !isYes("cluster-enabled")) }
     var sentinel: SentinelFile? { isSentinel ? SentinelFile(self) : nil }
 
     /// Whether the port and role are those of the default config file.
@@ -31,7 +32,7 @@ extension ConfigSample {
     var sources: Set<String> { Set(lines.lines.map(\.file) + [start == nil ? file : ownFile].compactMap(\.self)) }
 
     /// The address in `replicaof`.
-    var master: Endpoint? {
+    package var master: Endpoint? {
         guard let arguments = last("replicaof")?.directive.values, arguments.count == 2,
             let port = UInt16(arguments[1]), port > 0
         else { return nil }
@@ -44,6 +45,27 @@ extension ConfigSample {
 
     /// The addresses of the masters that the server replicates or monitors.
     var masterAddresses: [Endpoint] { sentinel?.monitors.compactMap(\.address) ?? [master].compactMap(\.self) }
+
+    /// The masters, replicas and Sentinels that the file names, at the addresses by which rcdoctor reaches them.
+    package var listedPeers: [Endpoint] {
+        let known = sentinel?.monitors.flatMap { $0.knownReplicas + $0.knownSentinels } ?? []
+        return (masterAddresses + known).map(externalAddress)
+    }
+
+    /// The links that a Sentinel has saved for each master, with the config epoch of that master.
+    package var monitoredLinks: [(group: String, epoch: Int, links: [RecordedLinkFact])] {
+        (sentinel?.monitors ?? []).compactMap { monitor in
+            guard let master = monitor.address.map(externalAddress)?.description else { return nil }
+            let links = monitor.knownReplicas.map(externalAddress).map {
+                RecordedLinkFact(node: $0.description, master: master, bySentinel: true, promoted: false)
+            }
+            return (monitor.name, monitor.configEpoch, links)
+        }
+    }
+
+    private func externalAddress(_ address: Endpoint) -> Endpoint {
+        Endpoint(node).map(address.advertised(by:)) ?? address
+    }
 
     /// Returns the server that this one reaches at an address; nil if none matches, or more than one.
     ///

@@ -153,7 +153,7 @@ package struct ConfigSample: Sendable {
     }
 
     /// Whether the server is reachable only from its own host.
-    var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
+    package var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
 
     /// A TLS file that is in use, if it is on this host: private keys are never fetched from another.
     func tlsFile(_ directive: String) -> [UInt8]? {

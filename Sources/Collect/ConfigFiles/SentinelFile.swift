@@ -17,6 +17,9 @@ struct SentinelFile: Sendable {
         var password: Secret?
         var user: String?
         var peers: Set<String> = []
+        var knownSentinels: [Endpoint] = []
+        var knownReplicas: [Endpoint] = []
+        var configEpoch = 0
 
         var address: Endpoint? { host.isKnown ? port.map { Endpoint(host: host, port: $0) } : nil }
     }
@@ -105,6 +108,9 @@ struct SentinelFile: Sendable {
             let isProved = isComplete && arguments[1].isKnown && monitors.allSatisfy(\.name.isKnown) && problems.isEmpty
             return isProved ? "sentinel \(name) refers to a master that has no sentinel monitor line before it" : nil
         }
+        var address: Endpoint? {
+            UInt16(arguments[3]).flatMap { $0 > 0 ? Endpoint(host: arguments[2], port: Int($0)) : nil }
+        }
         switch name {
         case "auth-pass": monitors[index].password = Secret(arguments[2...].joined(separator: " "))
         case "auth-user": monitors[index].user = arguments[2]
@@ -114,8 +120,11 @@ struct SentinelFile: Sendable {
             }
         case "known-sentinel":
             monitors[index].peers.insert("\(arguments[2]):\(arguments[3])")
+            if let address { monitors[index].knownSentinels.append(address) }
             return arguments.count == 5 ? refusal(ofHost: arguments[2]) : nil
+        case "config-epoch": monitors[index].configEpoch = Self.number(arguments[2])
         case "known-replica", "known-slave":
+            if let address { monitors[index].knownReplicas.append(address) }
             let isNew = replicas.insert(Array(arguments[1...])).inserted || !arguments.allSatisfy(\.isKnown)
             return isNew ? refusal(ofHost: arguments[2]) : "an earlier line lists the same replica"
         default: break

@@ -183,6 +183,23 @@ package struct HostSample: Sendable {
         return Set(cachedFiles.nodesConfs.filter { stopped.contains($0.fact.node) }.flatMap(\.otherMembers))
     }
 
+    /// The config file from which a stopped server would be started; nil if that file is unknown or only a guess.
+    package func config(ofStopped node: String) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
+
+    /// The masters, replicas and Sentinels that the config files of stopped servers name.
+    package var peersInConfigsOfStoppedServers: Set<Endpoint> { Set(configsOfStoppedServers.flatMap(\.listedPeers)) }
+
+    /// The roles that stopped Sentinels have saved; for each master name, the highest config epoch wins.
+    package var linksOfStoppedSentinels: [RecordedLinkFact] {
+        let groups = Dictionary(grouping: configsOfStoppedServers.flatMap(\.monitoredLinks), by: \.group)
+        return groups.keys.sorted().flatMap { groups[$0]?.max { $0.epoch < $1.epoch }?.links ?? [] }
+    }
+
+    private var configsOfStoppedServers: [ConfigSample] {
+        let stopped = Set(system.stopped.filter { $0.startDirectory != nil }.map(\.node))
+        return cachedFiles.configs.filter { stopped.contains($0.node) }
+    }
+
     /// The nodes whose logs were read.
     package var nodesWithLogs: Set<String> { Set((files.logs + cachedFiles.logs).map(\.node)) }
 

@@ -241,9 +241,7 @@ struct Discovery {
     /// their masters.
     private mutating func searchElsewhere() -> [Step] {
         // A member is missing, too, if another node responds at its address.
-        let tried = firstSamples.filter {
-            $0.id != nil || [.refused, .timedOut, .unreachable, .unresolvable].contains($0.state)
-        }
+        let tried = firstSamples.filter { $0.id != nil || $0.state.isSilent }
         let waiting = asked.subtracting(firstSamples.map(\.endpoint))
         let missing = (waiting.union(tried.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
             .filter { !ids.contains($0.id) }
@@ -289,10 +287,13 @@ struct Discovery {
             let watched = Set(view.endpoints.map { $0.advertised(by: sample.endpoint) })
             guard firstSamples.contains(where: { watched.contains($0.endpoint) }) else { return [] }
         } else if unlisted.contains(sample.endpoint), sample.isOutsideCluster {
-            guard firstSamples.contains(where: { $0.nodes == nil && sample.neighbours.contains($0.endpoint) })
-            else {
-                return []
+            let isRelated = firstSamples.contains { member in
+                guard member.nodes == nil else { return false }
+                let mayBeSuccessor = member.isSeed && member.state.isSilent && sample.hasFormerReplicationID
+                return sample.neighbours.contains(member.endpoint) || sample.sharesReplicationID(with: member)
+                    || mayBeSuccessor
             }
+            guard isRelated else { return [] }
         } else if unlisted.contains(sample.endpoint) {
             guard let view = sample.nodes?.nodes else {
                 if sample.state == .wrongPassword { possibleSuccessors.insert(sample.endpoint) }
@@ -366,7 +367,8 @@ struct Discovery {
             if ids.contains(node.id) { continue }
             advertised.append(endpoint)
         }
-        for endpoint in sample.neighbours where asked.count < maxCount && asked.insert(endpoint).inserted {
+        let neighbours = sample.neighbours + lostNodes.knownMembers.sorted()
+        for endpoint in neighbours where asked.count < maxCount && asked.insert(endpoint).inserted {
             advertised.append(endpoint)
         }
         // A master that came back with a new ID has no address in any view, but its replicas still connect to it.

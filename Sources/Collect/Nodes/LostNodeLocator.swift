@@ -20,6 +20,8 @@ package struct LostNodeLocator: Sendable {
     private let listeningPorts: @Sendable () -> Set<Int>
     /// Additional candidate addresses.
     package var extraCandidates: Set<Endpoint> = []
+    /// Members outside a cluster that no running node may list; unlike candidates, they count even if they are down.
+    package var knownMembers: Set<Endpoint> = []
 
     /// - Parameters:
     ///   - listeningPorts: returns the listening ports of this host.

@@ -68,7 +68,8 @@ package struct SentinelView: Sendable {
 
     /// The reply to SENTINEL MYID.
     var id: String?
-    var refusal: String?
+    /// The error reply to SENTINEL MASTERS.
+    package internal(set) var refusal: String?
     package var masters: [Master] = []
 
     /// Addresses of the other Sentinels that it knows, by ID prefix.

@@ -83,6 +83,7 @@ package enum FactCatalogue {
         ClockFact.table,
         RateFact.table,
         AliasFact.table,
+        RecordedLinkFact.table,
         SentinelFact.table,
         SentinelMasterFact.table,
         SentinelReplicaFact.table,

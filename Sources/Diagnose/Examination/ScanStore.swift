@@ -67,6 +67,11 @@ package enum ScanStore {
         return newest
     }
 
+    /// The replication groups of all live scans.
+    package static let recordedGroups: GroupHistory.Scans = {
+        liveScans().compactMap { scan in readOrWarn { try RecordedGroup(inSnapshot: scan.file) } }
+    }
+
     /// Returns a locator that looks up nodes' last known addresses in earlier scans, then in watch histories.
     ///
     /// - Parameter watched: addresses by node ID, from the histories of watches.

@@ -13,6 +13,9 @@ import RuleFormat
 
 /// The inputs of an examination, alone or combined.
 package struct Sources: Sendable {
+    /// Ends the search for members, because the config file of each new member may name another.
+    private static let maxKnownMembers = 64
+
     /// Running nodes from which the other nodes are discovered.
     package var seeds: [Endpoint] = []
     package var access = ClusterAccess()
@@ -22,6 +25,8 @@ package struct Sources: Sendable {
     package var measuresRates = false
     /// The last known file paths of servers, for those that no longer respond.
     package var knownServers = KnownServers()
+    /// The replication groups of earlier scans.
+    package var recordedGroups: GroupHistory.Scans = { [] }
     /// Where to look for nodes whose address the cluster has lost.
     package var lostNodes = LostNodeLocator()
     /// An earlier scan whose data on hosts, files and keys is reused, for callers that scan often.
@@ -76,7 +81,9 @@ package struct Sources: Sendable {
         if !containers.seeds.isEmpty { sources.seeds = containers.seeds }
         if cachedSamples?.hosts.allContainers != containers.members { sources.cachedSamples = nil }
         // Container addresses from earlier scans may have been reassigned.
-        (sources.knownServers, sources.lostNodes) = (KnownServers(), LostNodeLocator())
+        sources.knownServers = KnownServers()
+        sources.lostNodes = LostNodeLocator()
+        sources.recordedGroups = { [] }
         return sources
     }
 
@@ -89,14 +96,12 @@ package struct Sources: Sendable {
         let pass = try await isLive ? PauseMonitor.repeatingIfPaused(collect) : collect()
         let (store, second) = (pass.scan.store, pass.scan.second)
         var (sample, hosts, numbers) = (pass.scan.sample, pass.scan.hosts, pass.numbers)
-        // A node that no peer lists may still be named in the logs.
-        if lostNodes.extraCandidates.isEmpty, isLive, !Task.isCancelled {
-            var wider = self
-            wider.lostNodes.extraCandidates = hosts.addressesInLogs(missingFrom: sample.nodes)
-            if !wider.lostNodes.extraCandidates.isEmpty {
-                return try await wider.scan(toolVersion: toolVersion, note: note)
-            }
+        let history = GroupHistory(of: sample, in: sample.hasUncertainRoles ? recordedGroups() : [])
+        if let wider = widened(after: pass.scan, history: history) {
+            return try await wider.scan(toolVersion: toolVersion, note: note)
         }
+        let recordedLinks = hosts.linksOfStoppedSentinels + history.links
+        try store.add(recordedLinks)
         if let client { sample.client = await client.run(sample.nodes, access: access, note: note) }
         if isLive || files?.mayRunHere != false { hosts.tools = tools?.collect() }
         sample.commandLine = access.commandLine
@@ -116,8 +121,26 @@ package struct Sources: Sendable {
             sample: sample,
             hosts: hosts,
             second: second,
-            advertised: lostNodes.extraCandidates
+            lostNodes: lostNodes,
+            recordedLinks: recordedLinks
         )
+    }
+
+    /// The same sources with the nodes that only logs, config files or the last scan name; nil if there are none.
+    private func widened(after scan: Scan, history: GroupHistory) -> Sources? {
+        guard isLive, !Task.isCancelled else { return nil }
+        var wider = self
+        if lostNodes.extraCandidates.isEmpty {
+            wider.lostNodes.extraCandidates = scan.hosts.addressesInLogs(missingFrom: scan.sample.nodes)
+        }
+        if scan.sample.mayLackMembers, lostNodes.knownMembers.count < Self.maxKnownMembers {
+            let listed = history.missingMembers.union(scan.hosts.peersInConfigsOfStoppedServers)
+            wider.lostNodes.knownMembers.formUnion(listed.filter { scan.sample.name(at: $0.description) == nil })
+        }
+        let isWider =
+            wider.lostNodes.extraCandidates != lostNodes.extraCandidates
+            || wider.lostNodes.knownMembers != lostNodes.knownMembers
+        return isWider ? wider : nil
     }
 
     /// Queries the nodes and their hosts, and stores the first replies.
@@ -180,7 +203,8 @@ package struct Sources: Sendable {
             if Task.isCancelled { return nil }
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
             let replicas = first.sample.nodes.filter { $0.nodes == nil && $0.info?["master_link_status"] == "down" }
-            collector.lostNodes.extraCandidates = first.advertised.union(replicas.map(\.endpoint))
+            collector.lostNodes = first.lostNodes
+            collector.lostNodes.extraCandidates.formUnion(replicas.map(\.endpoint))
             sample = await collector.collect(from: seeds).first
         }
         let queried = Set(sample.nodes.map(\.name))
@@ -193,7 +217,8 @@ package struct Sources: Sendable {
             store: try makeStore(toolVersion: toolVersion),
             sample: sample,
             hosts: hosts,
-            advertised: first.advertised
+            lostNodes: first.lostNodes,
+            recordedLinks: first.recordedLinks
         )
     }
 
@@ -218,6 +243,7 @@ package struct Sources: Sendable {
         try scan.sample.writeNodes(to: scan.store, numbers: &numbers)
         try scan.sample.writeFollowUps(to: scan.store)
         try scan.hosts.write(to: scan.store, numbers: &numbers)
+        try scan.store.add(scan.recordedLinks)
         try traffic?.write(to: scan.store, isAlone: false)
         try inputs?.write(
             to: scan.store,
@@ -296,8 +322,9 @@ struct Scan: Sendable {
     var hosts = HostSample()
     /// A second sample, taken while the first pass waited for an unresponsive node.
     var second: LiveSample?
-    /// Addresses that were tried because logs name them.
-    var advertised: Set<Endpoint> = []
+    /// Includes the addresses that were tried because logs, config files or the last scan name them.
+    var lostNodes = LostNodeLocator()
+    var recordedLinks: [RecordedLinkFact] = []
     /// When collection ended; evaluating the rules afterwards counts toward the recheck delay.
     let collectedAt = ContinuousClock.now
 }

@@ -44,6 +44,23 @@ import Testing
         #expect(server.startDirectory == "/")
     }
 
+    @Test("outside a cluster, the config file with a log wins against that of an unused package")
+    func unusedPackage() throws {
+        let root = try TemporaryDirectory("search")
+        defer { root.remove() }
+        for directory in ["srv/cache", "etc/redis", "lib/systemd/system"] {
+            try FileManager.default.createDirectory(atPath: root.file(directory), withIntermediateDirectories: true)
+        }
+        let unit = "[Service]\nExecStart=/usr/bin/redis-server /etc/redis/redis.conf\n"
+        try root.write(unit, to: "lib/systemd/system/redis-server.service")
+        try root.write("port 6379\ndir /var/lib/redis\n", to: "etc/redis/redis.conf")
+        try root.write("port 6379\ndir /srv/cache\nlogfile redis.log\n", to: "srv/cache/redis.conf")
+        try root.write("", to: "srv/cache/redis.log")
+        let node = NodeSample(endpoint: Endpoint(host: "10.0.0.1", port: 6379), seed: true, state: .refused)
+        let found = StoppedServers(files: FileTree(root.path), known: KnownServers()).scan(for: [node], on: "db1")
+        #expect(found.system.stopped.first?.configFile == "/srv/cache/redis.conf")
+    }
+
     @Test("a server whose nodes.conf has another node ID counts as removed", arguments: [nil, "/srv/a/redis.conf"])
     func otherID(given: String?) throws {
         let server = try stoppedServer(["a": 9002], given: given)

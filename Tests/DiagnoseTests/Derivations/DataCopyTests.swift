@@ -76,6 +76,34 @@ import Testing
         #expect(master.containment(of: replica(down: 60)) == .lacking)
     }
 
+    /// A stopped master whose AOF was last written 100 s ago.
+    private var stoppedMaster: DataCopy {
+        let file = DataFileFact(node: "master", kind: "aof", path: "/d/a.aof", bytes: 999, ageSeconds: 100, state: "ok")
+        return DataCopy(node: "master", files: DataFiles(facts: [file], readsAOF: true))
+    }
+
+    @Test("a replica counts as connected until the end only if its master wrote nothing later")
+    func connectedUntilStop() {
+        #expect(replica(down: 60).wasConnected(untilStopOf: stoppedMaster))
+        #expect(!replica(down: 200).wasConnected(untilStopOf: stoppedMaster))
+        let stalled = copy(
+            "replica",
+            keys: 1,
+            fields: "role:slave master_link_status:up master_last_io_seconds_ago:200"
+        )
+        #expect(!stalled.wasConnected(untilStopOf: stoppedMaster))
+    }
+
+    @Test("a disconnection in the master's log rules a replica out; a later write to the AOF is a missing write")
+    func loggedDisconnection() {
+        var master = stoppedMaster
+        master.disconnections["replica"] = -60
+        #expect(!replica(down: 60).wasConnected(untilStopOf: master))
+        #expect(!replica(down: 60).lacksWrites(of: master))
+        master.disconnections["replica"] = -200
+        #expect(replica(down: 200).lacksWrites(of: master))
+    }
+
     @Test("a dataset that can't be examined is contained in nothing, and contains nothing")
     func unknown() {
         #expect(replica().containment(of: DataCopy(node: "master")) == .unknown)

@@ -93,6 +93,7 @@ extension SourceFlags {
         sources.examinesHost = host ?? true
         sources.measuresRates = true
         sources.knownServers = ScanStore.knownServers
+        sources.recordedGroups = ScanStore.recordedGroups
         sources.lostNodes = ScanStore.lostNodes(alsoOnThisHost: host ?? true, watched: HistoryCommand.addresses)
         sources.tools = host == true ? ToolCollector() : nil
         return sources

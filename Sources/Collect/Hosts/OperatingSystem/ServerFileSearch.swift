@@ -43,24 +43,51 @@ struct ServerFileSearch {
         return nodesConf.myID.map { !ids.contains($0) } ?? (nodesConf.fact.state == "missing")
     }
 
-    /// Looks for a config file with the server's port, and prefers one whose nodes.conf has its node ID.
+    /// Looks for the config file with the server's port that the server last ran from.
     ///
-    /// The files of systemd units come first, then the paths of the other nodes, then a bounded search.
+    /// The files of systemd units come first, then the paths of the other nodes, then a bounded search. In a cluster,
+    /// the node ID in nodes.conf identifies the file. Elsewhere, the file whose log or data is the most recent wins,
+    /// because an installed package has a config file with the default port even if nobody uses it.
     func match(units: [SupervisorFact]) -> Match? {
         let sources: [() -> [String]] = [
             { units.map(\.config) }, { peers.compactMap { ownPath(like: $0.info?["config_file"], of: $0) } },
             { searchedFiles },
         ]
         var fallback: ConfigSample?
+        var best: (match: Match, lastUse: Int)?
+        var seen: Set<String> = []
         for source in sources {
-            var seen: Set<String> = []
             let configs = source().filter { seen.insert(files.identity($0)).inserted }
                 .map { ConfigSample($0, files: files) }.filter { $0.isReadable && $0.listens(on: node.endpoint.port) }
-            let fitting = configs.filter { !lacksOwnNodesConf($0) && (entries.isEmpty || $0.clusterEnabled == true) }
-            if let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
             fallback = fallback ?? configs.first
+            let fitting = configs.filter(fits)
+            if !entries.isEmpty, let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
+            guard let latest = fitting.map(lastUse).max(), latest > best?.lastUse ?? -1 else { continue }
+            let newest = fitting.filter { lastUse(of: $0) == latest }
+            best = (Match(config: newest[0], isGuess: newest.count > 1), latest)
         }
-        return fallback.map { Match(config: $0, isGuess: true) }
+        return best?.match ?? fallback.map { Match(config: $0, isGuess: true) }
+    }
+
+    private func fits(_ config: ConfigSample) -> Bool {
+        guard entries.isEmpty else { return config.clusterEnabled == true && !lacksOwnNodesConf(config) }
+        // No server on another host could have replicated from one that is bound to loopback.
+        return !config.isOnlyLocal || peers.allSatisfy { $0.endpoint.host == node.endpoint.host }
+            || node.endpoint.isOnlyLocal
+    }
+
+    /// When a server last wrote one of the files that a config file names, in Unix time; 0 if none of them exists.
+    private func lastUse(of config: ConfigSample) -> Int {
+        let names = [config.text("logfile"), config.text("pidfile")].compactMap(\.self)
+        let paths = (names + Self.aofNames(in: config) + [config.text("dbfilename") ?? "dump.rdb"]).map {
+            FilePath.absolute($0, in: config.dataDirectory)
+        }
+        return paths.compactMap { files.modificationTime(of: $0) }.map { Int($0) }.max() ?? 0
+    }
+
+    /// The directory of the AOF since 7.0, and its single file before that.
+    static func aofNames(in config: ConfigSample) -> [String] {
+        [config.text("appenddirname") ?? "appendonlydir", config.text("appendfilename") ?? "appendonly.aof"]
     }
 
     /// The data directory and log of a server whose paths differ from another node's only in the port.

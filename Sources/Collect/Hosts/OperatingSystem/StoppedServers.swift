@@ -105,7 +105,8 @@ struct StoppedServers {
                     takenFor: holder?.peer,
                     unsavedSettings: before?.unsavedSettings,
                     hasPassword: config?.hasPassword,
-                    filesMissing: filesMissing
+                    filesMissing: filesMissing,
+                    isSentinel: config?.isSentinel
                 )
             )
             found.add(sample)
@@ -153,9 +154,7 @@ struct StoppedServers {
     /// Whether it has an AOF: the setting alone restores nothing from an empty directory.
     private func hasAOF(_ config: ConfigSample, in directory: String?) -> Bool {
         guard config.text("appendonly")?.lowercased() == "yes", let directory else { return false }
-        let names = [
-            config.text("appenddirname") ?? "appendonlydir", config.text("appendfilename") ?? "appendonly.aof",
-        ]
+        let names = ServerFileSearch.aofNames(in: config)
         return names.contains { files.modificationTime(of: FilePath.absolute($0, in: directory)) != nil }
     }
 

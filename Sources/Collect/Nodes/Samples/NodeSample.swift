@@ -307,9 +307,11 @@ extension NodeSample {
         wasReplica(of: other) || other.wasReplica(of: self)
     }
 
+    /// Whether `master_replid2` is set, as it is after a promotion.
+    var hasFormerReplicationID: Bool { info?["master_replid2"]?.contains { $0 != "0" } ?? false }
+
     private func wasReplica(of other: NodeSample) -> Bool {
-        guard let id = info?["master_replid2"], id.contains(where: { $0 != "0" }) else { return false }
-        return other.info?["master_replid"] == id
+        hasFormerReplicationID && other.info?["master_replid"] == info?["master_replid2"]
     }
 }
 
@@ -317,6 +319,12 @@ extension NodeSample {
     /// Whether a Sentinel is authenticated as a non-default user.
     package var hasSentinelUser: Bool {
         details?.clients.contains { $0.sentinel != nil && $0.user ?? "default" != "default" } == true
+    }
+
+    /// The hosts of the Sentinels that have sent this server a command in the last five seconds.
+    package var hostsOfActiveSentinels: Set<String> {
+        let commandConnections = (details?.clients ?? []).filter { $0.sentinel != nil && $0.kind == "normal" }
+        return Set(commandConnections.filter { ($0.idleSeconds ?? 0) < 5 }.map(\.host))
     }
 
     /// Whether it has clients besides replicas, Sentinels, and tools that only ask about the server.

@@ -32,6 +32,9 @@ package enum NodeState: String, Sendable {
     case unresolvable
     case unreachable
 
+    /// Whether no connection could be opened.
+    package var isSilent: Bool { [.refused, .timedOut, .unreachable, .unresolvable].contains(self) }
+
     /// Maps an error reply to a state; nil for errors that don't concern the node as a whole.
     init?(refusal error: RESPServerError) {
         switch error.code {

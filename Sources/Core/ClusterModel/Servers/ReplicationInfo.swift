@@ -34,6 +34,14 @@ package struct ReplicationInfo: Sendable, Hashable {
     package var masterReplOffset: Int64?
     /// The replicas attached to this node.
     package var replicas: [AttachedReplica] = []
+
+    /// Whether the link is up, and the master has sent something as recently as a running master would.
+    ///
+    /// The link to a host that has lost power stays up for `repl-timeout`. A master pings every ten seconds, and passes
+    /// on the hello message of each Sentinel every two seconds.
+    package func hearsMaster(underSentinel: Bool) -> Bool {
+        linkStatus == .up && (lastIOSeconds ?? 0) < (underSentinel ? 5 : 15)
+    }
 }
 
 // MARK: - Parsing

@@ -19,6 +19,14 @@ extension ConfigFile {
     /// The file with one secret setting changed.
     package func setting(_ name: String, to secret: Secret) -> ConfigFile { setting(name, to: [secret.reveal()]) }
 
+    /// The file without the lines of a setting, under any of its names.
+    package func removing(_ name: String) -> ConfigFile {
+        let numbers = Set(directives(named: name).map(\.line))
+        let lines = bytes.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+        let kept = lines.enumerated().filter { !numbers.contains($0.offset + 1) }.map(\.element)
+        return ConfigFile(bytes: kept.joined(separator: [UInt8(ascii: "\n")]))
+    }
+
     private func appending(_ name: String, value: [UInt8]) -> ConfigFile {
         let lineEnd = usesCarriageReturns ? [UInt8(ascii: "\r"), UInt8(ascii: "\n")] : [UInt8(ascii: "\n")]
         let isOpen = bytes.last.map { $0 != UInt8(ascii: "\n") } ?? false

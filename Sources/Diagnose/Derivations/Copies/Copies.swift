@@ -20,6 +20,8 @@ package struct Copies: Sendable {
     private var copies: [String: DataCopy] = [:]
     /// Maps the alternative addresses that replicas and Sentinels use to nodes.
     private var aliases: [String: String] = [:]
+    /// The pairs of servers in `recorded_link`.
+    private var recordedLinks: [Set<String>] = []
 
     /// All datasets, sorted by node address.
     package var all: [DataCopy] { copies.values.sorted { $0.node < $1.node } }
@@ -73,6 +75,17 @@ package struct Copies: Sendable {
         if known.isEmpty, self[top(node)].process?.isMaster == false { known = Array(copies.keys) }
         let tops = Set(([node] + known).map(top))
         return tops.union(tops.flatMap(descendants).map(\.node)).sorted().map { self[$0] }
+    }
+
+    /// Another server outside a cluster that may have replaced this master, and is a master or would start as one.
+    package func rival(of master: String) -> DataCopy? {
+        if sentinels.contains(where: { $0.master == master }) {
+            return attachedReplicas(of: master).first(where: \.wasPromoted)
+        }
+        let group = Set([master] + descendants(of: master).map(\.node))
+        let formerPeers = Set(recordedLinks.filter { !$0.isDisjoint(with: group) }.joined())
+        let masters = all.filter { $0.node != master && $0.master == nil && $0.place != .unknown }
+        return masters.first { $0.wasPromoted || formerPeers.contains($0.node) }
     }
 
     /// Whether the keys of a dataset survive a full sync from this master.
@@ -140,7 +153,7 @@ extension Copies {
         ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
         let files = try Self.files(db)
         let stopped = Set(try db.strings(Self.stoppedNodes))
-        for node in try db.strings("SELECT node FROM node WHERE role IS NOT 'sentinel'") {
+        for node in try db.strings(Self.servers) {
             let info = try infoRows?.info(of: node)
             if let info {
                 links.append((node, info["role"] == "master", info["master_host"], info.integer("master_port")))
@@ -171,6 +184,13 @@ extension Copies {
             if link.isMaster { copies[link.node]?.master = nil }
             if let host = link.host { follow(link.node, address: host, port: link.port) }
         }
+        for row in try db.rows(Self.disconnections) {
+            let replica = node(at: row["peer"])
+            copies[row["node"]]?.disconnections[replica] = 0.minus(row["age_seconds"])
+        }
+        if !isFileScan, try db.rows("SELECT 1 FROM node WHERE cluster_enabled = 1 LIMIT 1").isEmpty {
+            try resolveRolesOfStoppedServers(db)
+        }
         try addFormerMasters(db)
         sentinels = try db.rows(Self.candidates).map { row in
             Sentinel(
@@ -185,6 +205,21 @@ extension Copies {
             )
         }
     }
+
+    private static let servers = """
+        SELECT node FROM node WHERE role IS NOT 'sentinel'
+            AND node NOT IN (SELECT node FROM stopped_server WHERE is_sentinel)
+            AND (role IS NOT NULL OR node NOT IN (SELECT peer FROM sentinel_peer))
+        """
+
+    /// The replicas whose latest entry in the log of a stopped master is a lost connection.
+    private static let disconnections = """
+        SELECT node, peer, age_seconds FROM log_entry
+        WHERE kind = '\(TimelineKind.linkLost.rawValue)' AND role = 'master' AND age_seconds IS NOT NULL AND rowid IN (
+            SELECT max(rowid) FROM log_entry WHERE node IN (SELECT node FROM stopped_server) AND peer IS NOT NULL
+                AND kind IN ('\(TimelineKind.linkLost.rawValue)', '\(TimelineKind.synced.rawValue)')
+            GROUP BY node, peer)
+        """
 
     /// The master of each replica; if no node is running, by the replica's nodes.conf, or else by that of another node.
     private static let masters = """
@@ -226,6 +261,37 @@ extension Copies {
             aliases[address] = known
         } else if master != node {
             copies[node]?.master = master
+        }
+    }
+
+    /// Corrects the roles in the config files of stopped servers outside a cluster, because REPLICAOF is not saved.
+    private mutating func resolveRolesOfStoppedServers(_ db: Database) throws {
+        func isStopped(_ node: String) -> Bool { contains(node) && self[node].process == nil }
+        // A recovery that was interrupted before the promotion leaves a master whose file names its own replica.
+        for copy in all where isStopped(copy.node) {
+            guard let master = copy.master, !isStopped(master), chain(from: master).contains(copy.node) else {
+                continue
+            }
+            copies[copy.node]?.master = nil
+        }
+        for row in try db.rows("SELECT * FROM recorded_link ORDER BY by_sentinel DESC") {
+            let replica = self[node(at: row["node"])]
+            let master = self[node(at: row["master"])]
+            recordedLinks.append([replica.node, master.node])
+            guard isStopped(replica.node), replica.master == nil, row.number("promoted") == 0,
+                !chain(from: master.node).contains(replica.node)
+            else { continue }
+            // A server that has outlived its master, or has replicas, may have been promoted since the last scan.
+            let mayBePromoted =
+                isStopped(master.node) && replica.hasChanged(after: master)
+                || !attachedReplicas(of: replica.node).isEmpty
+            if row.number("by_sentinel") == 1 || !mayBePromoted { copies[replica.node]?.master = master.node }
+        }
+        for old in all where isStopped(old.node) && old.master == nil && old.place != .unknown {
+            // A master that continues from where the remaining replicas stopped was promoted after the failure.
+            let orphans = attachedReplicas(of: old.node).filter { $0.place == .memory }
+            let successors = all.filter { $0.wasPromoted && orphans.allSatisfy($0.covers) }
+            if !orphans.isEmpty, successors.count == 1 { copies[old.node]?.master = successors[0].node }
         }
     }
 

@@ -70,7 +70,7 @@ package struct DataCopy: Sendable {
         /// The server is a writable replica.
         var isWritable: Bool
         /// The server is a replica that has not reached a master since it started or was demoted.
-        var hasNeverSynced: Bool
+        package var hasNeverSynced: Bool
     }
 
     /// The tolerance in seconds: file and process times are whole seconds, and are read at different moments.
@@ -103,8 +103,12 @@ package struct DataCopy: Sendable {
     private var startedEmptyAt: Int?
     /// When the file that a running server loaded was written.
     private var loadedFileWrittenAt: Int?
+    /// When a replica whose link is up last received anything from its master.
+    private var lastContact: Int?
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication ID after that long.
     var backlogTTL = 3600
+    /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
+    var disconnections: [String: Int] = [:]
 
     package var isEmpty: Bool { place == .none || keys == 0 && process?.libraries ?? 0 == 0 }
 
@@ -201,6 +205,7 @@ package struct DataCopy: Sendable {
         loadedFileWrittenAt = written.flatMap { $0 <= started.plus(Self.timeTolerance) ? $0 : nil }
         changedAt =
             link.downSeconds.map { now.minus($0) } ?? (hasNoWrites && !link.hasSynced(info) ? loadedFileWrittenAt : nil)
+        lastContact = link.linkStatus == .up ? link.lastIOSeconds.map(now.minus) : nil
         // Before 7.0 a master does not restore the replication ID from its RDB file.
         if fork == nil, link.role == .master, loaded == .rdb, loadedFileWrittenAt != nil {
             fork = Self.position(files.rdb?.replid, offset: files.rdb?.offset)
@@ -238,6 +243,33 @@ package struct DataCopy: Sendable {
     /// stream are not lost data. Comparing the contents can only lower the result.
     package func containment(of other: DataCopy) -> Containment {
         min(containmentByReplicationID(of: other), containmentByContents(of: other))
+    }
+
+    /// Whether `other` is known to have writes that never reached this dataset.
+    ///
+    /// Unlike `containment(of:)`, this ignores keys that a later write, such as a flush, has removed.
+    package func lacksWrites(of other: DataCopy) -> Bool {
+        containmentByReplicationID(of: other) == .lacking || other.hasOwnKeys(beside: self)
+    }
+
+    /// Whether this is a running replica whose link was up for as long as its stopped master is known to have run.
+    package func wasConnected(untilStopOf master: DataCopy) -> Bool {
+        guard place == .memory, self.master == master.node, process?.hasNeverSynced == false else { return false }
+        return master.disconnections[node] == nil && !master.hasChanged(after: self)
+    }
+
+    /// Whether the timestamps show that this dataset was still changing when `other` no longer was.
+    func hasChanged(after other: DataCopy) -> Bool {
+        guard let changedAt, let otherTime = other.changedAt ?? other.lastContact else { return false }
+        return changedAt > otherTime.plus(Self.timeTolerance)
+    }
+
+    /// Whether this stopped master wrote to its AOF after it had lost the connection of a replica.
+    private func hasWritten(without replica: DataCopy) -> Bool {
+        guard place == .aof, let changedAt, let disconnectedAt = disconnections[replica.node] else { return false }
+        // The replica may have received further writes through another replica.
+        let isReplicaCurrent = replica.changedAt.map { $0 >= changedAt } ?? false
+        return changedAt > disconnectedAt.plus(1) && !isReplicaCurrent
     }
 
     /// Whether the node is a writable replica with more keys in some database than its master.
@@ -279,8 +311,10 @@ package struct DataCopy: Sendable {
         }
         if place == .unknown { return .unknown }
         // A replica may have been queried later than its master.
-        if covers(other) || other.process?.linkIsUp == true && other.master == node { return .contained }
-        if sharesReplicationID(with: other) { return .lacking }
+        let isStreaming = place == .memory && other.process?.linkIsUp == true && other.master == node
+        if covers(other) || isStreaming { return .contained }
+        if sharesReplicationID(with: other) || other.hasWritten(without: self) { return .lacking }
+        if other.place == .aof, !isEmpty, wasConnected(untilStopOf: other) { return .presumed }
         // Containment is never presumed if `other` has since accepted writes as a master.
         let wasMaster = other.wasPromoted || other.process?.hasNeverSynced == true
         return min(
@@ -310,11 +344,7 @@ package struct DataCopy: Sendable {
     /// Compares datasets with no replication ID in common: an AOF stores none, and a master may change its ID.
     private func containmentByTime(of other: DataCopy) -> Containment {
         let isMasterOfOther = other.master == node
-        if isMasterOfOther, let process, hasRun(process, since: other) {
-            // In this case, the replica's last AOF writes came from this same master process.
-            let isAOFOfReplica = !other.hasHistory && other.changedAt != nil && fork == nil && process.hasServedSync
-            return isAOFOfReplica ? .contained : .presumed
-        }
+        if isMasterOfOther, let process, hasRun(process, since: other) { return .presumed }
         if let startedEmptyAt {
             let isOlder = other.changedAt.map { $0 < startedEmptyAt } ?? false
             let isForeign = process.map { $0.loaded == .nothing && (other.hasHistory || !$0.hasServedSync) } ?? false

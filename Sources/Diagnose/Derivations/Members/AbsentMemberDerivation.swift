@@ -60,6 +60,7 @@ package enum AbsentMemberDerivation: Derivation {
             SELECT node, NULL, 0 FROM node
             WHERE state <> 'answered' AND node NOT IN (SELECT node FROM member)
                 AND (node IN (SELECT node FROM stopped_server) OR node IN (SELECT peer FROM sentinel_peer WHERE down)
+                    OR node IN (SELECT node FROM recorded_link UNION SELECT master FROM recorded_link)
                     OR NOT EXISTS (SELECT 1 FROM member) AND node IN (SELECT address FROM nodes_conf_member)))
         SELECT c.node, c.id, c.suspected, n.host, n.state, g.id AS ghost, g.new_id, s.pid, s.files_missing,
             s.config_file IS NULL AND c.node NOT IN (SELECT master FROM sentinel_master) AND (

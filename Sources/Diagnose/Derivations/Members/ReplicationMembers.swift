@@ -8,6 +8,8 @@ struct ReplicationMembers {
         "answered", "no_password", "wrong_password", "no_permission", "protected", "max_clients", "busy", "loading",
     ]
 
+    private static let silent: Set<String> = ["refused", "timed_out", "unreachable", "unresolvable"]
+
     /// What others report about a server.
     private struct PeerReports {
         var master: String?
@@ -23,6 +25,7 @@ struct ReplicationMembers {
     private let ids: [String: String]
     private let states: [String: String]
     private let allReports: ReplicationReports
+    private let hasSentinels: Bool
     private var peerReports: [String: PeerReports] = [:]
 
     static func all(_ db: Database) throws -> [MemberFact] {
@@ -34,6 +37,7 @@ struct ReplicationMembers {
         let nodes = try db.rows("SELECT node, id, state, role, cluster_enabled FROM node")
         ids = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["id"] as String? }
         states = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["state"] as String? }
+        hasSentinels = nodes.contains { $0.text("role") == "sentinel" }
         allReports = try ReplicationReports(db)
         let own = nodes.filter {
             $0.number("cluster_enabled") == 0 && $0.text("role") != "sentinel" && $0.text("state") == "answered"
@@ -51,8 +55,11 @@ struct ReplicationMembers {
             peerReports[node, default: PeerReports()].isReplica = true
             peerReports[node, default: PeerReports()].master = master
             peerReports[master] = peerReports[master] ?? PeerReports()
-            if let status = report.linkStatus { record(observer: node, of: master, isReachable: status == .up) }
-            if report.linkStatus == .up { peerReports[master, default: PeerReports()].isStreaming = true }
+            let isStreaming =
+                Self.silent.contains(states[master] ?? "")
+                ? report.hearsMaster(underSentinel: hasSentinels) : report.linkStatus == .up
+            if report.linkStatus != nil { record(observer: node, of: master, isReachable: isStreaming) }
+            if isStreaming { peerReports[master, default: PeerReports()].isStreaming = true }
         }
         for replica in report.replicas where replica.port > 0 {
             let other = name(Endpoint(host: replica.ip, port: replica.port), advertised: node)
@@ -101,7 +108,7 @@ struct ReplicationMembers {
         peerReports.keys.sorted().map { node in
             let reported = peerReports[node] ?? PeerReports()
             let state = states[node] ?? "not_asked"
-            let isSilent = ["refused", "timed_out", "unreachable", "unresolvable"].contains(state)
+            let isSilent = Self.silent.contains(state)
             return MemberFact(
                 id: ids[node] ?? node,
                 node: node,

@@ -54,4 +54,6 @@ package struct StoppedServerFact: Fact {
     package var hasPassword: Bool?
     /// 1 if its config file or its nodes.conf no longer exists, or if that nodes.conf has another node ID now.
     package var filesMissing: Bool?
+    /// 1 if its config file is that of a Sentinel.
+    package var isSentinel: Bool?
 }
