@@ -11,7 +11,17 @@ sql: |
   WITH pair AS (
     SELECT a.node AS master, b.node AS other, b.replid2 AS history
     FROM replication AS b
-    JOIN replication AS a ON a.role = 'master' AND a.replid = b.replid2 AND a.node <> b.node
+    JOIN replication AS a ON a.role = 'master' AND a.node <> b.node AND (
+      a.replid = b.replid2
+      -- A master that restarts from an RDB file continues from the same former replication ID as its promoted replica.
+      OR a.replid2 = b.replid2 AND a.replid2 GLOB '*[^0]*'
+        AND (SELECT (x.uptime_seconds, x.node) < (y.uptime_seconds, y.node) FROM node AS x JOIN node AS y
+          ON y.node = b.node WHERE x.node = a.node AND x.cluster_enabled = 0)
+        AND NOT EXISTS (SELECT 1 FROM recorded_link AS k WHERE k.node = a.node AND k.master = b.node)
+      -- After any other restart, only an earlier scan shows that the servers belong together.
+      OR a.replid2 IS NOT b.replid
+        AND EXISTS (SELECT 1 FROM recorded_link AS k WHERE k.node = b.node AND k.master = a.node)
+    )
     -- Sentinels turn an old master that comes back into a replica.
     JOIN node AS n ON n.node = a.node AND (n.uptime_seconds > 30 OR NOT EXISTS (SELECT 1 FROM sentinel AS s)
       OR EXISTS (SELECT 1 FROM sentinel_replica AS r WHERE r.replica = a.node AND r.down = 1))
@@ -170,6 +180,27 @@ tests:
         - { node: "h:1", role: master, replid: aa, replid2: "00" }
         - { node: "h:2", role: master, replid: bb, replid2: aa }
     expect: [{ master: "h:1", other: "h:2", keys: 5, other_keys: 7, history: aa }]
+  - name: the old master has restarted from an RDB file
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 900, cluster_enabled: 0 }
+        - { node: "h:2", uptime_seconds: 60, cluster_enabled: 0 }
+      replication:
+        - { node: "h:1", role: master, replid: bb, replid2: aa }
+        - { node: "h:2", role: master, replid: cc, replid2: aa }
+    expect: [{ master: "h:2", other: "h:1" }]
+  - name: of three masters without a former replication ID, an earlier scan saw one replicate from another
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 60, cluster_enabled: 0 }
+        - { node: "h:2", uptime_seconds: 900, cluster_enabled: 0 }
+        - { node: "h:3", uptime_seconds: 900, cluster_enabled: 0 }
+      replication:
+        - { node: "h:1", role: master, replid: aa, replid2: "00" }
+        - { node: "h:2", role: master, replid: bb, replid2: "00" }
+        - { node: "h:3", role: master, replid: cc, replid2: "00" }
+      recorded_link: [{ node: "h:2", master: "h:1" }]
+    expect: [{ master: "h:1", other: "h:2" }]
   - name: the old master is a replica now
     given:
       node: [{ node: "h:1", keys: 5, uptime_seconds: 900 }, { node: "h:2", keys: 7, uptime_seconds: 900 }]
