@@ -36,6 +36,13 @@ import Testing
         #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), for: .array([])))
     }
 
+    @Test("a Sentinel has switched only if both the host and the port are those of the new master")
+    func announcement() {
+        let switched = Condition.Kind.announces(group: "main", oneOf: ["10.0.0.2:6379"])
+        #expect(holds(switched, for: .array([text("10.0.0.2"), text("6379")])))
+        #expect(!holds(switched, for: .array([text("10.0.0.1"), text("6379")])))
+    }
+
     @Test("a sync has ended when the master lists the replica as online")
     func syncEnded() {
         let info = """

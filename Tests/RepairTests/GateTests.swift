@@ -185,6 +185,25 @@ import Testing
         #expect(plan.advice.first?.text.contains("would \(effect)") == true)
     }
 
+    @Test("the replica of a full cache can be promoted, unless its data is far above its limit", arguments: [404, 800])
+    func fullCache(used: Int) {
+        var gate = gate(masterAnswers: false)
+        let info =
+            "role:slave\nused_memory:\(used)\nmaxmemory:400\nmaxmemory_policy:allkeys-lru\n# Keyspace\ndb0:keys=9\n"
+        gate.nodes["h:2"] = NodeLimits(InfoText(info), view: nil)
+        #expect((gate.evaluate(.failover(.force), on: "h:2").refusal == nil) == (used == 404))
+    }
+
+    @Test("no server on another host is told to replicate from a loopback address")
+    func loopback() throws {
+        var cluster = try SampleCluster()
+        cluster[9001].endpoint = Endpoint(host: "10.0.0.1", port: 9001)
+        let gate = Gate(try Examining(cluster).examination)
+        let action = Action.replicaOf(Endpoint(host: "127.0.0.1", port: 9002))
+        #expect(gate.evaluate(action, on: "10.0.0.1:9001").refusal?.contains("another host") == true)
+        #expect(gate.evaluate(action, on: "127.0.0.1:9003").refusal == nil)
+    }
+
     @Test("advice makes one master for a shard, and none beside a running one", arguments: [false, true])
     func oneMaster(masterAnswers: Bool) throws {
         var gate = gate(masterAnswers: masterAnswers)

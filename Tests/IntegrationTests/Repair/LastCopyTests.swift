@@ -160,7 +160,7 @@ extension RealClusters {
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 try #require([try? group[0].keyCount(), try? group[1].keyCount()] == [49, 49], "\(fix.text)")
                 #expect(try group[0].info("role") == "master", "\(fix.text)")
-                let back = try await group.shell(try command("-\(group.ports[0]).aof", in: fix.output) + " --yes")
+                let back = try await group.shell(try command("-\(group.ports[0])-", in: fix.output) + " --yes")
                 #expect(
                     back.output.contains("1 missing, 19 equal") && back.output.contains("1 key was restored"),
                     "\(back.text)"

@@ -404,7 +404,7 @@ extension RealClusters {
 
 extension ProcessRun {
     /// The text after `Next step: `, on one line; empty if there is none.
-    fileprivate var nextStep: String {
+    var nextStep: String {
         let parts = output.components(separatedBy: "\nNext step: ").dropFirst()
         return (parts.last ?? "").split(whereSeparator: \.isWhitespace).joined(separator: " ")
     }

@@ -22,9 +22,9 @@ struct ApplyRun {
     /// Plans a further round; nil if only the confirmed plan may run.
     var replan: (@Sendable (Examination) -> RepairPlan)?
     var options = RepairOptions()
-    /// The steps that were confirmed so far, and the backups that they have saved.
+    /// The steps that were confirmed so far, and their journals.
     private var confirmed: [RepairStep] = []
-    private var saved: [SavedBackup] = []
+    private var finishedJournals: [Journal] = []
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
         self.scanner = examining
@@ -53,6 +53,14 @@ struct ApplyRun {
             )
             plan = rest
         }
+        // A backup changes nothing, and the sync would not wait for the operator.
+        if !confirmation.yes, replan != nil, examination.needsUrgentBackup, plan.steps.first?.action == .saveCopy {
+            var backups = plan
+            backups.steps = Array(plan.steps.prefix { $0.action == .saveCopy })
+            plan.steps.removeFirst(backups.steps.count)
+            try await run(backups, from: examination, seeds: seeds)
+            if plan.steps.isEmpty { return try await finish(plan, seeds: seeds, asksAgain: true) }
+        }
         let later: Examination?
         do {
             later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
@@ -80,18 +88,25 @@ struct ApplyRun {
             let open = Set(later.diagnosis.findings.map(\.id))
             plan.steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
         }
-        let directory = try RepairSession.stateDirectory().appending(path: "journals")
         learnPasswords(examination)
+        scanner.knownMembers = examination.groupMembers
         // After CLUSTER FORGET of a foreign node's old ID, that node may no longer be listed anywhere.
         let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
         var known = seeds.filter { scanner.lost?.contains($0.description) != true }
         if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
-        let seeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
-        saved += try await execute(examination, seeds: seeds) { [examination] in
+        let remainingSeeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
+        try await run(plan, from: examination, seeds: remainingSeeds)
+        try await finish(plan, seeds: remainingSeeds, asksAgain: later != nil && !confirmation.yes)
+    }
+
+    /// Runs a plan with a new journal.
+    private mutating func run(_ plan: RepairPlan, from examination: Examination, seeds: [Endpoint]) async throws {
+        let directory = try RepairSession.stateDirectory().appending(path: "journals")
+        finishedJournals += try await execute(examination, seeds: seeds) {
             // Created under the locks, so that a refused run leaves no journal.
             let members = ClusterIdentity(examination).members
             return try Journal(in: directory, targets: examination.targets, members: members, tool: Version.text)
-        } run: { [self, plan] first, journal, report in
+        } run: { [self] first, journal, report in
             try await loop(journal: journal, seeds: seeds).run(
                 plan,
                 from: first,
@@ -102,9 +117,14 @@ struct ApplyRun {
             }
         }
         confirmed += plan.steps
+    }
+
+    /// Reports the result of a plan.
+    ///
+    /// - Parameter asksAgain: whether an operator at a prompt is first offered a further round.
+    private mutating func finish(_ plan: RepairPlan, seeds: [Endpoint], asksAgain: Bool) async throws {
         let after = try await RepairLoop.awaitElections(after: nil) { [scanner] in try await scanner.examine(seeds) }
-        // An operator at a prompt is asked again for each further round.
-        if later != nil, !confirmation.yes, let further = replan?(after).remainder(after: confirmed, in: after) {
+        if asksAgain, let further = replan?(after).remainder(after: confirmed, in: after) {
             Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
             Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)
             return try await apply(further, in: after, seeds: seeds)
@@ -140,7 +160,7 @@ struct ApplyRun {
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
         }
-        saved += try await execute(later ?? examination, seeds: seeds) {
+        finishedJournals += try await execute(later ?? examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
             try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
@@ -154,13 +174,13 @@ struct ApplyRun {
         scanner.access.fallbackPasswords = examination.vault.passwords(for: "requirepass")
     }
 
-    /// Runs the steps under the locks, and returns the backups that they have saved; throws unless all succeed.
+    /// Runs the steps under the locks, and returns their journal; throws unless all succeed.
     private func execute(
         _ examination: Examination,
         seeds: [Endpoint],
         journal makeJournal: @escaping @Sendable () throws -> Journal,
         run: @escaping @Sendable (Examination, Journal, @escaping RepairRun.Report) async throws -> Bool
-    ) async throws -> [SavedBackup] {
+    ) async throws -> [Journal] {
         let style = style
         let session = RepairSession(access: scanner.access)
         let journals = RepairResultBox()
@@ -176,7 +196,6 @@ struct ApplyRun {
                         Output.progress("  \(number)  \(labels[step.node])   \(labels.applied(to: message))")
                     } else {
                         if case .needsOption(let option) = event { journals.neededOption = option }
-                        if case .saved(_, let copy) = event { journals.saved.append(copy) }
                         if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
                         Output.result(StepText.line(event, unicode: style.unicode, target: target, labels: labels))
                     }
@@ -192,7 +211,10 @@ struct ApplyRun {
             if let resume { show(resume, labels: labels) }
             throw ExitCode(ExitStatus.interrupted.rawValue)
         }
-        if complete { return journals.saved }
+        let written = [journals.journal].compactMap(\.self)
+        if complete { return written }
+        let review = try await BackupReview(of: finishedJournals + written, in: nil, access: scanner.access)
+        if let restore = review.restoreStep(target: target, in: language) { remind(of: restore, labels: labels) }
         if let option = journals.neededOption {
             // The usual advice for an open slot would fail at the same keys.
             let repeated = examination.command(adding: options.arguments)
@@ -248,36 +270,10 @@ struct ApplyRun {
         Output.result(planText.advice)
     }
 
-    /// Describes the backups that have keys missing from all masters, or that cannot be compared from here.
-    private func reminder(of saved: [SavedBackup], in examination: Examination, target: [String]) async -> (
-        text: String, restore: NextStep?
-    ) {
-        var (text, restore) = ("", NextStep?.none)
-        for copy in saved {
-            let missing = await copy.keysMissing(in: examination, access: scanner.access)
-            // Data files are saved before every start of a replica, as a precaution.
-            if missing == 0 || copy.keys == nil && !options.allowsDestructive { continue }
-            let node = examination.diagnosis.labels[copy.node]
-            let sentence =
-                missing.map {
-                    language.localized(
-                        """
-                        The backup of \(node) contains \($0, "key") that no master has. Unless clients deleted that \
-                        data on purpose, restore it:
-                        """
-                    )
-                }
-                ?? language.localized(
-                    """
-                    The backup of \(node) may contain keys that no master has. To compare, run this on the host that \
-                    stores the backup:
-                    """
-                )
-            let step = NextStep(sentence, command: StepText.restoreCommand(for: copy, target: target))
-            if missing != nil { restore = restore ?? step }
-            text += TerminalText.clean("\(step.advice.text)\n")
-        }
-        return (text, restore)
+    /// Prints advice that is not the next step.
+    private func remind(of step: NextStep, labels: NodeLabels) {
+        let text = TerminalText.paragraph(labels.applied(to: step.advice).text, indent: 0, width: style.width)
+        if flags.format == .terminal { Output.result(text + "\n") } else { Output.error(text) }
     }
 
     /// Reports the state after a repair, and throws the exit status.
@@ -290,19 +286,17 @@ struct ApplyRun {
             return try await reports.write(after, with: scanner.book)
         }
         let target = after.targets.map(ShellWord.quoted) + scanner.access.commandLine.allOptions
-        let reminder = await reminder(of: saved, in: after, target: target)
-        if let restore = reminder.restore, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete,
-            flags.format == .terminal
-        {
+        let labels = after.diagnosis.labels
+        let review = try await BackupReview(of: finishedJournals, in: after, access: scanner.access)
+        let restore = review.restoreStep(target: target, in: language)
+        if let doubt = review.undecidedNotice(in: language) { remind(of: doubt, labels: labels) }
+        if let restore, after.diagnosis.unmutedFindings.isEmpty, after.diagnosis.isComplete, flags.format == .terminal {
             reports.customOutput = { _ in
                 let headline = language.localized(
                     "The servers are healthy now, but some keys exist only in a backup.\n"
                 )
-                return Data((headline + restore.text(style, labels: after.diagnosis.labels)).utf8)
+                return Data((headline + restore.text(style, labels: labels)).utf8)
             }
-        }
-        if !reminder.text.isEmpty {
-            if flags.format == .terminal { Output.result(reminder.text + "\n") } else { Output.error(reminder.text) }
         }
         var left = replan?(after)
         left?.steps.removeAll { $0.risk < .destructive }
@@ -314,12 +308,46 @@ struct ApplyRun {
                     + "\n\(text.steps)\n"
             )
         }
-        reports.lastStep = reminder.restore
+        // A restore needs running masters. It comes before other repairs, because no later scan knows of the backups.
+        if !after.hasOutage, left?.risk != .destructive {
+            reports.nextStep = restore
+        } else if let restore {
+            remind(of: restore, labels: labels)
+        }
         try await reports.write(after, with: scanner.book)
         // Running the command again would be refused; exit with the same status now.
         if left?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+        if restore != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         try reports.exit(after.diagnosis)
         if plan.selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+    }
+}
+
+extension BackupReview {
+    /// One command for all backups with lost writes; nil if there is no such backup.
+    fileprivate func restoreStep(target: [String], in language: Language) -> NextStep? {
+        guard !withLostWrites.isEmpty else { return nil }
+        let nodes = language.names(withLostWrites.map(\.node).withoutDuplicates)
+        let text = language.localized(
+            """
+            Some writes that \(nodes) had received are missing on the master, and have been backed up. This command \
+            restores the missing keys, including any that clients have deleted since, and replaces no current value:
+            """
+        )
+        return NextStep(text, command: StepText.restoreCommand(for: withLostWrites, target: target))
+    }
+
+    /// Names the backups that may have lost writes; nil if there is no such backup.
+    fileprivate func undecidedNotice(in language: Language) -> NextStep? {
+        guard !undecided.isEmpty else { return nil }
+        let nodes = language.names(undecided.map(\.node).withoutDuplicates)
+        let text = language.localized(
+            """
+            rcdoctor can't prove that the master has all the data that \(nodes) \
+            had. Restore a backup only if you miss data, because a restore also brings back deleted keys. Backups:
+            """
+        )
+        return NextStep(text + undecided.map { "\n  \($0.location)" }.joined())
     }
 }
 

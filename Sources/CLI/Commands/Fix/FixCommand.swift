@@ -151,10 +151,11 @@ struct FixCommand: ReportCommand {
     var keepBoth = false
 
     @Option(
-        help: ArgumentHelp("Restore the keys and functions from a backup.", valueName: "backup"),
+        parsing: .singleValue,
+        help: ArgumentHelp("Restore the keys and functions from a backup. Can be repeated.", valueName: "backup"),
         completion: .file()
     )
-    var restore: String?
+    var restore: [String] = []
 
     @Option(
         help: ArgumentHelp("With --restore: the server binary that loads RDB and AOF backups.", valueName: "binary")
@@ -201,7 +202,7 @@ struct FixCommand: ReportCommand {
 
     private var mode: Mode {
         let given: [(Mode, Bool)] = [
-            (.undo, undo), (.resume, resume), (.restore, restore != nil), (.write, planOut != nil),
+            (.undo, undo), (.resume, resume), (.restore, !restore.isEmpty), (.write, planOut != nil),
             (.saved, plan != nil), (.apply, apply),
         ]
         return given.first(where: \.1)?.0 ?? .show
@@ -219,7 +220,7 @@ struct FixCommand: ReportCommand {
             throw ValidationError("\(dryRun ? "--dry-run" : "-o") and \(change) can't be combined")
         }
         let given = [
-            ("--resume", resume), ("--restore", restore != nil), ("--plan-out", planOut != nil),
+            ("--resume", resume), ("--restore", !restore.isEmpty), ("--plan-out", planOut != nil),
             ("--plan", plan != nil),
             ("--apply", apply), ("--yes", yes), ("--allow", allow != nil), ("--confirm", confirm != nil),
             ("--only", only != nil), ("--gone", gone != nil), ("--drain", !drain.isEmpty), ("--spread", spread),
@@ -256,16 +257,7 @@ struct FixCommand: ReportCommand {
             let run = UndoRun(access: try await access(nodes), confirmation: confirmation)
             return try await run.run(targets.first, on: try connection.endpoints(nodes))
         }
-        if let restore {
-            let run = RestoreRun(
-                path: restore,
-                conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
-                executable: server ?? "redis-server",
-                access: try await access(targets),
-                confirmation: confirmation
-            )
-            return try await run.run(to: try connection.endpoints(targets))
-        }
+        if mode == .restore { return try await restoreBackups(confirmation: confirmation) }
         // A saved plan is later compared verbatim with a fresh one.
         let language = plan == nil && planOut == nil ? flags.languageFlags.language : .english
         let book = try RuleBook(ruleFlags, language: language)
@@ -314,7 +306,9 @@ struct FixCommand: ReportCommand {
         let saved = try plan.map(Self.loadPlan)
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
         var (examination, maintenance) = try await examine(seeds, with: examining)
-        if mode == .apply, only == nil, gone == nil, !movesRoles, examination.awaitsElection {
+        if mode == .apply, only == nil, gone == nil, !movesRoles, examination.awaitsElection,
+            !examination.needsUrgentBackup
+        {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
             examination = try await RepairLoop.awaitElections(after: examination) {
                 if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
@@ -347,6 +341,35 @@ struct FixCommand: ReportCommand {
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
         // The seeds may differ from the given targets, if those are down.
         try await run.apply(fresh, in: examination, seeds: try examination.targets.map { try Target($0).endpoint })
+    }
+
+    /// Restores each backup in turn; keys that one backup has to skip don't stop the others.
+    private func restoreBackups(confirmation: PlanConfirmation) async throws {
+        let access = try await access(targets)
+        let incomplete = ExitCode(ExitStatus.findings.rawValue)
+        var isComplete = true
+        for path in restore {
+            let run = RestoreRun(
+                path: path,
+                conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
+                executable: server ?? "redis-server",
+                access: access,
+                confirmation: confirmation
+            )
+            do {
+                try await run.run(to: try connection.endpoints(targets))
+            } catch let status as ExitCode where status == incomplete {
+                isComplete = false
+            }
+        }
+        // The restore may have been the next step of a repair that is not finished.
+        if case let seeds = try connection.endpoints(targets), !seeds.isEmpty {
+            let now = try await ExaminationRun(access: access, examinesHost: host).rescan(seeds)
+            if !now.needsUrgentBackup, let next = RepairPlanner.plan(now).next {
+                Output.result(next.text(ReportWriter(flags: flags).style, labels: now.diagnosis.labels))
+            }
+        }
+        if !isComplete { throw incomplete }
     }
 
     /// Examines the cluster; with `--wait`, repeatedly until the requested handovers are possible.

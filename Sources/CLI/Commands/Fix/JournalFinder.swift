@@ -106,7 +106,6 @@ enum JournalFinder {
 /// Collects a running repair's journal, backups and failures for the closing message.
 final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
-    private let copies = Mutex<[SavedBackup]>([])
     private let failures = Mutex<Set<String>>([])
     private let option = Mutex<String?>(nil)
 
@@ -114,11 +113,6 @@ final class RepairResultBox: Sendable {
     var neededOption: String? {
         get { option.withLock { $0 } }
         set { option.withLock { $0 = newValue } }
-    }
-
-    var saved: [SavedBackup] {
-        get { copies.withLock { $0 } }
-        set { copies.withLock { $0 = newValue } }
     }
 
     /// Findings with a failed step.

@@ -25,7 +25,7 @@ struct RestoreRun {
     /// - Parameter named: the nodes given on the command line; if empty, the nodes that the backup came from.
     func run(to named: [Endpoint]) async throws {
         do {
-            try await BackupFile.with(path: path, executable: executable) { file in
+            try await BackupFile.with(location: path, executable: executable, access: access) { file in
                 let examination = try await examine(named, for: file)
                 let restore = BackupRestore(file, conflict: conflict, access: access, examination: examination)
                 let result = await Task { [self] in try await run(restore, on: examination) }.result

@@ -34,9 +34,10 @@ enum StepText {
         return text + "\n"
     }
 
-    static func restoreCommand(for copy: SavedBackup, target: [String]) -> String {
-        let server = copy.executable.map { ["--server", ShellWord.quoted($0)] } ?? []
-        return (["rcdoctor fix"] + target + ["--restore", ShellWord.quoted(copy.path)] + server).joined(separator: " ")
+    static func restoreCommand(for backups: [SavedBackup], target: [String]) -> String {
+        let locations = backups.flatMap { ["--restore", ShellWord.quoted($0.location)] }
+        let server = backups.compactMap(\.executable).prefix(1).flatMap { ["--server", ShellWord.quoted($0)] }
+        return (["rcdoctor fix"] + target + locations + server).joined(separator: " ")
     }
 
     /// - Parameter target: the command-line arguments that connect to this cluster.
@@ -65,15 +66,11 @@ enum StepText {
             let size =
                 (copy.keys.map { language.localized("\($0, "key")") + ", " } ?? "")
                 + Rules.Formatter.bytes(Int64(copy.bytes))
-            let command = restoreCommand(for: copy, target: target)
+            let command = restoreCommand(for: [copy], target: target)
             return TerminalText.clean(
                 "  \(number)     \(labels[copy.node])   "
                     + language.localized("backup saved (\(size))") + "\n       "
-                    + (copy.keys == nil
-                        ? language.localized(
-                            "to restore the keys from this backup, run this command on the node's host:"
-                        )
-                        : language.localized("to restore the keys:")) + "\n         \(command)\n"
+                    + language.localized("to restore the keys:") + "\n         \(command)\n"
             )
         case .progress(let number, let step, let message):
             return TerminalText.clean("  \(number)     \(labels[step.node])   \(message)\n")

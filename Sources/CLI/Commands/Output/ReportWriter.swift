@@ -15,15 +15,15 @@ struct ReportWriter {
     var customOutput: ((Report) throws -> Data)?
     /// Whether a clean scan of running nodes ends with a pointer to `rcdoctor why`.
     var mentionsWhy = true
-    /// The next step if the nodes themselves need no repair.
-    var lastStep: NextStep?
+    /// Replaces the next step that follows from the state of the nodes.
+    var nextStep: NextStep?
 
     /// Saves what was examined, and reports it.
     ///
     /// - Parameter anonymize: whether written files use pseudonyms; the terminal always shows the real names.
     func write(_ examination: Examination, with book: RuleBook, anonymize: Bool = false) async throws {
         var report = try Report(examination)
-        report.nextStep = report.nextStep ?? lastStep
+        report.nextStep = nextStep ?? report.nextStep
         report.recentProblems = PastProblem.recent(for: examination, in: flags.languageFlags.language)
         report.mentionsWhy =
             mentionsWhy && report.source.kind == "live"

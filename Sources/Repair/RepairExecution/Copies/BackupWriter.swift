@@ -4,10 +4,11 @@ import Foundation
 import Localization
 import Platform
 import RESP
+package import RepairPlanning
 import Rules
 
 /// A backup that was saved before a step could overwrite the data.
-package struct SavedBackup: Sendable {
+package struct SavedBackup: Sendable, Codable {
     package let node: String
     /// A file on this host or, for a stopped node, a directory on the node's host.
     package let path: String
@@ -16,6 +17,12 @@ package struct SavedBackup: Sendable {
     package let keys: Int?
     /// The server binary that can load the data files; nil for the backup of a running node.
     package let executable: String?
+    /// Whether `path` is on another host than rcdoctor.
+    package var isRemote = false
+    package var loss = WriteLoss.unknown
+
+    /// The value for `--restore`.
+    package var location: String { isRemote ? "\(node)=\(path)" : path }
 }
 
 /// Saves the keys and functions of a running node as a ``BackupFile``.

@@ -22,6 +22,11 @@ enum FileEditor {
             }
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
             return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
+        case .startAsReplica(let host, let port):
+            // At the end of the file, no included file can override the line.
+            return Data(ConfigFile(bytes: old).removing("replicaof").setting("replicaof", to: [host, "\(port)"]).bytes)
+        case .startAsMaster:
+            return Data(ConfigFile(bytes: old).removing("replicaof").bytes)
         case .rebuild(let peer, let port):
             let text = String(decoding: source, as: UTF8.self)
             return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forPort: port).utf8)

@@ -75,7 +75,8 @@ extension RepairConnections {
             path: directory,
             bytes: bytes,
             keys: nil,
-            executable: executable ?? "redis-server"
+            executable: executable ?? "redis-server",
+            isRemote: !nodesOnThisHost.contains(copy.node)
         )
     }
 

@@ -59,7 +59,7 @@ struct RepairShell: Sendable {
 }
 
 extension ShellReply {
-    fileprivate var lastLine: String {
+    var lastLine: String {
         text.split(whereSeparator: \.isNewline).last.map(String.init) ?? "the command failed without output"
     }
 }

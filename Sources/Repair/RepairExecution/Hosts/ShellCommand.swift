@@ -53,6 +53,14 @@ struct ShellCommand: ShellCall {
         ShellCommand("r_load", directory, executable)
     }
 
+    /// Runs the command-line client that belongs to a server binary against the server that `load` has started.
+    static func ask(_ directory: String, arguments: [String], executable: String) -> ShellCommand {
+        ShellCommand("r_ask", directory, executable, more: arguments)
+    }
+
+    /// Stops the server that `load` has started, and removes its directory.
+    static func unload(_ directory: String) -> ShellCommand { ShellCommand("r_unload", directory) }
+
     static func stop(unit: String) -> ShellCommand { ShellCommand("r_unit", "stop", unit) }
     static func stop(process: Int) -> ShellCommand { ShellCommand("r_stop", "\(process)") }
 
@@ -168,6 +176,14 @@ struct ShellCommand: ShellCall {
             for try in 1 2 3 4 5 6 7 8 9 10; do if [ -S socket ]; then echo "$dir"; return; fi; sleep 1; done
           tail -n 1 log 2>/dev/null; rm -rf "$dir"; return 1
         )
+        r_ask() (
+          client=$(command -v "${2%-server}-cli" || command -v redis-cli || command -v valkey-cli) ||
+            r_fail "neither redis-cli nor valkey-cli is installed on this host"
+          socket=$1/socket && shift 2
+          unset REDISCLI_AUTH VALKEYCLI_AUTH
+          "$client" -s "$socket" --raw "$@" </dev/null
+        )
+        r_unload() { [ -S "$1/socket" ] || return 0; kill -9 "$(cat "$1/pid")"; rm -rf "$1"; }
         r_version() {
           case $(r_start "$1" / "$2" --version) in *" v=$3"[!0-9]*) return 0 ;; esac
           echo "the server ran version $3, but $2 is missing or a different version. Start the correct binary manually"

@@ -66,9 +66,12 @@ package struct Journal: Sendable {
         return paths.first { access($0, F_OK) != 0 } ?? stem
     }
 
-    func entry(saved copy: SavedBackup) -> JournalEntry {
+    func entry(saved copy: SavedBackup, step: Int? = nil) -> JournalEntry {
         var entry = entry(.saved)
-        (entry.node, entry.detail) = (copy.node, copy.path)
+        entry.step = step
+        entry.node = copy.node
+        entry.detail = copy.path
+        entry.backup = copy
         return entry
     }
 

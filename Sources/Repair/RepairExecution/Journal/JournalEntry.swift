@@ -54,6 +54,8 @@ package struct JournalEntry: Codable, Sendable {
     /// For `undone`: the entries of the node's files that the undo may rewrite; see `Action.changedEntries`.
     package var reverted: [String]?
     package var detail: String?
+    /// For `saved`; nil in journals up to version 1.2.
+    package var backup: SavedBackup?
     /// Set only in the `planned` entry that begins a round.
     package var plan: RepairPlan?
     /// Only in the first line: targets of the repair, and the tool's version.

@@ -110,8 +110,8 @@ actor LiveGate {
             return Set(
                 [move.source.node, move.target.node] + gate.copies.attachedReplicas(of: move.source.node).map(\.node)
             )
-        case .replicaOf(let other), .switchOver(let other), .meet(let other, _):
-            nodes.insert(gate.copies.node(at: other.description))
+        case .replicaOf, .switchOver, .meet, .onHost(.edit):
+            if let other = action.address { nodes.insert(gate.copies.node(at: other.description)) }
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
         case .addSlots, .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)
         default: break

@@ -67,14 +67,6 @@ actor RepairConnections {
         vault = examination.vault
     }
 
-    /// Connects to a local server that listens only on this Unix socket.
-    init(socket: String) {
-        access = ClusterAccess()
-        connect = Self.network
-        endpoints = [socket: Routes.socket(socket)]
-        (localNodes, nodesOnThisHost, vault) = ([], [], SecretVault())
-    }
-
     /// Replaces the known passwords, which a step may have changed.
     func use(_ vault: SecretVault) { self.vault = vault }
 

@@ -231,16 +231,18 @@ package struct RepairExecutor: Sendable {
             throw RepairError("the step is destructive, and you have not confirmed that risk. \(verdict.warning)")
         }
         for copy in verdict.datasetsToBackUp where !saved.contains(copy) {
-            report(.saved(number: number, try await save(copy, number: number, during: pause)))
+            let backup = try await save(copy, loss: verdict.loss(of: copy), number: number, during: pause)
+            report(.saved(number: number, backup))
             saved.insert(copy)
         }
         return verdict
     }
 
-    private func save(_ copy: DataCopy, number: Int, during pause: WritePause?) async throws(RepairError) -> SavedBackup
+    private func save(_ copy: DataCopy, loss: WriteLoss, number: Int, during pause: WritePause?)
+        async throws(RepairError) -> SavedBackup
     {
         do throws(RepairError) {
-            let result: SavedBackup
+            var result: SavedBackup
             if copy.place == .memory {
                 let saver = BackupWriter(
                     connections: connections,
@@ -259,9 +261,10 @@ package struct RepairExecutor: Sendable {
                     executable: hosts.stoppedServer(named: copy.node)?.executable
                 )
             }
+            result.loss = loss
             // If the failure persists, the next write to the journal stops the repair.
             withWarningOnFailure("the backup \(result.path) could not be recorded in the journal") {
-                try journal.append(journal.entry(saved: result))
+                try journal.append(journal.entry(saved: result, step: number))
             }
             return result
         } catch {
@@ -330,6 +333,9 @@ package struct RepairExecutor: Sendable {
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Result<Int, RepairError> {
         if step.action == .saveCopy {
+            if !step.guards.isEmpty, await !holds(step.guards) {
+                return .failure(RepairError("\(step.node) has synced during the backup, which may be incomplete"))
+            }
             for event in [JournalEntry.Event.begin, .done] {
                 try journal.append(entry(event, step: step, number: number))
             }
@@ -366,7 +372,7 @@ package struct RepairExecutor: Sendable {
         }
         var commands: [RESPCommand] = []
         do throws(RepairError) {
-            for arguments in step.actions.flatMap(\.commands) {
+            for arguments in try await currentActions(of: step).flatMap(\.commands) {
                 commands.append(try await connections.command(arguments))
             }
             for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
@@ -399,6 +405,16 @@ package struct RepairExecutor: Sendable {
         }
         try journal.append(entry(.done, step: step, number: number))
         return .success(0)
+    }
+
+    /// The step's actions; FAILOVER TO accepts only the address under which the master lists the replica now.
+    private func currentActions(of step: RepairStep) async throws(RepairError) -> [Action] {
+        guard case .switchOver(let planned) = step.action else { return step.actions }
+        let reply = try await connections.send(RESPCommand("INFO", "replication"), to: step.node)
+        let replicas = ReplicationInfo(InfoText(reply.string ?? ""))?.replicas.filter { $0.port == planned.port } ?? []
+        // The step's guard has shown that the target is connected, so a single replica with its port is the target.
+        guard replicas.count == 1 else { return step.actions }
+        return step.actions.dropLast() + [.switchOver(Endpoint(host: replicas[0].ip, port: planned.port))]
     }
 
     private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {

@@ -2,10 +2,16 @@ package import ClusterModel
 package import Derivations
 package import Examination
 import Facts
+import Hosts
 import Localization
 import Nodes
 package import RuleFormat
 import Rules
+
+/// Whether a dataset had writes that the dataset which replaces it lacked, at the time of its backup.
+package enum WriteLoss: String, Sendable, Codable {
+    case nothing, unknown, certain
+}
 
 /// The safety check that predicts what an action does to each dataset, and computes its risk from that.
 ///
@@ -31,6 +37,8 @@ package struct Gate: Sendable {
         /// Datasets that the action overwrites from a node with the same replication ID, but whose contents could not
         /// be compared.
         var unverified: [DataCopy] = []
+        /// The nodes in `endangered` that are known to have writes which the remaining dataset lacks.
+        var nodesWithUniqueWrites: Set<String> = []
         /// One sentence for each dataset that describes its contents.
         package var reasons: [String] = []
         /// Why the action must not run, even with confirmation.
@@ -45,6 +53,12 @@ package struct Gate: Sendable {
         /// The datasets that are backed up before the action runs.
         package var datasetsToBackUp: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
 
+        /// What overwriting one of the `datasetsToBackUp` loses.
+        package func loss(of copy: DataCopy) -> WriteLoss {
+            if nodesWithUniqueWrites.contains(copy.node) { return .certain }
+            return endangered.contains { $0.node == copy.node } ? .unknown : .nothing
+        }
+
         /// Records the effect of overwriting one dataset with another.
         mutating func overwrite(
             _ copy: DataCopy,
@@ -54,6 +68,7 @@ package struct Gate: Sendable {
         ) {
             guard containment != .contained, !endangered.contains(where: { $0.node == copy.node }) else { return }
             endangered.append(copy)
+            if containment == .lacking, other.lacksWrites(of: copy) { nodesWithUniqueWrites.insert(copy.node) }
             risk = max(risk, containment == .presumed ? .disruptive : .destructive)
             let (name, source) = (copy.node, other.node)
             let danger =
@@ -63,6 +78,8 @@ package struct Gate: Sendable {
                 case .lacking: language.localized("\(source) is missing some writes, which would be lost.")
                 case .presumed where other.hasMoreFlushes(than: copy):
                     language.localized("Keys may be lost, because \(source) has been flushed.")
+                case .presumed where copy.place == .aof || other.place == .aof:
+                    language.localized("An AOF has no replication offset, so rcdoctor can't prove which is newer.")
                 case .presumed:
                     language.localized(
                         "No loss is expected, but rcdoctor can't verify that."
@@ -95,6 +112,11 @@ package struct Gate: Sendable {
     private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
     /// The local ends of tunnels, which servers can't use to reach each other.
     private var tunnels: Set<Endpoint> = []
+    /// The nodes on other hosts, where a loopback address means a different server than it does for rcdoctor.
+    private var remoteNodes: Set<String> = []
+    private var unqueried = UnqueriedMembers()
+    /// The replicas whose next sync an earlier action has evaluated, while the replication IDs still showed the order.
+    private var superseded: Set<String> = []
 
     init(copies: Copies) {
         self.copies = copies
@@ -108,6 +130,10 @@ package struct Gate: Sendable {
         let nodes = examination.sample.nodes
         // Where all servers are on one host, a tunnel may have the port of the server behind it.
         tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.internalEndpoints))
+        // A replica that already replicates over loopback is on the host of its master.
+        let remote = nodes.filter { !$0.endpoint.isOnlyLocal && $0.masterAddress?.isOnlyLocal != true }
+        remoteNodes = examination.kind == .live ? Set(remote.map(\.name)).subtracting(examination.hosts.localNodes) : []
+        unqueried = UnqueriedMembers(examination)
         for node in nodes {
             guard let info = node.info else { continue }
             self.nodes[node.name] = NodeLimits(info, view: node.nodes, cluster: node.clusterInfo)
@@ -132,8 +158,18 @@ package struct Gate: Sendable {
             verdict.refusal = language.localized("\(back) was declared lost with --gone, but is responding again.")
             return verdict
         }
+        verdict.refusal = objection(toAddressIn: action, on: node) ?? objection(toRoleChangeBy: action, on: node)
+        if verdict.refusal != nil { return verdict }
         switch action {
-        case .saveCopy: verdict.endangered = [copies[node]]
+        case .saveCopy:
+            verdict.endangered = [copies[node]]
+            guard let master = copies[node].master.map({ copies[$0] }) else { break }
+            // If the master is down, any other replica may be promoted.
+            let sources = master.place == .memory ? [master] : copies.attachedReplicas(of: master.node)
+            if sources.contains(where: { $0.place == .memory && $0.lacksWrites(of: copies[node]) }) {
+                verdict.nodesWithUniqueWrites = [node]
+            }
+        case .onHost(.edit(let step, _)): evaluate(step.edit, on: node, into: &verdict)
         case .rewriteConfig, .saveUsers, .deleteUser, .saveNodesConf, .forget, .flushSlots, .openSlots,
             .setEpoch, .unpause, .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .onHost(.restore):
             break
@@ -162,7 +198,7 @@ package struct Gate: Sendable {
             verdict.reasons.append(
                 language.localized("rcdoctor does not know what \(name) does.")
             )
-        case .setUser, .sentinelSet, .sentinelReset, .onHost(.edit):
+        case .setUser, .sentinelSet, .sentinelReset:
             evaluateReconnect(node, asMaster: true, into: &verdict)
         case .sentinelRemove, .sentinelMonitor:
             verdict.risk = .disruptive
@@ -188,18 +224,18 @@ package struct Gate: Sendable {
             else {
                 break
             }
-            evaluateTakeover(candidate, isCoordinated: copies[candidate].process?.linkIsUp == true, into: &verdict)
+            evaluateTakeover(candidate, isCoordinated: isConnected(candidate), into: &verdict)
             verdict.pause = nil
         case .promote:
             verdict.risk = .disruptive
-            verdict.refusal = nodes[node]?.evictionAsMaster(node)
+            verdict.refusal = evictionAsMaster(node)
             for follower in copies.attachedReplicas(of: node) {
                 evaluateSync(follower, from: copies[node], into: &verdict)
             }
         case .switchOver(let address):
             verdict.risk = .disruptive
             let successor = copies.node(at: address.description)
-            verdict.refusal = nodes[successor]?.evictionAsMaster(successor) ?? refusedLogin(of: node, at: successor)
+            verdict.refusal = evictionAsMaster(successor) ?? refusedLogin(of: node, at: successor)
         case .replicaOf(let address): evaluateFollow(node, master: copies.node(at: address.description), into: &verdict)
         case .replicate(let id): evaluateFollow(node, master: name(of: id) ?? id.short, into: &verdict)
         case .onHost(.start(let server)): evaluateStart(of: node, server: server, into: &verdict)
@@ -231,6 +267,50 @@ package struct Gate: Sendable {
         case .move(let move): evaluate(move, into: &verdict)
         }
         return refusingUnsaved(verdict)
+    }
+
+    private func objection(toAddressIn action: Action, on node: String) -> String? {
+        switch action {
+        case .replicaOf, .sentinelMonitor, .onHost(.edit):
+            guard let address = action.address, address.isOnlyLocal, remoteNodes.contains(node) else { return nil }
+            return language.localized(
+                """
+                \(node) is on another host, and can't reach \(address). In the targets, replace that loopback address \
+                with the address that the other servers use.
+                """
+            )
+        default: return nil
+        }
+    }
+
+    /// Why the action must not decide which server outside a cluster is the master.
+    private func objection(toRoleChangeBy action: Action, on node: String) -> String? {
+        var server = node
+        switch action {
+        case .promote, .switchOver: break
+        case .replicaOf where copies[node].master == nil: break
+        case .onHost(.start(let start)) where copies[node].master == nil && start.isSentinel != true: break
+        case .onHost(.edit) where copies[node].master == nil && action.address != nil: break
+        case .sentinelFailover(let group):
+            guard let sentinel = copies.sentinels.first(where: { $0.node == node && $0.group == group }) else {
+                return nil
+            }
+            // A working master has the newest data, and the Sentinel informs its peers.
+            if let candidate = sentinel.candidate, isConnected(candidate) { return nil }
+            server = sentinel.master
+        default: return nil
+        }
+        return unqueried.objection(toChangingRolesAt: server, in: language)
+    }
+
+    /// Whether a replica has a link to a running master.
+    private func isConnected(_ replica: String) -> Bool {
+        guard let master = copies[replica].master else { return false }
+        return copies[replica].process?.linkIsUp == true && copies[master].place == .memory
+    }
+
+    private func evictionAsMaster(_ node: String) -> String? {
+        nodes[node]?.evictionAsMaster(node, replacing: copies[node].master.flatMap { nodes[$0] })
     }
 
     /// Evaluates advice in which the operator fills in the new master of a node.
@@ -343,11 +423,19 @@ package struct Gate: Sendable {
             if let candidate = copies.sentinels.first(where: { $0.node == node && $0.group == name })?.candidate {
                 changeRoles(to: candidate)
             }
-        case .promote: copies[node].master = nil
+        case .promote:
+            copies[node].master = nil
+            superseded.remove(node)
         case .replicaOf(let address):
+            if copies[node].master == nil { superseded.insert(node) }
             copies[node].master = copies.node(at: address.description)
-            // A recovery continues only once the link is up.
-            if isRecovery { copies[node].process?.linkIsUp = true }
+            // The sync has been evaluated, and later steps wait for it.
+            copies[node].process?.linkIsUp = true
+        case .onHost(.edit):
+            guard let address = action.address else { break }
+            let master = copies.node(at: address.description)
+            superseded.formUnion(datasets(behind: node, following: master).map(\.node))
+            copies[node].master = master
         case .replicate(let id): copies[node].master = name(of: id)
         case .erase: copies[node].erase()
         case .move(let move):
@@ -367,6 +455,8 @@ package struct Gate: Sendable {
         copies[old].process?.linkIsUp = isLinked
         for node in [old] + copies.attachedReplicas(of: old).map(\.node) { copies[node].master = winner }
         copies[winner].master = nil
+        superseded.remove(winner)
+        if [.rdb, .aof].contains(copies[old].place) { superseded.insert(old) }
     }
 
     package func name(of id: NodeID) -> String? { nodes.first { $0.value.id == id }?.key }
@@ -402,7 +492,7 @@ package struct Gate: Sendable {
         let waiting = copies.descendants(of: copy.node).filter {
             $0.process?.linkIsUp == false && $0.node != master.node
         }
-        for copy in [copy] + waiting {
+        for copy in [copy] + waiting where !superseded.contains(copy.node) || copy.process?.isMaster == true {
             verdict.overwrite(copy, with: master, containment: copies.survival(of: copy, under: master), in: language)
         }
     }
@@ -423,7 +513,7 @@ package struct Gate: Sendable {
 
     /// Records that the old master and the other replicas will sync from `node`, including those that are down now.
     private func evaluateTakeover(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
-        verdict.refusal = nodes[node]?.evictionAsMaster(node)
+        verdict.refusal = evictionAsMaster(node)
         guard let master = copies[node].master else { return }
         // A server that has returned with a new node ID is not a member, and will not become a replica.
         let isForeignNode = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
@@ -460,6 +550,29 @@ package struct Gate: Sendable {
         return Pause(node: master, limitMilliseconds: limits.reduce(60_000, min))
     }
 
+    private func evaluate(_ edit: FileStep.Edit, on node: String, into verdict: inout Verdict) {
+        switch edit {
+        case .startAsMaster: break
+        case .set(let name, let value) where Action.set(name, .text(value)).effects.isEmpty: break
+        case .startAsReplica(let host, let port):
+            verdict.risk = .disruptive
+            if copies[node].process?.isMaster == true {
+                verdict.refusal = language.localized("\(node) has been started as a master since the scan.")
+            }
+            // A supervisor may start the server at any time after the edit.
+            let master = copies[copies.node(at: Endpoint(host: host, port: port).description)]
+            for copy in datasets(behind: node, following: master.node) {
+                evaluateSync(copy, from: master, into: &verdict)
+            }
+        case .rename, .set, .copySecret, .rebuild: evaluateReconnect(node, asMaster: true, into: &verdict)
+        }
+    }
+
+    /// The datasets that are replaced if a node gets a new master: its own, and the readable ones of its replicas.
+    private func datasets(behind node: String, following master: String) -> [DataCopy] {
+        [copies[node]] + copies.descendants(of: node).filter { $0.node != master && $0.place != .unknown }
+    }
+
     private func evaluateStart(of node: String, server: ServerStart, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         let stored = copies[node]
@@ -474,9 +587,12 @@ package struct Gate: Sendable {
             let isStopped = [.rdb, .aof, .none].contains(master.place)
             if !isStopped || loaded.place != stored.place { evaluateSync(stored, from: master, into: &verdict) }
         }
-        for follower in copies.attachedReplicas(of: node) { evaluateSync(follower, from: loaded, into: &verdict) }
+        // A replica serves no sync before it has synced itself.
+        let runningMaster = stored.master.map { copies[$0] }.flatMap { $0.place == .memory ? $0 : nil }
+        let followers = copies.attachedReplicas(of: node)
+        for follower in followers { evaluateSync(follower, from: runningMaster ?? loaded, into: &verdict) }
         // A flush keeps the replication ID like any other write, and files don't show how many keys they hold.
-        var behind = copies.attachedReplicas(of: node).filter { $0.place == .memory && $0.position != stored.position }
+        var behind = followers.filter { runningMaster == nil && $0.place == .memory && $0.position != stored.position }
         if stored.master != nil, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
         evaluateSyncAfterFlush(stored, into: &verdict)
         verdict.unverified = behind.filter { copy in

@@ -126,7 +126,13 @@ package struct NodeLimits: Sendable {
     }
 
     /// Why the node would evict keys once promoted; a replica ignores maxmemory until then.
-    func evictionAsMaster(_ name: String) -> String? { eviction(name, above: limit) }
+    ///
+    /// The replica of a full cache is slightly above its limit, because of its buffers. That is tolerated unless the
+    /// master is known to have more room.
+    func evictionAsMaster(_ name: String, replacing master: NodeLimits?) -> String? {
+        let masterHasMoreRoom = master.map { !$0.evicts || $0.limit == 0 || $0.limit > limit } ?? false
+        return eviction(name, above: masterHasMoreRoom ? limit : limit.plus(limit / 10))
+    }
 
     private func eviction(_ name: String, above mark: Int) -> String? {
         guard evicts, limit > 0, keys > 0, used > mark else { return nil }

@@ -216,14 +216,16 @@ struct HandoverPlanner {
         var handover = step(
             on: master.name,
             title: language.localized("promote \(successor.name) in place of \(master.name)"),
-            action: .switchOver(state.links[successor.name]?.address ?? successor.replicationEndpoint()),
+            action: .switchOver(
+                state.links[successor.name]?.address ?? examination.replicationAddress(of: successor, for: master.name)
+            ),
             notes: [warning] + caveats(of: successor.name)
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
         handover.checks = [Condition(successor.name, kind: .isMaster), Condition(master.name, kind: .linkUp)]
         let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
         let following = others.compactMap(examination.member).flatMap { replica in
-            let address = successor.replicationEndpoint(from: replica)
+            let address = examination.replicationAddress(of: successor, for: replica.name)
             var step = step(
                 on: replica.name,
                 title: language.localized("replicate from the new master"),
@@ -278,10 +280,7 @@ struct HandoverPlanner {
             catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5)
         )
         step.guards = [Condition(master.name, kind: .isMaster)]
-        let switches = state.copies.sentinels.filter { $0.master == master.name }.map {
-            let address = examination.entry(of: $0)?.endpoint?.description ?? master.name
-            return Condition($0.node, kind: .failoverEnded(group: $0.group, master: address))
-        }
+        let switches = state.copies.sentinels.filter { $0.master == master.name }.map(examination.endOfFailover)
         step.checks = switches + [Condition(master.name, kind: .linkUp)]
         return [step, persistRole(of: master.name)]
     }

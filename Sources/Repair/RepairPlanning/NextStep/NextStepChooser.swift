@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 package import Diagnosis
 package import Examination
 package import Localization
@@ -14,6 +15,8 @@ struct NextStepChooser {
     let requests: [OperatorRequests.Request]
     /// The options of each choice, by the ID of its finding.
     let choices: [String: [RepairOption]]
+    /// See `PendingSyncs.isImminent`.
+    let isBackupUrgent: Bool
 
     private var examination: Examination { recovery.examination }
     private var language: Language { examination.language }
@@ -29,6 +32,7 @@ struct NextStepChooser {
         safe.steps.removeAll { $0.action == .saveCopy }
         let candidates: [() -> NextStep?] = [
             { errors.first(where: \.rule.stopsRepairs).map(manualStep) },
+            { isBackupUrgent ? urgentBackup : nil },
             { requests.map(\.step).first { $0.waitSeconds != nil } },
             { safe.steps.contains { $0.restoresNodes == true } ? apply(safe) : nil },
             { passwords },
@@ -62,16 +66,26 @@ struct NextStepChooser {
         return step
     }
 
+    private var urgentBackup: NextStep {
+        let replicas = language.names(plan.steps.filter { $0.action == .saveCopy }.map(\.node))
+        let text = language.localized(
+            "A full sync is about to overwrite the data of \(replicas). Unless you have a backup, run the repair now:"
+        )
+        return NextStep(text, command: examination.command())
+    }
+
     private var passwords: NextStep? {
         let nodes = examination.lockedNodes.map(\.name)
         guard !nodes.isEmpty else { return nil }
+        let request = language.localized(
+            """
+            rcdoctor can't authenticate to \(language.names(nodes)). Save the correct password in a file, and replace \
+            FILE with its path:
+            """
+        )
+        let stopped = recovery.unrestored.filter { $0.absence == .stopped }
         return NextStep(
-            language.localized(
-                """
-                rcdoctor can't authenticate to \(language.names(nodes)). Save the correct password in a file, and \
-                replace FILE with its path:
-                """
-            ),
+            language.sentences(stopped.compactMap(recovery.wipeWarning) + [request]),
             command: examination.command(
                 adding: nodes.flatMap { ["--node-password", ShellWord.quoted("\($0)=FILE")] }
             )

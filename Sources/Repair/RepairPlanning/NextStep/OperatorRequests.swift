@@ -46,6 +46,7 @@ struct OperatorRequests {
     var all: [Request] {
         guard recovery.elections.isEmpty else { return [request(wait, for: recovery.absent)] }
         var (remote, lost, manual) = ([Member](), [Member](), [Member]())
+        let unqueried = down.compactMap(requestUnqueried)
         var requests = blockedVotes
         for member in pending {
             switch recovery.startups[member.name] {
@@ -62,6 +63,7 @@ struct OperatorRequests {
             }
         }
         if !remote.isEmpty { requests.insert(request(useShell(for: remote), for: remote), at: 0) }
+        if !unqueried.isEmpty { return requests + unqueried }
         // Name only the lost members if that is enough, because the others just need to be started.
         if !lost.isEmpty, let offer = LostNodes.offer(for: lost, in: examination) {
             requests.append(request(bringBack(lost, or: offer), for: lost))
@@ -116,21 +118,30 @@ struct OperatorRequests {
         )
     }
 
-    /// A warning for a stopped master whose replica may have data that its files lack.
     private func wipeWarning(for master: Member) -> String? {
-        let copies = recovery.copies
-        let endangered = recovery.replicas(of: master).map { copies[$0.name] }.first {
-            $0.place != .unknown && !$0.isEmpty && copies.survival(of: $0, under: copies[master.name]) < .presumed
+        down.contains(master) ? recovery.wipeWarning(for: master) : nil
+    }
+
+    /// Asks for the members outside a cluster that block the recovery of a master, because they could not be queried.
+    private func requestUnqueried(beside master: Member) -> Request? {
+        let names = recovery.unqueried.names(beside: master.name)
+        guard names != [master.name], let reason = recovery.objection(toReplacing: master) else { return nil }
+        let members = recovery.members.filter { names.contains($0.name) }.map { member in
+            var member = member
+            // A member that only the last scan lists has no classification.
+            if member.absence == nil, member.signOfLife == nil { member.absence = .hostUnreachable }
+            return member
         }
-        guard down.contains(master), let endangered else { return nil }
-        return copies[master.name].place == .unknown
-            ? language.localized(
-                """
-                Don't start \(master.name) manually unless its data files are up to date: it would overwrite the data \
-                of \(endangered.node).
-                """
-            )
-            : language.localized("Don't start \(master.name): it would overwrite the newer data of \(endangered.node).")
+        let withMaster = members.contains(master) ? members : [master] + members
+        var step = NextStep(language.localized("Make sure that rcdoctor can query all members, then scan again."))
+        if let offer = LostNodes.offer(for: members, in: examination) {
+            step = bringBack(members, or: offer)
+        } else if let offer = LostNodes.offer(for: withMaster, in: examination) {
+            step = bringBack(withMaster, or: offer)
+        }
+        let warning = master.absence == .stopped ? wipeWarning(for: master) ?? "" : ""
+        step.text = language.sentences([reason, step.text.contains(warning) ? "" : warning, step.text])
+        return request(step, for: withMaster)
     }
 
     /// The finding that says why a member that is not stopped can't be reached.
@@ -239,7 +250,10 @@ struct OperatorRequests {
 
     /// Without a running master, a reset would make the Sentinels forget all replicas.
     private var sentinelReset: String {
-        guard recovery.outages.isEmpty, let group = recovery.copies.sentinels.first?.group else { return "" }
+        let sentinels = recovery.copies.sentinels
+        guard sentinels.allSatisfy({ examination.member($0.master) != nil }), let group = sentinels.first?.group else {
+            return ""
+        }
         return language.localized(
             "To remove a node permanently, run SENTINEL RESET \(group) on each Sentinel, 30 s apart."
         )

@@ -135,12 +135,14 @@ package enum Action: Sendable, Hashable {
     }
 
     /// The address that the action makes its node connect to.
-    var address: Endpoint? {
+    package var address: Endpoint? {
         switch self {
         case .replicaOf(let address), .switchOver(let address), .meet(let address, _),
             .sentinelMonitor(_, let address, _):
             address
         case .move(let move): Endpoint(host: move.target.host, port: move.target.port)
+        case .onHost(.edit(let step, _)):
+            if case .startAsReplica(let host, let port) = step.edit { Endpoint(host: host, port: port) } else { nil }
         default: nil
         }
     }

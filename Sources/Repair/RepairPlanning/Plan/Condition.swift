@@ -18,11 +18,11 @@ package struct Condition: Sendable, Hashable, Codable {
         case syncEnded(port: Int)
         /// The node reports role:master.
         case isMaster
-        /// The Sentinel monitors the master of this group at this port.
-        case watches(group: String, port: Int)
-        /// The Sentinel has replaced the master of this group that was at this address.
-        case replaced(group: String, master: String)
-        /// Like `replaced`, and the Sentinel has also reconfigured the replicas.
+        /// The node is a replica and still has this replication ID, so no sync has replaced its data.
+        case isReplica(replicationID: String)
+        /// The Sentinel gives clients one of these addresses, as `host:port`, for the master of this group.
+        case announces(group: String, oneOf: [String])
+        /// The Sentinel has reconfigured the replicas, and no longer monitors the master at this address.
         case failoverEnded(group: String, master: String)
         /// Number of keys the node holds in these slots, in all databases.
         case keysInSlot(SlotSet, Int)
@@ -53,8 +53,8 @@ package struct Condition: Sendable, Hashable, Codable {
 
         /// Saved plans and journals keep the names of version 1.1.
         private enum CodingKeys: String, CodingKey {
-            case config, linkUp, caughtUp, syncEnded, watches, replaced, failoverEnded, keysInSlot, noKeys, slotClosed
-            case slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
+            case config, linkUp, caughtUp, syncEnded, isReplica, announces, failoverEnded, keysInSlot, noKeys
+            case slotClosed, slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
             case isMaster = "leads"
             case listsAsReplica = "follows"
             case listsAsMaster = "isMaster"
@@ -80,9 +80,9 @@ extension Condition: CustomStringConvertible {
         case .caughtUp(let master): "\(node) has caught up with \(master)"
         case .syncEnded(let port): "\(node) has finished syncing its replica on port \(port)"
         case .isMaster: "\(node) is a master"
-        case .watches(let group, let port): "Sentinel \(node) reports the master \"\(group)\" on port \(port)"
-        case .replaced(let group, let master):
-            "Sentinel \(node) reports that the master \"\(group)\" is no longer at \(master)"
+        case .isReplica: "\(node) is still a replica, and has not synced since the scan"
+        case .announces(let group, let addresses):
+            "Sentinel \(node) reports the master \"\(group)\" at \(addresses.joined(separator: " or "))"
         case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of the master \"\(group)\""
         case .keysInSlot(let slot, let count): "\(node) holds \(count.plural("key")) in \(slot.named)"
         case .noKeys: "\(node) holds no keys"
@@ -109,8 +109,8 @@ extension Condition {
     package var query: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
-        case .linkUp, .caughtUp, .syncEnded, .isMaster: RESPCommand("INFO", "replication")
-        case .watches(let group, _), .replaced(let group, _):
+        case .linkUp, .caughtUp, .syncEnded, .isMaster, .isReplica: RESPCommand("INFO", "replication")
+        case .announces(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         case .failoverEnded(let group, _): RESPCommand("SENTINEL", "MASTER", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
@@ -135,10 +135,14 @@ extension Condition {
             let replicas = reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.replicas
             return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
         case .isMaster: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
-        case .watches(_, let port): return reply.array?.last?.string == String(port)
-        case .replaced(_, let master):
-            let address = reply.array?.compactMap(\.string) ?? []
-            return address.count == 2 && Endpoint(host: address[0], port: Int(address[1]) ?? 0).description != master
+        case .isReplica(let replicationID):
+            let info = InfoText(reply.string ?? "")
+            return ReplicationInfo(info)?.role == .replica && info["master_replid"] == replicationID
+        case .announces(_, let addresses):
+            guard let parts = reply.array?.compactMap(\.string), parts.count == 2, let port = Int(parts[1]) else {
+                return false
+            }
+            return addresses.contains(Endpoint(host: parts[0], port: port).description)
         case .failoverEnded(_, let master):
             guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
                 return false

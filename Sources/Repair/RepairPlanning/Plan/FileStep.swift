@@ -11,6 +11,10 @@ package struct FileStep: Sendable, Hashable, Codable {
         case copySecret(name: String, from: String, ofFile: String)
         /// Rebuilds a node's nodes.conf from a peer's.
         case rebuild(peer: String, port: Int)
+        /// Sets `replicaof`.
+        case startAsReplica(host: String, port: Int)
+        /// Removes `replicaof`.
+        case startAsMaster
     }
 
     package let rule: String
@@ -24,7 +28,7 @@ package struct FileStep: Sendable, Hashable, Codable {
     package var source: String? {
         switch edit {
         case .copySecret(_, _, let path), .rebuild(let path, _): path
-        case .rename, .set: nil
+        case .rename, .set, .startAsReplica, .startAsMaster: nil
         }
     }
 
@@ -35,6 +39,8 @@ package struct FileStep: Sendable, Hashable, Codable {
         case .set(let name, let value): "\(name) \(value)"
         case .copySecret(let name, let from, _): "\(name) <\(from)>"
         case .rebuild(let peer, _): "rebuild from \(peer)"
+        case .startAsReplica(let host, let port): "replicaof \(host) \(port)"
+        case .startAsMaster: "remove replicaof"
         }
     }
 }

@@ -128,7 +128,7 @@ extension RepairPlan {
         plan.steps.removeAll { $0.risk == .destructive && $0.isAlternative == true }
         while case let risky = plan.steps.filter({ $0.risk == .destructive && isCandidate($0) }), !risky.isEmpty {
             let held = Set(risky.flatMap(\.findings))
-            plan.steps.removeAll { !held.isDisjoint(with: $0.findings) }
+            plan.steps.removeAll { !held.isDisjoint(with: $0.findings) && ($0.action != .saveCopy || $0.isRequested) }
             plan.assessRisks(with: Gate(examination))
         }
         return plan

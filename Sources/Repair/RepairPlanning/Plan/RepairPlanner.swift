@@ -101,6 +101,9 @@ package struct RepairPlanner: Sendable {
         plan.steps.removeAll { examination.lost?.contains($0.node) == true }
         dropRewrites(&plan, in: examination)
         plan = gated(plan, in: examination)
+        // Added after the gate, because a backup is needed most where the repair itself is refused.
+        let pendingSyncs = PendingSyncs(recovery)
+        if selection == nil { plan.steps = pendingSyncs.backups + plan.steps }
         guard examination.kind == .live, selection == nil else { return plan }
         let requests = OperatorRequests(recovery, planned: plan.steps).all
         if !requests.isEmpty, !recovery.absent.allSatisfy(\.isGhost) {
@@ -112,7 +115,14 @@ package struct RepairPlanner: Sendable {
                 if finding.causedBy == nil, finding.isForRecovery { plan.advise(finding, steps: request.step.advice) }
             }
         }
-        plan.next = NextStepChooser(plan: plan, recovery: recovery, requests: requests, choices: choices).step
+        plan.next =
+            NextStepChooser(
+                plan: plan,
+                recovery: recovery,
+                requests: requests,
+                choices: choices,
+                isBackupUrgent: pendingSyncs.isImminent
+            ).step
         return plan
     }
 
@@ -298,10 +308,7 @@ package struct RepairPlanner: Sendable {
             }
             let title = finding.rule.language.localized("promote \(step.node) despite its setting \"\(setting)\"")
             result.options.insert(RepairOption(title: title, steps: result.steps), at: 0)
-            // A running master may overwrite the replica's data before the user has chosen.
-            let copy = examination.copies[step.node]
-            let isAtRisk = !copy.isEmpty && examination.member(copy.master) != nil
-            result.steps = isAtRisk ? [PromoteNewestReplica.save(step.node, for: finding)] : []
+            result.steps = []
             break
         }
         if finding.rule.fixKind == .choice || changesAccess, !result.steps.isEmpty {

@@ -102,7 +102,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
     /// Whether no rescan is needed between the two steps.
     func belongsTogether(with next: RepairStep) -> Bool {
-        findings.first == next.findings.first || (rule == next.rule && risk == .safe && next.risk == .safe)
+        action == .saveCopy || findings.first == next.findings.first
+            || (rule == next.rule && risk == .safe && next.risk == .safe)
             || (restoresNodes == true && next.restoresNodes == true)
     }
 

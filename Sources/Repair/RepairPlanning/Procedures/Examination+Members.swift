@@ -1,8 +1,10 @@
-import ClusterModel
+package import ClusterModel
+import ConfigFiles
 import Derivations
 import Diagnosis
 import Examination
 import Facts
+import Hosts
 package import Nodes
 import RuleFormat
 
@@ -72,9 +74,15 @@ extension Examination {
     /// Whether at least half of the masters may be running on the other side of a network partition.
     var mayBePartitioned: Bool { !hasMajority && unreachedOwners.count * 2 >= max(1, slotOwners.count) }
 
-    /// Whether other Sentinels list a Sentinel at this address.
+    /// Whether neither a running node nor the files of a stopped one show cluster mode.
+    var isOutsideCluster: Bool {
+        sample.isOutsideCluster && !sample.nodes.contains { hosts.config(ofStopped: $0.name)?.clusterEnabled == true }
+    }
+
+    /// Whether a node that does not respond is a Sentinel, according to its config file or to other Sentinels.
     func isSentinel(_ node: String) -> Bool {
-        sample.nodes.flatMap { $0.sentinel?.masters.flatMap(\.sentinels) ?? [] }.contains {
+        if hosts.stoppedServer(named: node)?.isSentinel == true { return true }
+        return sample.nodes.flatMap { $0.sentinel?.masters.flatMap(\.sentinels) ?? [] }.contains {
             $0.endpoint?.description == node
         }
     }
@@ -103,6 +111,17 @@ extension Examination {
         }
         let known = [used].compactMap { $0 } + node.internalEndpoints
         return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
+    }
+
+    /// The address of a server outside a cluster that `receiver` is given in REPLICAOF or SENTINEL MONITOR.
+    ///
+    /// If rcdoctor has reached the server on loopback, this is an address that other hosts use for it. If there is no
+    /// such address, the gate refuses to send the loopback address to another host.
+    func replicationAddress(of node: NodeSample, for receiver: String) -> Endpoint {
+        let own = node.replicationEndpoint(from: member(receiver))
+        guard own.isOnlyLocal, Endpoint(receiver)?.isOnlyLocal != true else { return own }
+        let alias = sample.aliases.first { $0.node == node.name && !$0.address.isOnlyLocal }
+        return alias.map { node.address($0.address, for: .replication, from: member(receiver)) } ?? own
     }
 
     /// The source or target of a slot migration, at the address that its peer has for it.
@@ -169,6 +188,21 @@ extension Examination {
 
     /// Whether an automatic failover is under way, and can succeed.
     package var awaitsElection: Bool { !Recovery(self).elections.isEmpty }
+
+    /// Whether some keys have no master that serves them.
+    package var hasOutage: Bool {
+        !Recovery(self).outages.isEmpty || clusterMembers.contains { $0.clusterInfo?.state == "fail" }
+    }
+
+    /// The servers and Sentinels outside a cluster that run or whose files were found, except those declared lost.
+    package var groupMembers: Set<Endpoint> {
+        guard isOutsideCluster else { return [] }
+        let existing = sample.nodes.filter { $0.state == .answered || hosts.config(ofStopped: $0.name) != nil }
+        return Set(existing.filter { lost?.contains($0.name) != true }.map(\.endpoint))
+    }
+
+    /// Whether the servers are about to overwrite a dataset that must be backed up first.
+    package var needsUrgentBackup: Bool { PendingSyncs(Recovery(self)).isImminent }
 
     /// The replicas whose link is down although their master is running.
     var unsyncedReplicas: [NodeSample] {

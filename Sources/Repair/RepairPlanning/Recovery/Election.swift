@@ -115,4 +115,21 @@ extension Examination {
     func entry(of sentinel: Copies.Sentinel) -> SentinelEntry? {
         member(sentinel.node)?.sentinel?.masters.map(\.line).first { $0.text("name") == sentinel.group }
     }
+
+    /// The condition that a Sentinel sends clients to one of these servers, at the address that it has for the server.
+    func announcement(of servers: [String], by sentinel: Copies.Sentinel) -> Condition {
+        let observer = member(sentinel.node)
+        let listed = (observer?.sentinel?.masters ?? []).flatMap { [$0.line] + $0.replicas }.compactMap(\.endpoint)
+        let addresses = listed.filter { address in
+            servers.contains(copies.node(at: address.advertised(by: observer?.endpoint ?? address).description))
+        }
+        let names = addresses.isEmpty ? servers : addresses.map(\.description)
+        return Condition(sentinel.node, kind: .announces(group: sentinel.group, oneOf: names))
+    }
+
+    /// The condition that a Sentinel has completed the failover from its current master.
+    func endOfFailover(at sentinel: Copies.Sentinel) -> Condition {
+        let address = entry(of: sentinel)?.endpoint?.description ?? sentinel.master
+        return Condition(sentinel.node, kind: .failoverEnded(group: sentinel.group, master: address))
+    }
 }

@@ -45,9 +45,8 @@ struct Member: Equatable {
         guard !formed.isEmpty else {
             return nodes.map { node in
                 let absence = facts.first { $0.node == node.name }.flatMap { Absence(rawValue: $0.reason) }
-                let peer = nodes.first { $0.hears(node.endpoint) }
                 let sign = signOfLife(
-                    heardBy: peer,
+                    heardBy: examination.peer(hearing: node),
                     isAbsent: absence != nil || silent.contains(node.name)
                 )
                 return Member(address: node.name, absence: absence, signOfLife: sign)
@@ -81,21 +80,30 @@ struct Member: Equatable {
     }
 }
 
+extension Examination {
+    /// A node that has recently heard from a server or Sentinel outside a cluster.
+    func peer(hearing node: NodeSample) -> NodeSample? {
+        let hasSentinels = sample.nodes.contains(where: \.isSentinel)
+        return sample.nodes.first { $0.hears(node.endpoint, underSentinel: hasSentinels) }
+    }
+}
+
 extension NodeSample {
     /// Whether this node has recently heard from a server outside of a cluster.
     ///
     /// The link status is not enough: a link to a dead host stays up for a minute.
-    fileprivate func hears(_ other: Endpoint) -> Bool {
+    fileprivate func hears(_ other: Endpoint, underSentinel: Bool) -> Bool {
         func isOther(_ address: Endpoint?) -> Bool { address?.advertised(by: endpoint) == other }
         if let sentinel {
             return sentinel.masters.flatMap { [$0.line] + $0.replicas + $0.sentinels }.contains {
+                // A Sentinel pings every second.
                 isOther($0.endpoint) && !$0.hasFlag("s_down") && !$0.hasFlag("disconnected")
+                    && ($0.integer("last-ok-ping-reply") ?? 0) < 5000
             }
         }
         guard let link = info.flatMap({ ReplicationInfo($0) }) else { return false }
-        let master = link.masterHost.flatMap { host in link.masterPort.map { Endpoint(host: host, port: $0) } }
-        // A master pings every ten seconds, and a replica acknowledges every second.
-        return isOther(master) && link.linkStatus == .up && link.lastIOSeconds ?? 0 < 15
+        // A replica acknowledges every second.
+        return isOther(masterAddress) && link.hearsMaster(underSentinel: underSentinel)
             || link.replicas.contains { isOther(Endpoint(host: $0.ip, port: $0.port)) && $0.lag ?? 0 < 5 }
     }
 }

@@ -44,6 +44,7 @@ struct Recovery {
     private(set) var outages: [(master: Member, remedy: Remedy)] = []
     /// By the address of each stopped server.
     private(set) var startups: [String: Startup] = [:]
+    let unqueried: UnqueriedMembers
     /// The findings that its steps are listed under.
     private let findings: [Finding]
     /// Whether the operator has asked for these repairs, so that they are planned even if a safer way is untried.
@@ -68,6 +69,7 @@ struct Recovery {
             && !examination.absentMembers.isEmpty
         members = isNeeded || !lost.isEmpty ? Member.all(in: examination) : []
         copies = members.isEmpty ? Copies() : examination.copies
+        unqueried = members.isEmpty ? UnqueriedMembers() : UnqueriedMembers(examination)
         absent = members.filter { !lost.contains($0) && needsRecovery($0) }
         for member in absent where member.absence == .stopped {
             startups[member.name] = Startup(of: member.name, ignoresFindings: isForced, in: examination)
@@ -86,6 +88,17 @@ struct Recovery {
     /// The steps that start a server; empty if it runs, or can't be started.
     func start(_ node: String) -> [RepairStep] { startups[node]?.steps ?? [] }
 
+    /// The steps that start a stopped master as a replica of its successor; empty if that is not possible.
+    func start(_ master: Member, asReplicaOf successor: String) -> [RepairStep] {
+        guard master.absence == .stopped else { return [] }
+        return Startup(of: master.name, replacedBy: successor, ignoresFindings: isForced, in: examination).steps ?? []
+    }
+
+    /// Why the members that could not be queried rule out any remedy for this master; nil if they don't.
+    func objection(toReplacing master: Member) -> String? {
+        unqueried.objection(toChangingRolesAt: master.name, in: examination.language)
+    }
+
     /// The stopped replicas and Sentinels that can be started once the masters are running, Sentinels last.
     ///
     /// A replica whose master stays down is left stopped: it might be elected with old data.
@@ -99,7 +112,15 @@ struct Recovery {
             }
         }
         let rest = absent.filter { !handled.contains($0.name) && !down.contains($0.name) && !start($0.name).isEmpty }
-        return rest.filter { !isSentinel($0) } + rest.filter(isSentinel)
+        let sentinels = unrestored.contains(where: hasUnequalReplicas) ? [] : rest.filter(isSentinel)
+        return rest.filter { !isSentinel($0) } + sentinels
+    }
+
+    /// Whether a failover by the Sentinels could overwrite one running replica with the older data of another.
+    private func hasUnequalReplicas(_ master: Member) -> Bool {
+        let running = copies.attachedReplicas(of: master.name).filter { $0.place == .memory }
+        return running.contains { one in running.contains { $0.node != one.node && one.containment(of: $0) < .presumed }
+        }
     }
 
     /// The members that replicate from a master, or will once they run, except those declared lost.
@@ -120,6 +141,24 @@ struct Recovery {
         return (causes + direct + own + general).filter { seen.insert($0.id).inserted }
     }
 
+    /// A warning for a stopped master whose files are not proved to contain the data of its replicas.
+    func wipeWarning(for master: Member) -> String? {
+        let language = examination.language
+        let files = copies[master.name]
+        let datasets = replicas(of: master).map { copies[$0.name] }.filter { $0.place != .unknown && !$0.isEmpty }
+        if let newer = datasets.first(where: { copies.survival(of: $0, under: files) == .lacking }) {
+            return language.localized("Don't start \(master.name): it would overwrite the newer data of \(newer.node).")
+        }
+        return datasets.first { copies.survival(of: $0, under: files) < .contained }.map { replica in
+            language.localized(
+                """
+                Don't start \(master.name) manually unless its data files are up to date: it would overwrite the data \
+                of \(replica.node).
+                """
+            )
+        }
+    }
+
     // MARK: - Deciding
 
     private func needsRecovery(_ member: Member) -> Bool {
@@ -134,7 +173,8 @@ struct Recovery {
 
     private func isMaster(_ member: Member) -> Bool {
         if isCluster { return !member.slots.isEmpty }
-        return lost.contains(member) || copies[member.name].master == nil && !isSentinel(member)
+        if lost.contains(member) { return !copies.attachedReplicas(of: member.name).isEmpty }
+        return copies[member.name].master == nil && !isSentinel(member)
     }
 
     private func isSentinel(_ member: Member) -> Bool { examination.isSentinel(member.name) }
@@ -153,10 +193,19 @@ struct Recovery {
         let (files, canStart) = (copies[master.name], !start(master.name).isEmpty)
         let newest = files.place == .unknown ? nil : copies.best(in: master.name)
         let hasNewest = canStart && newest?.node == master.name
+        let isBlocked = objection(toReplacing: master) != nil
         if !isForced, let election = Election(replacing: master, among: members, in: examination) {
             // The election would discard the writes that a lagging replica lacks.
-            let isLagging = hasNewest && copies[election.replica].containment(of: files) < .presumed
-            return isLagging ? .startMaster : .wait(election)
+            let elected = copies[election.replica]
+            let lagsBehindFiles = hasNewest && elected.containment(of: files) < .presumed
+            if isBlocked || !lagsBehindFiles { return .wait(election) }
+        }
+        if isBlocked { return .hold }
+        // The end of an AOF may be lost, and nothing shows that. So this does what an automatic failover would.
+        if files.place == .aof, let successor, !successor.isEmpty, successor.wasConnected(untilStopOf: files),
+            successor.containment(of: files) >= .presumed, case .promote = promotion(of: successor.node, over: master)
+        {
+            return .promote(successor.node)
         }
         if hasNewest { return .startMaster }
         if let newest, newest.node != master.name {
@@ -172,10 +221,17 @@ struct Recovery {
 
     /// Promotes a replica over a master that was not declared lost, if the known preconditions hold.
     private func promotion(of replica: String, over master: Member) -> Remedy {
+        // Without Sentinels or a cluster, the replica hands the role back.
+        let staysMaster = isCluster || copies.sentinels.contains { $0.master == master.name }
         guard examination.member(replica) != nil || !start(replica).isEmpty,
-            isForced || !isCluster || copies[replica].noFailoverSetting == nil
+            isForced || !staysMaster || copies[replica].noFailoverSetting == nil
         else { return .hold }
-        guard let id = master.line?.id else { return start(master.name).isEmpty ? .hold : .promote(replica) }
+        guard let id = master.line?.id else {
+            let isPossible =
+                !start(master, asReplicaOf: replica).isEmpty
+                && ReplicationRecovery(self).objection(toMonitoring: replica, replacing: master.name) == nil
+            return isPossible ? .promote(replica) : .hold
+        }
         let voters = Voters(for: examination.member(replica), replacing: id, among: members, in: examination)
         return voters.areEnough || voters.blocked.isEmpty && !examination.mayBePartitioned ? .promote(replica) : .hold
     }
@@ -189,7 +245,8 @@ struct Recovery {
             guard !lost.contains(master) else { return false }
             switch remedy {
             case .startMaster:
-                return start(master.name).prefix(1).contains { gate.evaluate($0.action, on: $0.node).mayLoseData }
+                let hostSteps = start(master.name).filter { $0.hostOperation != nil }
+                return hostSteps.contains { gate.evaluate($0.action, on: $0.node).mayLoseData }
             case .promote(let replica): return isCluster && gate.evaluate(.failover(.force), on: replica).mayLoseData
             case .wait, .reassignSlots, .hold: return false
             }

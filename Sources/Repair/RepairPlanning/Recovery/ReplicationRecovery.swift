@@ -1,5 +1,6 @@
 import ClusterModel
 import Derivations
+import Diagnosis
 import Examination
 import Facts
 import Hosts
@@ -24,7 +25,6 @@ struct ReplicationRecovery {
 
     func plan() -> RepairPlan {
         var plan = RepairPlan()
-        var lost: [String] = []
         var isComplete = true
         for (master, remedy) in recovery.outages {
             switch remedy {
@@ -33,20 +33,15 @@ struct ReplicationRecovery {
                 // Plan the rest next round, once the replica's passwords and its state in Sentinel are known.
                 plan.steps += recovery.start(replica)
                 isComplete = false
-            case .promote where recovery.lost.contains(master): lost.append(master.name)
+            case .promote where recovery.lost.contains(master):
+                let replacement = replace(master.name)
+                plan.steps += replacement.steps
+                plan.advice += replacement.advice.map(Recovery.advice)
             case .promote(let replica):
                 guard let finding = recovery.findings(about: master).first else { continue }
-                let result = PromoteNewestReplica.steps(
-                    replica,
-                    over: master.name,
-                    starting: recovery.start(master.name),
-                    for: finding,
-                    in: examination,
-                    copies: copies
-                )
+                let result = promote(replica, overStopped: master, for: finding)
                 plan.steps += result.steps + (recovery.isForced ? result.options.first?.steps ?? [] : [])
                 for text in result.advice { plan.advise(finding, message: text) }
-                plan.advise(finding, steps: result.instructions)
                 isComplete = isComplete && result.steps.contains { $0.hostOperation != nil }
             case .wait, .reassignSlots, .hold: break
             }
@@ -54,13 +49,32 @@ struct ReplicationRecovery {
         if let step = plan.steps.firstIndex(where: { $0.hostOperation != nil }), let warning = unlistedReplicas {
             plan.steps[step].loses = warning
         }
-        if !lost.isEmpty {
-            replace(lost, in: &plan)
-        } else if recovery.lost.isEmpty {
-            let servers = recovery.remainingServers.filter { isComplete || examination.isSentinel($0.name) }
-            plan.steps += servers.flatMap { recovery.start($0.name) + rejoin($0.name) }
+        if !recovery.lost.isEmpty, !plan.steps.isEmpty, let resetAdvice {
+            plan.advice.append(Recovery.advice(resetAdvice))
+        }
+        // Sentinels that start before the roles are settled would begin a failover of their own.
+        if recovery.lost.isEmpty, isComplete {
+            plan.steps += recovery.remainingServers.flatMap { recovery.start($0.name) }
         }
         return plan
+    }
+
+    /// Changes the config file of a stopped master, promotes a replica, and only then starts the former master.
+    private func promote(_ replica: String, overStopped master: Member, for finding: Finding) -> ProcedureResult {
+        guard copies.sentinels.contains(where: { $0.master == master.name }) else {
+            let swap = RoleSwap(replica: replica, master: master.name, for: finding, in: examination)
+            return swap?.plan(starting: recovery.start(master, asReplicaOf: replica)) ?? ProcedureResult()
+        }
+        guard let successor = successor(of: master.name) else { return ProcedureResult() }
+        var result = replace(master.name)
+        // If one of these steps fails, the shared finding stops the others.
+        for index in result.steps.indices {
+            result.steps[index].rule = finding.rule.id
+            result.steps[index].findings = [finding.id]
+        }
+        let startup = recovery.start(master, asReplicaOf: successor.name)
+        result.steps = startup.filter { $0.edit != nil } + result.steps + startup.filter { $0.edit == nil }
+        return result
     }
 
     /// A warning that a stopped master may have further replicas; nil if Sentinels or a nodes.conf list them all.
@@ -74,132 +88,144 @@ struct ReplicationRecovery {
         )
     }
 
-    /// Attaches a started server to the current master before it accepts writes that the Sentinels would discard.
-    private func rejoin(_ node: String) -> [RepairStep] {
-        guard let master = examination.member(copies[node].master),
-            copies.sentinels.contains(where: { $0.master == master.name })
-        else { return [] }
-        let action = Action.replicaOf(master.replicationEndpoint())
-        return [Recovery.step(on: node, title: "replicate from the master that the Sentinels elected", action: action)]
-    }
-
-    /// Why the Sentinels can't be given a new master; nil if the known preconditions hold.
+    /// Why the plan of `--gone` can't give each group a master; nil if the known preconditions hold.
     var objection: String? {
-        for case (let master, .promote(let name)) in recovery.outages where recovery.lost.contains(master) {
-            let sentinels = copies.sentinels.filter { $0.master == master.name }
-            let absent = Set(examination.absentMembers.map(\.node) + [master.name])
-            if let node = sentinels.flatMap(\.members).first(where: {
-                examination.member($0) == nil && !absent.contains($0)
-            }) {
-                return language.localized(
-                    "the Sentinels list the replica \(node), which could not be examined and may have the newest data."
-                )
+        for (master, remedy) in recovery.outages {
+            if let reason = recovery.objection(toReplacing: master) {
+                let remedy = language.localized("Make each of them accessible, or add it to --gone if it is lost.")
+                return language.sentences([reason, remedy])
             }
-            guard let group = sentinels.first?.group, let replica = examination.member(name),
-                !sentinels.contains(where: { $0.members.contains(name) })
-            else { continue }
-            let hasScripts = sentinels.compactMap(examination.entry).contains {
-                $0.text("notification-script") ?? $0.text("client-reconfig-script") != nil
+            if case .promote(let replica) = remedy,
+                let reason = objection(toMonitoring: replica, replacing: master.name)
+            {
+                return reason
             }
-            guard hasScripts || replica.authRequired == true && examination.vault[name, "requirepass"]?.isEmpty != false
-            else { continue }
-            return language.localized(
-                """
-                the Sentinels don't list the replica \(name), and SENTINEL MONITOR would discard their script or user \
-                settings. Stop each Sentinel, add 'sentinel known-replica \(group) \
-                \(replica.replicationEndpoint().host) \(String(replica.replicationEndpoint().port))' to its config \
-                file, and start it again.
-                """
-            )
         }
         return nil
     }
 
-    /// Makes the best replica of each lost master the master, and points the others at it.
-    private func replace(_ lost: [String], in plan: inout RepairPlan) {
-        for master in lost {
-            let replicas = examination.servers.filter { $0.isReplica && copies[$0.name].master == master }
-            guard let best = examination.successor(among: replicas, chosen: chosen) else { continue }
-            let sentinels = copies.sentinels.filter { $0.master == master }
-            if sentinels.isEmpty, let successor = successor(of: best) {
-                plan.steps += follow(successor, nodes: replicas)
-            } else if let sentinel = sentinels.first(where: { isBest($0.candidate, among: replicas) }),
-                let chosen = examination.member(sentinel.candidate)
-            {
-                var step = failover(by: sentinel, all: sentinels)
-                step.checks.append(Condition(chosen.name, kind: .isMaster))
-                markDataLoss(of: master, ifEmpty: chosen, in: &step)
-                // The Sentinel now reconfigures the replicas, and closes their client connections when it does.
-                step.lastsFor = 1500
-                let rest = follow(chosen, nodes: replicas)
-                let ended = Condition(sentinel.node, kind: .failoverEnded(group: sentinel.group, master: master))
-                var steps = [step] + rest.filter { !$0.action.rewritesFile }
-                steps[steps.count - 1].checks.append(ended)
-                plan.steps += steps + rest.filter(\.action.rewritesFile)
-            } else {
-                var step = Recovery.step(
-                    on: best.name,
-                    title: "promote this replica of \(master)"
-                        + (chosen.contains(best.name) ? "" : ", because it has the most recent data"),
-                    action: .promote
-                )
-                step.checks = [Condition(best.name, kind: .isMaster)]
-                markDataLoss(of: master, ifEmpty: best, in: &step)
-                let informed = sentinels.first { $0.members.contains(best.name) }
-                let isFailoverDisabled = informed != nil && copies[best.name].noFailoverSetting != nil
-                if isFailoverDisabled {
-                    plan.steps.append(setPriority("1", of: best, title: "allow the Sentinels to promote this replica"))
-                    // While the master is down, the Sentinels request INFO once a second.
-                    plan.steps[plan.steps.count - 1].settle = 3000
-                }
-                plan.steps += [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
-                // Now all replicas have the newest dataset, so it does not matter which of them the Sentinel picks.
-                plan.steps += informed.map { [failover(by: $0, all: sentinels)] } ?? monitor(best, with: sentinels)
-                if isFailoverDisabled {
-                    // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
-                    plan.steps = plan.steps.checked(by: [Condition(best.name, kind: .isMaster)])
-                    plan.steps +=
-                        [setPriority("0", of: best, title: "restore the original replica-priority")]
-                        + persistRole(of: best)
-                }
-                if informed == nil {
-                    plan.advice.append(Recovery.advice(redirectAdvice(from: master, to: best.name)))
-                }
-                if informed == nil, !sentinels.isEmpty {
-                    let list = language.names(sentinels.map(\.node))
-                    let text = language.localized(
+    /// Why Sentinels that don't list a replica can't be made to monitor it; nil if they list it, or can.
+    func objection(toMonitoring name: String, replacing master: String) -> String? {
+        let sentinels = copies.sentinels.filter { $0.master == master }
+        guard let sentinel = sentinels.first, let replica = examination.member(name),
+            !sentinels.contains(where: { $0.members.contains(name) })
+        else { return nil }
+        let hasScripts = sentinels.compactMap(examination.entry).contains {
+            $0.text("notification-script") ?? $0.text("client-reconfig-script") != nil
+        }
+        guard hasScripts || replica.authRequired == true && examination.vault[name, "requirepass"]?.isEmpty != false
+        else { return nil }
+        let address = examination.replicationAddress(of: replica, for: sentinel.node)
+        return language.localized(
+            """
+            the Sentinels don't list the replica \(name), and SENTINEL MONITOR would discard their script or user \
+            settings. Stop each Sentinel, add 'sentinel known-replica \(sentinel.group) \(address.host) \
+            \(String(address.port))' to its config file, and start it again.
+            """
+        )
+    }
+
+    private func runningReplicas(of master: String) -> [NodeSample] {
+        examination.servers.filter { $0.isReplica && copies[$0.name].master == master }
+    }
+
+    /// The replica with the newest data; of several, the one that a Sentinel would promote.
+    private func successor(of master: String) -> NodeSample? {
+        let replicas = runningReplicas(of: master)
+        let candidates = copies.sentinels.filter { $0.master == master }.map(\.candidate)
+        return candidates.first { isBest($0, among: replicas) }.flatMap(examination.member)
+            ?? examination.successor(among: replicas, chosen: chosen)
+    }
+
+    /// Makes the best replica of a master that is down the new master, and points the others at it.
+    private func replace(_ master: String) -> ProcedureResult {
+        guard let best = successor(of: master) else { return ProcedureResult() }
+        let replicas = runningReplicas(of: master)
+        let sentinels = copies.sentinels.filter { $0.master == master }
+        if sentinels.isEmpty, let promoted = promotedPeer(of: best) {
+            return ProcedureResult(steps: follow(promoted, nodes: replicas))
+        }
+        var result = ProcedureResult()
+        // A Sentinel may still promote another replica, and a sync would then overwrite the best dataset.
+        let others = replicas.filter { $0.name != best.name }.map { copies[$0.name] }
+        if !sentinels.isEmpty, others.contains(where: { $0.containment(of: copies[best.name]) < .contained }) {
+            result.steps = [Recovery.step(on: best.name, title: PendingSyncs.title, action: .saveCopy, risk: .safe)]
+        }
+        if let sentinel = sentinels.first(where: { $0.candidate == best.name }) {
+            var step = failover(by: sentinel, to: [best.name], all: sentinels)
+            step.guards = [copies[best.name].unchangedReplica].compactMap(\.self)
+            step.checks.append(Condition(best.name, kind: .isMaster))
+            markDataLoss(of: master, ifEmpty: best, in: &step)
+            // The Sentinel now reconfigures the replicas, and closes their client connections when it does.
+            step.lastsFor = 1500
+            let rest = follow(best, nodes: replicas)
+            var steps = [step] + rest.filter { !$0.action.rewritesFile }
+            steps[steps.count - 1].checks.append(examination.endOfFailover(at: sentinel))
+            result.steps += steps + rest.filter(\.action.rewritesFile)
+        } else {
+            result += promoteDirectly(best, replacing: master, sentinels: sentinels)
+        }
+        // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
+        result.steps[result.steps.count - 1].checks += sentinels.map(examination.endOfFailover)
+        return result
+    }
+
+    /// Promotes a replica that no Sentinel would choose, and then has the Sentinels switch.
+    private func promoteDirectly(_ best: NodeSample, replacing master: String, sentinels: [Copies.Sentinel])
+        -> ProcedureResult
+    {
+        let replicas = runningReplicas(of: master)
+        var step = Recovery.step(
+            on: best.name,
+            title: "promote this replica of \(master)"
+                + (chosen.contains(best.name) ? "" : ", because it has the most recent data"),
+            action: .promote
+        )
+        step.guards = replicas.compactMap { copies[$0.name].unchangedReplica }
+        step.checks = [Condition(best.name, kind: .isMaster)]
+        markDataLoss(of: master, ifEmpty: best, in: &step)
+        var steps = [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
+        guard let informed = sentinels.first(where: { $0.members.contains(best.name) }) else {
+            var advice = recovery.lost.isEmpty ? [] : [redirectAdvice(from: master, to: best.name)]
+            if !sentinels.isEmpty {
+                let list = language.names(sentinels.map(\.node))
+                advice.append(
+                    language.localized(
                         "Only \(list) will monitor the new master: add any other Sentinel to the targets."
                     )
-                    plan.advice.append(Recovery.advice(text))
-                }
-            }
-            // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
-            if let last = plan.steps.indices.last {
-                plan.steps[last].checks += sentinels.map {
-                    Condition($0.node, kind: .failoverEnded(group: $0.group, master: master))
-                }
-            }
-        }
-        if let sentinel = copies.sentinels.first(where: { $0.members.count > 1 }) {
-            plan.advice.append(
-                Recovery.advice(
-                    language.localized(
-                        """
-                        The Sentinels keep listing the lost servers, so that any that return become replicas. After \
-                        you have wiped those hosts and replaced any lost Sentinels, reset the master \
-                        \"\(sentinel.group)\" with SENTINEL RESET on each Sentinel, 30 s apart.
-                        """
-                    )
                 )
-            )
+            }
+            return ProcedureResult(steps: steps + monitor(best, with: sentinels), advice: advice)
         }
+        // Now all replicas have the newest dataset, so it does not matter which of them the Sentinel picks.
+        steps.append(failover(by: informed, to: replicas.map(\.name), all: sentinels))
+        guard copies[best.name].noFailoverSetting != nil else { return ProcedureResult(steps: steps) }
+        var allow = setPriority("1", of: best, title: "allow the Sentinels to promote this replica")
+        // While the master is down, the Sentinels request INFO once a second.
+        allow.settle = 3000
+        // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
+        steps = steps.checked(by: [Condition(best.name, kind: .isMaster)])
+        let restore = setPriority("0", of: best, title: "restore the original replica-priority")
+        return ProcedureResult(steps: [allow] + steps + [restore] + persistRole(of: best))
+    }
+
+    private var resetAdvice: String? {
+        guard let sentinel = copies.sentinels.first(where: { $0.members.count > 1 }) else { return nil }
+        return language.localized(
+            """
+            The Sentinels keep listing the lost servers, so that any that return become replicas. After you have wiped \
+            those hosts and replaced any lost Sentinels, reset the master \"\(sentinel.group)\" with SENTINEL RESET on \
+            each Sentinel, 30 s apart.
+            """
+        )
     }
 
     /// Points Sentinels that list no replica at the new master, and restores the settings that SENTINEL REMOVE drops.
     private func monitor(_ master: NodeSample, with sentinels: [Copies.Sentinel]) -> [RepairStep] {
         sentinels.flatMap { sentinel -> [RepairStep] in
             guard let entry = examination.entry(of: sentinel), let quorum = entry.integer("quorum") else { return [] }
-            let (group, address) = (sentinel.group, master.replicationEndpoint())
+            let group = sentinel.group
+            let address = examination.replicationAddress(of: master, for: sentinel.node)
             var actions: [Action] = [
                 .sentinelRemove(group: group), .sentinelMonitor(group: group, address, quorum: quorum),
             ]
@@ -217,7 +243,7 @@ struct ReplicationRecovery {
     }
 
     /// A running master that has inherited the replica's replication ID, and so has already been promoted.
-    private func successor(of replica: NodeSample) -> NodeSample? {
+    private func promotedPeer(of replica: NodeSample) -> NodeSample? {
         examination.servers.first {
             !$0.isReplica
                 && ($0.sharesReplicationID(with: replica)
@@ -228,7 +254,8 @@ struct ReplicationRecovery {
     /// Empty servers that were named as targets, and have neither a master nor replicas.
     private var newServers: [NodeSample] {
         examination.servers.filter {
-            $0.isSeed && !$0.isReplica && copies[$0.name].isEmpty && $0.info?["connected_slaves"] == "0"
+            !recovery.lost.isEmpty && $0.isSeed && !$0.isReplica && copies[$0.name].isEmpty
+                && $0.info?["connected_slaves"] == "0"
         }
     }
 
@@ -241,19 +268,19 @@ struct ReplicationRecovery {
     }
 
     /// SENTINEL FAILOVER needs no other Sentinel to agree.
-    private func failover(by sentinel: Copies.Sentinel, all: [Copies.Sentinel]) -> RepairStep {
+    private func failover(by sentinel: Copies.Sentinel, to replicas: [String], all: [Copies.Sentinel]) -> RepairStep {
         var step = Recovery.step(
             on: sentinel.node,
             title: "fail over from \(sentinel.master)",
             action: .sentinelFailover(sentinel.group)
         )
-        step.checks = all.map { Condition($0.node, kind: .replaced(group: $0.group, master: $0.master)) }
+        step.checks = all.map { examination.announcement(of: replicas, by: $0) }
         return step
     }
 
     private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
-            let address = master.replicationEndpoint(from: node)
+            let address = examination.replicationAddress(of: master, for: node.name)
             var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
             // A wrong password may have disconnected the replica, and must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],

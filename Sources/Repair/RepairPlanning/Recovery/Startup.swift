@@ -1,4 +1,5 @@
 import ClusterModel
+import ConfigFiles
 import Derivations
 import Diagnosis
 import Examination
@@ -9,6 +10,9 @@ import Nodes
 import RuleFormat
 
 /// Whether rcdoctor can start a stopped server.
+///
+/// Outside a cluster, a server accepts writes as soon as it has loaded its data. Its role is therefore written to its
+/// config file first, where a restart by its supervisor finds it too.
 enum Startup {
     case ready([RepairStep])
     /// Its host has not been examined, and `--ssh` has not been tried.
@@ -21,8 +25,11 @@ enum Startup {
     /// The steps that start the server; nil unless it is ready.
     var steps: [RepairStep]? { if case .ready(let steps) = self { steps } else { nil } }
 
-    /// - Parameter ignoresFindings: the operator, or an earlier step, has removed whatever made the server exit.
-    init(of node: String, ignoresFindings: Bool, in examination: Examination) {
+    /// - Parameters:
+    ///   - successor: the replica that the plan promotes in place of this master.
+    ///   - ignoresFindings: the operator, or an earlier step, has removed whatever made the server exit.
+    init(of node: String, replacedBy successor: String? = nil, ignoresFindings: Bool, in examination: Examination) {
+        let master = successor ?? examination.copies[node].master
         // A firewall or a wrong bind makes a running server refuse connections, too.
         let functions =
             ["startup", "process"] + (examination.hosts.stoppedServer(named: node) == nil ? ["connections"] : [])
@@ -33,9 +40,13 @@ enum Startup {
         if let obstacle, !ignoresFindings {
             self = .blocked(obstacle)
         } else if let server = Self.startCommand(of: node, in: examination, copies: examination.copies) {
-            self =
-                Self.objection(to: server, of: node, in: examination).map(Self.manual)
-                ?? .ready(Self.steps(server, on: node))
+            let edits = Self.roleEdits(of: node, following: master, in: examination)
+            let objection =
+                Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
+                ?? Self.objection(toRoleOf: node, needsEdit: !edits.isEmpty, in: examination)
+            var steps = Self.steps(server, on: node)
+            if master == nil { steps[0].guards = Self.guardsOfMaster(node, in: examination) }
+            self = objection.map(Self.manual) ?? .ready(edits + steps)
         } else {
             self = Self.withoutCommand(node, in: examination)
         }
@@ -62,37 +73,118 @@ enum Startup {
         return .manual(language.localized("rcdoctor can't start servers without access to their host."))
     }
 
-    private static func objection(to server: ServerStart, of node: String, in examination: Examination) -> String? {
-        let (copies, language) = (examination.copies, examination.language)
+    private static func objection(to server: ServerStart, of node: String, isReplica: Bool, in examination: Examination)
+        -> String?
+    {
+        let language = examination.language
         if server.unit == nil, examination.hosts.stoppedServer(named: node)?.daemonize != true {
             return language.localized(
                 "\(server.config) runs the server in the foreground, and rcdoctor found no systemd unit for it."
             )
         }
-        if server.unit == nil,
+        guard server.unit == nil,
             let lacking = missingSettings(of: node, isSentinel: server.isSentinel == true, in: examination)
-        {
-            return language.localized(
-                """
-                \(node) probably ran with settings that are missing from \(server.config) (\(lacking)). Add them \
-                first.
-                """
-            )
-        }
-        // A replaced master is demoted only by a cluster, or by Sentinels that list it.
-        if examination.namesWithClusterView.isEmpty, server.isSentinel != true,
-            !copies.sentinels.contains(where: { $0.members.contains(node) }), copies[node].master == nil,
-            copies.attachedReplicas(of: node).isEmpty, let successor = copies.all.first(where: \.wasPromoted)
-        {
-            return language.localized(
-                """
-                \(node) could start as a second master, because \(successor.node) may have replaced it. If so, first \
-                back up the data files of \(node), and add a replicaof line to \(server.config).
-                """
-            )
-        }
-        return nil
+        else { return nil }
+        // An AOF that was switched off is out of date, which does not matter if a sync replaces it.
+        if lacking == "appendonly", isReplica, examination.copies[node].files.readsAOF { return nil }
+        return language.localized(
+            """
+            \(node) probably ran with settings that are missing from \(server.config) (\(lacking)). Add them \
+            first.
+            """
+        )
     }
+
+    // MARK: - Roles outside a cluster
+
+    /// The config file that decides the server's role; nil for a Sentinel, and in cluster mode.
+    private static func roleConfig(of node: String, in examination: Examination) -> ConfigSample? {
+        guard examination.isOutsideCluster, !examination.isSentinel(node) else { return nil }
+        return examination.hosts.config(ofStopped: node)
+    }
+
+    private static func objection(toRoleOf node: String, needsEdit: Bool, in examination: Examination) -> String? {
+        guard let config = roleConfig(of: node, in: examination) else { return nil }
+        let language = examination.language
+        let isOwnFile = Endpoint(node).map { config.listens(on: $0.port) } ?? false
+        if needsEdit, !isOwnFile || config.clusterEnabled == nil {
+            return language.localized(
+                """
+                \(node) would start in the wrong role, and \(config.file) is only a part of its configuration. Correct \
+                its replicaof setting first.
+                """
+            )
+        }
+        guard examination.copies[node].master == nil else { return nil }
+        if let other = otherName(of: node, in: examination) {
+            return language.localized("\(node) appears to be the same server as \(other). Remove it from the targets.")
+        }
+        return examination.copies.rival(of: node).map { rival in
+            language.localized(
+                """
+                \(node) could start as a second master, because \(rival.node) may have replaced it. If so, first \
+                back up the data files of \(node), and add a replicaof line to \(config.file).
+                """
+            )
+        }
+    }
+
+    /// The address under which replicas know the same stopped server, for example its IP address instead of its name.
+    private static func otherName(of node: String, in examination: Examination) -> String? {
+        let copies = examination.copies
+        guard copies.attachedReplicas(of: node).isEmpty, let own = examination.hosts.stoppedServer(named: node) else {
+            return nil
+        }
+        return copies.all.compactMap(\.master).first { master in
+            guard let other = examination.hosts.stoppedServer(named: master) else { return false }
+            return other.configFile == own.configFile && other.pid == own.pid
+        }
+    }
+
+    /// The edits that make the server start as a replica of `master`, or as a master if that is nil.
+    private static func roleEdits(of node: String, following master: String?, in examination: Examination)
+        -> [RepairStep]
+    {
+        guard let config = roleConfig(of: node, in: examination) else { return [] }
+        let copies = examination.copies
+        guard let master else {
+            return config.master == nil ? [] : [restoreMasterRole(of: node, in: config.file)]
+        }
+        if let configured = config.listedPeers.first.map({ copies.node(at: $0.description) }),
+            configured == master || !copies.contains(configured)
+        {
+            return []
+        }
+        let running = examination.member(master).map { examination.replicationAddress(of: $0, for: node) }
+        guard let address = running ?? Endpoint(master) else { return [] }
+        var edits: [RepairStep] = []
+        if config.master == nil, config.text("replica-read-only")?.lowercased() == "no" {
+            let change = FileStep.Edit.set(name: "replica-read-only", value: "yes")
+            edits.append(edit(config.file, on: node, change: change, title: RoleSwap.readOnlyTitle))
+        }
+        let title = "make the server start as a replica of \(master), so that it accepts no writes"
+        let change = FileStep.Edit.startAsReplica(host: address.host, port: address.port)
+        return edits + [edit(config.file, on: node, change: change, title: title)]
+    }
+
+    /// The step that removes `replicaof` from a config file.
+    static func restoreMasterRole(of node: String, in file: String) -> RepairStep {
+        edit(file, on: node, change: .startAsMaster, title: "make the server start as a master")
+    }
+
+    private static func edit(_ file: String, on node: String, change: FileStep.Edit, title: String) -> RepairStep {
+        let label = Recovery.label
+        let edit = FileStep(rule: label, finding: label, title: title, file: file, edit: change, risk: .safe)
+        return Recovery.step(on: node, title: title, action: .onHost(.edit(edit, backup: nil)), risk: .safe)
+    }
+
+    /// The conditions that no replica has been promoted since the scan.
+    private static func guardsOfMaster(_ node: String, in examination: Examination) -> [Condition] {
+        guard examination.isOutsideCluster else { return [] }
+        return examination.copies.attachedReplicas(of: node).compactMap(\.unchangedReplica)
+    }
+
+    // MARK: - The command
 
     private static func steps(_ server: ServerStart, on node: String) -> [RepairStep] {
         var step = Recovery.step(
@@ -142,5 +234,13 @@ enum Startup {
             appendonly: isSkipped && unit == nil ? copy.place == .aof : nil,
             isSentinel: examination.isSentinel(node) ? true : nil
         )
+    }
+}
+
+extension DataCopy {
+    /// The condition that this running replica is still a replica with the same data; nil for any other dataset.
+    var unchangedReplica: Condition? {
+        guard process?.isMaster == false, let position else { return nil }
+        return Condition(node, kind: .isReplica(replicationID: position.id))
     }
 }

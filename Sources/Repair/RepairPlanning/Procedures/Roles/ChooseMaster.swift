@@ -53,7 +53,7 @@ struct ChooseMaster: Procedure {
             steps[0].checks = [Condition(master.name, kind: .isMaster)]
         }
         for copy in unattached where copy.node != master.name {
-            let address = master.replicationEndpoint(from: examination.member(copy.node))
+            let address = examination.replicationAddress(of: master, for: copy.node)
             var step = RepairStep(
                 finding,
                 on: copy.node,

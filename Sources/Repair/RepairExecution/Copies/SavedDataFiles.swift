@@ -1,0 +1,147 @@
+import ClusterModel
+import Foundation
+import HostAccess
+package import Nodes
+import Platform
+import RESP
+import RepairPlanning
+
+extension BackupFile {
+    /// Calls `body` with the backup at a location.
+    ///
+    /// - Parameters:
+    ///   - location: a file of keys, a directory with the data files of a stopped node, or `NODE=DIRECTORY` for such a
+    ///     directory on the host of a node.
+    ///   - executable: the server that loads such a directory on its host, so that the keys can be read.
+    /// - Throws: `JournalError` if the backup can't be read, and what `body` throws.
+    package static func with(
+        location: String,
+        executable: String,
+        access: ClusterAccess,
+        body: (BackupFile) async throws -> Void
+    ) async throws {
+        guard let files = try SavedDataFiles(location: location, executable: executable, access: access) else {
+            return try await body(BackupFile(path: location))
+        }
+        let scratch = try ScratchDirectory(inMemory: false)
+        let path = scratch.path + "/keys"
+        // Unstructured, so that Ctrl-C does not leave the temporary server running.
+        try await Task { try await files.export(to: path) }.value
+        try await body(BackupFile(path: path))
+        withExtendedLifetime(scratch) {}
+    }
+}
+
+/// The backup of a stopped node: a directory on its host, with an RDB file or an AOF.
+///
+/// A temporary server on that host loads the files, because an AOF consists of commands, which must not run elsewhere.
+private struct SavedDataFiles: Sendable {
+    /// Continues a SCAN for about 4 MB. The reply is a line with the next cursor and the number of keys, followed by
+    /// one RESTORE command for each key. The arguments are the cursor, and the current Unix time in milliseconds.
+    private static let exportScript = #"""
+        local cursor, commands, bytes = ARGV[1], {}, 0
+        local function bulk(text) return '$' .. #text .. '\r\n' .. text .. '\r\n' end
+        repeat
+          local page = redis.call('SCAN', cursor, 'COUNT', 1)
+          cursor = page[1]
+          for _, key in ipairs(page[2]) do
+            local ttl, payload = redis.call('PTTL', key), redis.call('DUMP', key)
+            if payload then
+              local expiry = string.format('%.0f', ttl < 0 and 0 or ARGV[2] + ttl)
+              local arguments = bulk(key) .. bulk(expiry) .. bulk(payload) .. bulk('ABSTTL')
+              commands[#commands + 1] = '*5\r\n' .. bulk('RESTORE') .. arguments
+              bytes = bytes + #arguments
+            end
+          end
+        until cursor == '0' or bytes > 4000000
+        return cursor .. ' ' .. #commands .. '\n' .. table.concat(commands)
+        """#
+    private static let loadTimeout: Duration = .seconds(600)
+
+    private var shell = RepairShell()
+    private var directory: String
+    private let executable: String
+
+    /// Nil if the location is not such a directory.
+    init?(location: String, executable: String, access: ClusterAccess) throws {
+        self.executable = executable
+        directory = location
+        if FileManager.default.fileExists(atPath: location + "/redis.conf") { return }
+        guard let separator = location.firstRange(of: "=/"),
+            let node = Endpoint(String(location[..<separator.lowerBound])),
+            !FileManager.default.fileExists(atPath: location)
+        else { return nil }
+        guard let hosts = access.hosts else {
+            throw JournalError("\(location) is on the host of \(node). Add --ssh or --via COMMAND.")
+        }
+        shell = RepairShell(access: hosts, node: node, routes: access.routes)
+        directory = "/" + location[separator.upperBound...]
+    }
+
+    /// Writes the keys and functions as a ``BackupFile``.
+    func export(to path: String) async throws {
+        let server: String
+        do {
+            server = try await shell.run(.load(directory, with: executable), within: Self.loadTimeout)
+        } catch {
+            throw JournalError("\(executable) failed to load \(directory): \(error)")
+        }
+        let result = await Task { try await write(from: server, to: path) }.result
+        do {
+            try await shell.run(.unload(server))
+        } catch {
+            Warnings.report("the temporary server in \(server) may still be running", error: error)
+        }
+        try result.get()
+    }
+
+    private func write(from server: String, to path: String) async throws {
+        let file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
+        let info = try await infoAfterLoading(of: server)
+        let origin = BackupFile.Origin(node: directory, cluster: ClusterIdentity(targets: [], members: []))
+        try file.write(contentsOf: RESPEncoder.encode([try BackupFile.start(origin)]))
+        if (info.integer("number_of_libraries") ?? 0) > 0 {
+            let json = Data(try await ask(server, "--json", "FUNCTION", "LIST", "WITHCODE"))
+            let libraries = try JSONSerialization.jsonObject(with: json) as? [[String: Any]] ?? []
+            let codes = libraries.compactMap { $0["library_code"] as? String }
+            try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .text($0)) }))
+        }
+        var total = 0
+        for database in info.databases.keys.sorted() {
+            try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
+            var cursor = "0"
+            repeat {
+                let now = Int(Date.now.timeIntervalSince1970 * 1000)
+                let reply = try await ask(server, "-n", "\(database)", "EVAL", Self.exportScript, "0", cursor, "\(now)")
+                let header = reply.prefix { $0 != UInt8(ascii: "\n") }
+                let fields = String(decoding: header, as: UTF8.self).split(separator: " ")
+                guard fields.count == 2, let count = Int(fields[1]) else {
+                    throw JournalError("the keys in \(directory) can't be read: \(fields.joined(separator: " ")).")
+                }
+                // The client ends its output with a newline.
+                try file.write(contentsOf: reply.dropFirst(header.count + 1).dropLast())
+                cursor = String(fields[0])
+                total = total.plus(count)
+            } while cursor != "0"
+        }
+        try file.write(contentsOf: RESPEncoder.encode([BackupFile.end(keys: total)]))
+    }
+
+    private func infoAfterLoading(of server: String) async throws -> InfoText {
+        let deadline = WaitClock.now + Self.loadTimeout
+        while WaitClock.now < deadline {
+            let info = InfoText(String(decoding: try await ask(server, "INFO"), as: UTF8.self))
+            if info["loading"] == "0" { return info }
+            await WaitClock.wait(for: .milliseconds(500))
+        }
+        throw JournalError("\(executable) did not finish loading \(directory) within ten minutes.")
+    }
+
+    private func ask(_ server: String, _ arguments: String...) async throws -> [UInt8] {
+        let reply = try await shell.call([ShellCommand.ask(server, arguments: arguments, executable: executable)])[0]
+        guard reply.status == 0 else {
+            throw JournalError("the keys in \(directory) can't be read: \(reply.lastLine).")
+        }
+        return Array(reply.bytes)
+    }
+}

@@ -1,0 +1,53 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Nodes
+import RuleFormat
+
+/// The running replicas whose data the servers may overwrite by themselves, whatever the rest of the plan does.
+struct PendingSyncs {
+    static let title = "back up the data before the next full sync overwrites it"
+
+    /// A backup of each such replica, unless its data is proved to be contained in the dataset that would replace it.
+    private(set) var backups: [RepairStep] = []
+    /// Whether a master has accepted such a sync already, or an election is about to cause one.
+    private(set) var isImminent = false
+
+    init(_ recovery: Recovery) {
+        let examination = recovery.examination
+        guard examination.kind == .live, examination.diagnosis.cluster.service == nil else { return }
+        lazy var gate = Gate(examination)
+        let findings = examination.diagnosis.unmutedFindings
+        for replica in examination.servers where replica.info?["master_link_status"] == "down" {
+            let copies = examination.copies
+            let copy = copies[replica.name]
+            guard let master = copy.master, !copy.isEmpty, copy.place == .memory else { continue }
+            let election = recovery.elections.first { $0.master == master }
+            guard let source = examination.member(election?.replica ?? master), source.name != replica.name else {
+                continue
+            }
+            // The gate refuses a backup of a replica that serves no keys.
+            guard gate.evaluate(.saveCopy, on: replica.name).refusal == nil else { continue }
+            let survival = copies.survival(of: copy, under: copies[source.name])
+            let isDue = election != nil || source.hasWaitingReplica
+            // A replica that has just been started gets a full sync as a matter of course.
+            let isInDoubt = survival < .contained && isDue && copy.process?.hasNeverSynced == false
+            guard survival == .lacking || isInDoubt,
+                let finding = findings.first(where: { $0.nodes.contains(replica.name) })
+                    ?? findings.first(where: { $0.nodes.contains(master) })
+            else { continue }
+            var step = RepairStep(finding, on: replica.name, title: Self.title, action: .saveCopy)
+            step.guards = [copy.unchangedReplica].compactMap(\.self)
+            backups.append(step)
+            isImminent = isImminent || isDue
+        }
+    }
+}
+
+extension NodeSample {
+    /// Whether a replica of this server has requested a full sync that has not ended.
+    fileprivate var hasWaitingReplica: Bool {
+        info.flatMap { ReplicationInfo($0) }?.replicas.contains { $0.state != "online" } ?? false
+    }
+}

@@ -1,0 +1,163 @@
+import ClusterModel
+import Derivations
+import Diagnosis
+import Examination
+import Facts
+import Hosts
+import Localization
+import Nodes
+import RuleFormat
+
+/// Syncs a master from its replica, then restores the roles, because clients know only the master's address.
+///
+/// The master is demoted before the replica is promoted, so there are never two masters. The other replicas stay where
+/// they are, because a replica serves no sync until its own link is up.
+struct RoleSwap {
+    static let readOnlyTitle = "reject client writes while the server is a replica, because a sync would discard them"
+    private static let syncMilliseconds = 120_000
+
+    private let replica: NodeSample
+    private let master: String
+    private let finding: Finding
+    private let examination: Examination
+
+    /// Nil unless the replica is running.
+    init?(replica: String, master: String, for finding: Finding, in examination: Examination) {
+        guard let running = examination.member(replica) else { return nil }
+        self.replica = running
+        self.master = master
+        self.finding = finding
+        self.examination = examination
+    }
+
+    /// The steps that make a running master a replica of its own replica.
+    var demotion: [RepairStep] {
+        let address = examination.replicationAddress(of: replica, for: master)
+        var follow = step(
+            on: master,
+            title: "stop accepting writes, and sync from \(replica.name)",
+            action: .replicaOf(address)
+        )
+        follow.guards = [examination.copies[replica.name].unchangedReplica].compactMap(\.self)
+        guard let running = examination.member(master), running.config?["replica-read-only"]?.text == "no" else {
+            return [follow]
+        }
+        return [
+            RepairStep(finding, on: running, title: Self.readOnlyTitle, set: "replica-read-only", to: "yes"), follow,
+        ]
+    }
+
+    /// - Parameter startup: the steps that start a stopped master as a replica; empty if the master is running.
+    func plan(starting startup: [RepairStep] = []) -> ProcedureResult {
+        let copies = examination.copies
+        let directReplica = copies.chain(from: replica.name).last { copies[$0].master == master }
+        guard let address = examination.member(directReplica)?.masterAddress ?? Endpoint(master) else {
+            return ProcedureResult()
+        }
+        var promote = step(on: replica.name, title: "promote the replica with the most recent data", action: .promote)
+        promote.guards = [copies[replica.name].unchangedReplica].compactMap(\.self)
+        // The replica is promoted last, so that it remains a replica if the master fails to start.
+        let reversal = (startup.isEmpty ? demotion : startup) + [promote]
+        var steps = reversal + credentials(of: master, for: replica.name)
+        // FAILOVER is refused until both ends regard the sync as done.
+        steps[steps.count - 1].checks += [
+            Condition(master, kind: .linkUp), Condition(replica.name, kind: .syncEnded(port: address.port)),
+        ]
+        steps[steps.count - 1].checkWithin = Self.syncMilliseconds
+        let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
+        guard version >= 60_200 else {
+            steps += [master, replica.name].map { step(on: $0, title: "persist the roles", action: .rewriteConfig) }
+            return ProcedureResult(
+                steps: steps,
+                advice: ["Point your clients at \(replica.name), which will be the new master."]
+            )
+        }
+        return requiringAccess(steps + handBack(to: address), grantsAt: reversal.count)
+    }
+
+    private func handBack(to address: Endpoint) -> [RepairStep] {
+        let passwords = credentials(of: replica.name, for: master)
+        var failover = step(on: replica.name, title: "make \(master) the master again", action: .switchOver(address))
+        failover.guards = [Condition(master, kind: .linkUp)]
+        failover.checks = [Condition(master, kind: .isMaster), Condition(replica.name, kind: .linkUp)]
+        failover.checkWithin = 30_000
+        var steps = passwords + [failover]
+        if let file = examination.hosts.stoppedServer(named: master)?.configFile {
+            steps.append(Startup.restoreMasterRole(of: master, in: file))
+        }
+        // FAILOVER makes the replica a direct one, and gives it an IP address where it may have had a host name.
+        let upstream = examination.copies[examination.copies[replica.name].master ?? master]
+        if let former = replica.masterAddress,
+            upstream.node == master ? !former.hostIsAddress : upstream.process?.linkIsUp == true
+        {
+            var follow = step(on: replica.name, title: "restore the original replicaof", action: .replicaOf(former))
+            follow.first = credentialChanges(of: replica.name, for: upstream.node)
+            follow.checks = [Condition(replica.name, kind: .linkUp)]
+            follow.checkWithin = Self.syncMilliseconds
+            steps.append(follow)
+        }
+        return steps + [step(on: replica.name, title: "persist the change", action: .rewriteConfig)]
+    }
+
+    /// The steps that let one server authenticate to another; empty if no better credentials are known.
+    private func credentials(of node: String, for source: String) -> [RepairStep] {
+        let title = "set the credentials for replicating from \(source)"
+        return credentialChanges(of: node, for: source).map { step(on: node, title: title, action: $0) }
+    }
+
+    private func credentialChanges(of node: String, for source: String) -> [Action] {
+        let isStopped = examination.member(node) == nil
+        // A master often has no credentials of its own, so it gets those that its replica would accept from itself.
+        if isStopped, examination.logins?.isRefused(source, by: source) == false,
+            examination.vault[source, "masterauth"]?.isEmpty == false
+        {
+            let user = replica.replicationUser.map { Action.set("masteruser", .text($0)) }
+            let password = CommandWord.secret(node: source, name: "masterauth", shown: "masterauth")
+            return [user, .set("masterauth", password)].compactMap(\.self)
+        }
+        guard isStopped || replica.replicationUser == nil, let password = examination.vault[source, "requirepass"]
+        else { return [] }
+        if password.isEmpty { return [.set("masterauth", .text(""))] }
+        return [.set("masterauth", .secret(node: source, name: "requirepass", shown: "masterauth"))]
+    }
+
+    /// Each server must authenticate to the other, and granting access is the operator's choice.
+    private func requiringAccess(_ steps: [RepairStep], grantsAt index: Int) -> ProcedureResult {
+        let logins = examination.logins
+        let language = finding.rule.language
+        let refused = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
+        let users = Set(refused.compactMap { examination.member($0.0)?.replicationUser }).sorted()
+        guard !users.isEmpty else { return ProcedureResult(steps: steps) }
+        let grants = users.flatMap { GrantReplication.steps(for: $0, finding: finding, in: examination) }
+        let list = users.joined(separator: ", ")
+        guard !grants.isEmpty else {
+            return ProcedureResult(advice: [
+                language.localized(
+                    """
+                    \(replica.name) and \(master) can't authenticate to each other as the user \"\(list)\". The next \
+                    sync will overwrite the replica's data, so back it up with fix --apply before you correct the \
+                    credentials.
+                    """
+                )
+            ])
+        }
+        let title = language.localized(
+            "allow the user \"\(list)\" to replicate, and sync the data from \(replica.name) to \(master)"
+        )
+        // Grant access only after the roles have changed, or the replica would sync immediately.
+        var steps = steps
+        steps.insert(contentsOf: grants, at: index)
+        return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
+    }
+
+    private func step(on node: String, title: String, action: Action) -> RepairStep {
+        RepairStep(finding, on: node, title: title, action: action)
+    }
+}
+
+extension NodeSample {
+    /// The address that the node replicates from.
+    var masterAddress: Endpoint? {
+        info?["master_host"].flatMap { host in info?.integer("master_port").map { Endpoint(host: host, port: $0) } }
+    }
+}

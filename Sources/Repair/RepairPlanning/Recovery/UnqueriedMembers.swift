@@ -1,0 +1,74 @@
+import ClusterModel
+import Derivations
+import Examination
+import Facts
+import Hosts
+import Localization
+import Nodes
+
+/// The servers and Sentinels outside a cluster that may be running, and that rcdoctor could not query.
+///
+/// Such a Sentinel would revert a change of role, and such a server may have newer data or be a master itself.
+struct UnqueriedMembers: Sendable {
+    /// The addresses of the members, without those that are seen to be stopped or are declared lost.
+    private var nodes: [String] = []
+    /// By server: the hosts of Sentinels that are connected to the server, and whose ports are unknown.
+    private var sentinelHosts: [String: Set<String>] = [:]
+    /// The datasets at the time of the scan.
+    private var copies = Copies()
+
+    init() {}
+
+    init(_ examination: Examination) {
+        guard examination.kind == .live, examination.isOutsideCluster else { return }
+        copies = examination.copies
+        let excluded = examination.absentMembers.filter { $0.reason == Absence.neverReached.rawValue }.map(\.node)
+        nodes = examination.sample.nodes.filter { Self.mayBeRunningUnseen($0, in: examination) }.map(\.name).filter {
+            !excluded.contains($0) && examination.lost?.contains($0) != true
+        }
+        // A Sentinel that has responded lists its peers.
+        guard !examination.sample.nodes.contains(where: \.isSentinel) else { return }
+        for server in examination.servers { sentinelHosts[server.name] = server.hostsOfActiveSentinels }
+    }
+
+    private static func mayBeRunningUnseen(_ node: NodeSample, in examination: Examination) -> Bool {
+        if examination.hosts.stoppedServer(named: node.name) != nil { return false }
+        return switch node.state {
+        case .answered: node.sentinel?.refusal != nil
+        // A firewall or a bind address makes a running server refuse connections, too.
+        case .refused: examination.peer(hearing: node) != nil
+        case .notRedis, .unsupported: false
+        default: true
+        }
+    }
+
+    /// The addresses of those that may belong to the replication group of a server.
+    func names(beside server: String) -> [String] {
+        nodes.filter { node in
+            let group = copies.shard(of: node).map(\.node)
+            return group.count == 1 || group.contains(server)
+        }
+    }
+
+    /// Why no role may change in the replication group of a server; nil if all of its members are accounted for.
+    func objection(toChangingRolesAt server: String, in language: Language) -> String? {
+        let names = names(beside: server)
+        if !names.isEmpty {
+            return language.localized(
+                """
+                rcdoctor could not query \(language.names(names)), and does not change roles while a server or Sentinel \
+                may be running unseen.
+                """
+            )
+        }
+        guard !sentinelHosts.isEmpty else { return nil }
+        let hosts = Set(copies.shard(of: server).flatMap { sentinelHosts[$0.node] ?? [] }).sorted()
+        guard !hosts.isEmpty else { return nil }
+        return language.localized(
+            """
+            Sentinels on \(language.names(hosts)) monitor these servers, and rcdoctor could not query them. Add their \
+            addresses to the targets.
+            """
+        )
+    }
+}

@@ -1,0 +1,174 @@
+import Foundation
+import RESP
+import TestSupport
+import Testing
+
+extension RealClusters {
+    /// Recoveries outside a cluster, where a server accepts writes as soon as it runs as a master.
+    @Suite struct BusyRecoveryTests {
+        private func isRunning(_ server: TestServer) -> Bool { (try? server.ask("PING")) != nil }
+
+        private func config(of server: TestServer) throws -> String {
+            try #require(server.directory.read("redis.conf"))
+        }
+
+        private func restoreCommand(in run: ProcessRun) throws -> String {
+            String(try #require(run.nextStep.firstMatch(of: /rcdoctor fix .*--restore.*/), "\(run.text)").0)
+        }
+
+        @Test("a master with an old RDB file accepts no write until it has the replica's data", .tags(.quick))
+        func oldSnapshot() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
+                try group[0].execute("SAVE")
+                try group[0].writeKeys(count: 20, prefix: "new", replicas: 1)
+                let original = try config(of: group[0])
+                group[0].kill()
+                let writer = RetryingWriter(to: group[0])
+                defer { writer.stop() }
+
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                try await wait(for: "a write: \(fix.text)") { !writer.acknowledged.isEmpty }
+                #expect(try writer.keysMissing(on: group[0]) == [])
+                #expect(try group[0].ask("EXISTS", "old19", "new19").integer == 2, "\(fix.text)")
+                #expect(try group[1].info("role") == "slave", "\(fix.text)")
+                #expect(try config(of: group[0]).split(separator: "\n") == original.split(separator: "\n"))
+            }
+        }
+
+        @Test("without a quorum, the former master starts as a replica, also after another restart")
+        func sentinelWithoutQuorum() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                for server in [group.sentinels[0], group.sentinels[1], group[0]] { server.kill() }
+                let writer = RetryingWriter(to: group[0])
+                defer { writer.stop() }
+
+                let fix = try await group.doctor("fix", group.sentinels[2].name, "--apply", "--yes")
+                try #require(isRunning(group[0]), "\(fix.text)")
+                group[0].kill()
+                try await group[0].start()
+                try await wait(for: "the sync: \(fix.text)") { try group[0].keyCount() == 20 }
+                #expect(writer.acknowledged == [])
+            }
+        }
+
+        @Test("Sentinels that reject the password block the recovery, and the next step asks for their password")
+        func lockedSentinel() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 1)) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                try await wait(for: "the Sentinel to connect") {
+                    try group[1].ask("CLIENT", "LIST").string?.contains("name=sentinel-") == true
+                }
+                try group.sentinels[0].execute("ACL", "SETUSER", "default", ">another-password")
+                group[0].kill()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(!isRunning(group[0]), "\(fix.text)")
+                #expect(try group[1].info("role") == "slave")
+                #expect(fix.nextStep.contains("--node-password \(group.sentinels[0].name)=FILE"), "\(fix.text)")
+            }
+        }
+
+        @Test("a replica that only the last scan lists blocks the recovery until it is declared lost")
+        func rememberedReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
+                _ = try await group.doctor("scan", group.names[0])
+                group[0].kill()
+                group[2].freeze()
+                let blocked = try await group.doctor("fix", group.names[1], "--apply", "--yes")
+                #expect(!isRunning(group[0]), "\(blocked.text)")
+                #expect(blocked.nextStep.contains(group.names[2]), "\(blocked.text)")
+
+                let fix = try await group.doctor("fix", group.names[1], "--gone", group.names[2], "--apply", "--yes")
+                #expect((try? group[0].keyCount()) == 20, "\(fix.text)")
+            }
+        }
+
+        @Test("if everything is down, one Sentinel's address leads to the newest data and to all other members")
+        func everythingDown() async throws {
+            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
+                _ = try await group.doctor("scan", group.sentinels[0].name)
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
+                try group[2].execute("SAVE")
+                for server in group.sentinels + group.members { server.kill() }
+                let fix = try await group.doctor("fix", group.sentinels[0].name, "--apply", "--yes")
+                #expect((try? group[0].keyCount()) == 20, "\(fix.text)")
+                #expect((group.members + group.sentinels).allSatisfy(isRunning), "\(fix.text)")
+            }
+        }
+
+        @Test("a master whose replica was promoted manually does not return as a second master")
+        func promotedManually() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
+                try group[0].execute("SAVE")
+                group[0].kill()
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect((try? group[0].info("master_port")) == "\(group.ports[1])", "\(fix.text)")
+            }
+        }
+
+        @Test("a replica that was connected until the end wins against an AOF, and the report names the AOF's backup")
+        func staleAOF() async throws {
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in ["appendonly yes"] }) { group in
+                try group[0].execute("SET", "key", "old")
+                try group[0].execute("CONFIG", "SET", "appendonly", "no")
+                try group[0].askAll([["SET", "key", "new"], ["WAIT", "1", "4000"]])
+                group[0].kill()
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect((try? group[0].ask("GET", "key").string) == "new", "\(fix.text)")
+                #expect(fix.output.contains(/Backups:\s+\S+rcdoctor-copy-/), "\(fix.text)")
+                #expect(!fix.nextStep.contains("--restore"), "\(fix.text)")
+            }
+        }
+
+        @Test("a replica is backed up before a restarted master overwrites it, and the next step restores its keys")
+        func pendingSync() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                group[0].kill()
+                let delay = "\nrepl-diskless-sync yes\nrepl-diskless-sync-delay 600\n"
+                try group[0].directory.write(try config(of: group[0]) + delay, to: "redis.conf")
+                try await group[0].start()
+                try group[0].execute("SET", "key0", "newer")
+                try await wait(for: "the replica to connect") { try group[0].info("connected_slaves") == "1" }
+                #expect(try await group.doctorOnAll("scan").nextStep.contains("--apply"))
+
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(fix.exit == 1, "\(fix.text)")
+                let restore = try await group.shell(try restoreCommand(in: fix) + " --yes")
+                #expect(try group[0].keyCount() == 20, "\(restore.text)")
+                #expect(try group[0].ask("GET", "key0").string == "newer")
+            }
+        }
+
+        @Test("one command restores several backups of data files, also through a shell on their host")
+        func severalBackups() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                let server = group[0]
+                let library = "#!lua name=lib\nredis.register_function('one', function() return 1 end)"
+                let hasFunctions = try server.ask("FUNCTION", "LOAD", library).error == nil
+                for name in ["first", "second"] {
+                    try server.writeKeys(count: 30, prefix: name)
+                    try server.askAll([["SELECT", "3"], ["SET", name, "a\r\n\0b", "EX", "9000"], ["SAVE"]])
+                    let directory = group.directory.file(name)
+                    _ = try await group.shell(
+                        "mkdir -m 700 \(directory) && cp \(server.path)/dump.rdb \(directory) && : >\(directory)/redis.conf"
+                    )
+                    try server.askAll([["FLUSHALL"], ["FUNCTION", "FLUSH"]])
+                }
+                let restore = try await group.shell(
+                    "rcdoctor fix \(server.name) --via 'env HOST={host}' --yes --restore \(group.directory.file("first")) "
+                        + "--restore \(server.name)=\(group.directory.file("second"))"
+                )
+                #expect(try server.keyCount() == 60, "\(restore.text)")
+                let replies = try server.askAll([["SELECT", "3"], ["GET", "second"], ["TTL", "first"]])
+                #expect(replies[1].string == "a\r\n\0b")
+                #expect((8000...9000).contains(replies[2].integer ?? 0))
+                #expect(try server.ask("FCALL", "one", "0").integer == (hasFunctions ? 1 : nil))
+            }
+        }
+    }
+}
