@@ -115,6 +115,8 @@ histories: $(if $(RCDOCTOR),,build) ## random faults, then a repair that must do
 	$(if $(findstring --servers,$(HISTORIES)),,.ci/servers)
 	Benchmarks/histories/run $(if $(SHORT),--seeds 1-2) $(HISTORIES)
 	$(if $(HISTORIES),,Benchmarks/histories/run --events lost $(if $(SHORT),--seeds 1-2))
+	$(if $(HISTORIES),,Benchmarks/histories/run --events busy-replication --seeds $(if $(SHORT),1,1-10))
+	$(if $(HISTORIES),,Benchmarks/histories/run --events busy-sentinel --seeds $(if $(SHORT),1,1-10))
 	$(if $(HISTORIES),,Benchmarks/histories/run --diagnosis $(if $(SHORT),--seeds 1-2))
 
 # The second server has several databases in cluster mode.

@@ -129,11 +129,16 @@ class Server(Endpoint):
         self.config = self.folder / ("sentinel.conf" if sentinel else "redis.conf")
         self.log, self.pidfile = self.folder / "server.log", self.folder / "server.pid"
         self.arguments, self.paused, self.copy_when_frozen = [], False, None
+        # These differ for a server in other namespaces. `prefix` runs a command there.
+        self.prefix = []
+        self.proc = Path("/proc")
+        self.folder_on_host = self.folder
         self.folder.mkdir(parents=True)
 
     def configure(self, lines):
-        common = [f"bind {self.host}", f"port {self.port}", "daemonize yes", f"dir {self.folder}",
-                  f"logfile {self.log}", f"pidfile {self.pidfile}"]
+        folder = self.folder_on_host
+        common = [f"bind {self.host}", f"port {self.port}", "daemonize yes", f"dir {folder}",
+                  f"logfile {folder / self.log.name}", f"pidfile {folder / self.pidfile.name}"]
         common += [f"requirepass {self.password}"] if self.password else []
         self.clustered = "cluster-enabled yes" in lines
         self.config.write_text("\n".join(common + lines) + "\n")
@@ -146,7 +151,7 @@ class Server(Endpoint):
     def state(self):
         """Asks the kernel, since a repair may start or stop servers too."""
         try:
-            with open(f"/proc/{int(self.pidfile.read_text())}/stat") as stat:
+            with open(f"{self.proc}/{int(self.pidfile.read_text())}/stat") as stat:
                 letter = stat.read().rpartition(") ")[2][0]
         except (OSError, ValueError):
             return "stopped"
@@ -161,7 +166,8 @@ class Server(Endpoint):
     def start(self):
         """Returns whether the server came up."""
         self.pidfile.unlink(missing_ok=True)
-        command = [self.program, self.config, *self.arguments] + ["--sentinel"] * self.sentinel
+        config = self.folder_on_host / self.config.name
+        command = [*self.prefix, self.program, config, *self.arguments] + ["--sentinel"] * self.sentinel
         if subprocess.run(command, cwd=self.folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL).returncode:
             return False
         try:
@@ -170,8 +176,11 @@ class Server(Endpoint):
             return False
         return True
 
-    def signal(self, number, state, timeout=40):
+    def send_signal(self, number):
         os.kill(int(self.pidfile.read_text()), number)
+
+    def signal(self, number, state, timeout=40):
+        self.send_signal(number)
         wait_for(lambda: self.state == state, f"{self.address} to be {state}", timeout)
 
     def kill(self):

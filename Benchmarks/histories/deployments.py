@@ -8,7 +8,6 @@ from collections import namedtuple
 
 from servers import APP_PASSWORD, PASSWORD, Server, form_cluster, pairs, wait_for
 
-TIMEOUT_MS = 1500
 TAGS = ["b", "f", "c", "g", "a", "d"]  # Hash tags, two for each of three masters.
 
 # `masters` maps each tag to the nodes at which clients read its keys, the owner first. No `faults` means healthy.
@@ -24,20 +23,30 @@ def covers(ranges, number):
     return any(int(bound[0]) <= number <= int(bound[-1]) for bound in bounds)
 
 
-def nft(script):
-    subprocess.run(["nft", "-f", "-"], input=script, text=True, check=True)
+def nft(script, prefix=()):
+    subprocess.run([*prefix, "nft", "-f", "-"], input=script, text=True, check=True)
+
+
+def sentinel_id(sentinel):
+    return sentinel.address.encode().hex().zfill(40)
 
 
 class Deployment:
+    timeout_ms = 1500
+
     def __init__(self, history, program, root):
         self.history, self.program, self.root, self.topology = history, program, root, history.topology
-        # An address for each server, so that a firewall rule can tell who connects.
-        self.nodes = [Server(program, root, f"127.0.0.{11 + i}", 9001 + i) for i in range(history.nodes)]
-        self.sentinels = [Server(program, root, f"127.0.0.{21 + i}", 9101 + i, sentinel=True)
-                          for i in range(3 if self.topology == "sentinel" else 0)]
+        self.nodes, self.sentinels = self.create_servers()
         self.servers = self.nodes + self.sentinels
         self.configured_master = self.nodes[0]  # Where clients of plain replication connect.
         self.promoted = None  # An operator has sent the clients here, overriding the Sentinels.
+
+    def create_servers(self):
+        # An address for each server, so that a firewall rule can tell who connects.
+        nodes = [Server(self.program, self.root, f"127.0.0.{11 + i}", 9001 + i) for i in range(self.history.nodes)]
+        sentinels = [Server(self.program, self.root, f"127.0.0.{21 + i}", 9101 + i, sentinel=True)
+                     for i in range(3 if self.topology == "sentinel" else 0)]
+        return nodes, sentinels
 
     def build(self):
         history, first = self.history, self.nodes[0]
@@ -54,14 +63,14 @@ class Deployment:
                 lines += [] if history.server.startswith("redis-6") else ["shutdown-timeout 1"]
                 lines += [] if history.mix == "accidents" else [f"user app on >{APP_PASSWORD} ~* +@all"]
             if server.sentinel:
-                lines += [f"sentinel myid {server.port:040}", f"sentinel monitor main {first.host} {first.port} 2",
+                lines += [f"sentinel myid {sentinel_id(server)}", f"sentinel monitor main {first.host} {first.port} 2",
                           f"sentinel auth-pass main {PASSWORD}", "sentinel failover-timeout main 4000",
-                          f"sentinel down-after-milliseconds main {TIMEOUT_MS}"]
+                          f"sentinel down-after-milliseconds main {self.timeout_ms}"]
                 lines += [f"sentinel known-replica main {node.host} {node.port}" for node in self.nodes[1:]]
-                lines += [f"sentinel known-sentinel main {other.host} {other.port} {other.port:040}"
+                lines += [f"sentinel known-sentinel main {other.host} {other.port} {sentinel_id(other)}"
                           for other in self.sentinels if other is not server]
             elif self.topology == "cluster":
-                lines += ["cluster-enabled yes", f"cluster-node-timeout {TIMEOUT_MS}",
+                lines += ["cluster-enabled yes", f"cluster-node-timeout {self.timeout_ms}",
                           f"cluster-replica-no-failover {'no' if history.automatic_failover else 'yes'}"]
             elif server is not first:
                 lines += [f"replicaof {first.host} {first.port}"]
@@ -104,20 +113,27 @@ class Deployment:
             if info.get("master_link_status", "up") != "up":
                 wrong = node.call("CONFIG", "GET", "masterauth")[1] == "outdated"
                 faults.add("a replica can't authenticate" if wrong else "a replica's link is down")
-        details = [(node.port, info.get("master_port"), info.get("master_link_status")) for node, info in infos.items()]
+        sources = {node: f"{info['master_host']}:{info['master_port']}" for node, info in infos.items()
+                   if node not in masters}
+        details = [(node.address, sources.get(node), info.get("master_link_status")) for node, info in infos.items()]
         if self.topology == "cluster":
             return View(self.cluster_masters(infos, faults, details), faults, details)
         if len(masters) != 1:
             faults.add("several masters" if masters else "no master")
         if self.sentinels:
-            reports = [pairs(sentinel.call("SENTINEL", "MASTER", "main")) for sentinel in self.sentinels]
+            running = [sentinel for sentinel in self.sentinels if sentinel.state == "running"]
+            if running != self.sentinels:
+                faults.add("a Sentinel is down")
+            reports = [pairs(sentinel.call("SENTINEL", "MASTER", "main")) for sentinel in running]
+            reports.sort(key=lambda report: -int(report["config-epoch"]))
+            announced = [(f"{report['ip']}:{report['port']}", report["flags"]) for report in reports]
+            address = announced[0][0] if announced else None
+            details += announced
             promoted = [node for node in masters if node is self.promoted]
-            port = int(max(reports, key=lambda report: int(report["config-epoch"]))["port"])
-            details += [(report["port"], report["flags"]) for report in reports]
-            masters = [node for node in masters if node.port == port]
-            if not masters or any((int(report["port"]), report["flags"]) != (port, "master") for report in reports):
+            masters = [node for node in masters if node.address == address]
+            if not masters or set(announced) != {(address, "master")}:
                 faults.add("the Sentinels do not agree on a working master")
-            if any(int(info.get("master_port", port)) != port for info in infos.values()):
+            if address and any(source != address for source in sources.values()):
                 faults.add("a replica replicates from another master")
             masters = promoted or masters
         elif self.configured_master in masters:

@@ -3,6 +3,7 @@
 import os
 import re
 import subprocess
+import time
 
 from servers import NEW_PASSWORD, PASSWORD
 
@@ -21,7 +22,7 @@ def run(deployment, command, seconds, output, answers="", errors=subprocess.STDO
     root = deployment.root
     environment = dict(os.environ, REDISCLI_AUTH=PASSWORD, XDG_STATE_HOME=root / "state", HOME=root, TMPDIR=root,
                        XDG_CONFIG_HOME=root / "config", LC_ALL="C.UTF-8",
-                       PATH=f"{deployment.program.parent}:{os.environ['PATH']}")
+                       PATH=f"{root}/bin:{deployment.program.parent}:{os.environ['PATH']}")
     try:
         return subprocess.run(command, env=environment, cwd=root, input=answers.encode(), stdout=output, stderr=errors,
                               timeout=seconds).returncode
@@ -29,13 +30,37 @@ def run(deployment, command, seconds, output, answers="", errors=subprocess.STDO
         return "timeout"
 
 
-def targets(deployment):
-    arguments = [server.address for server in deployment.servers]
+def transcribe(deployment, command, seconds, path, title):
+    """Runs the command, and appends its output to a file. Returns the exit status and the output."""
+    with path.open("a+", errors="replace") as file:
+        print(time.strftime("%H:%M:%S"), "$", title, file=file, flush=True)
+        start = file.tell()
+        status = run(deployment, command, seconds, file)
+        file.seek(start)
+        output = file.read()
+        print(f"exit status {status}\n", file=file)
+    return status, output
+
+
+def next_step(output):
+    """The text of the last next step, and its `scan` or `fix` command. Either may be empty."""
+    steps = re.findall(r"^Next step: (.*(?:\n +.*)*)", output, re.MULTILINE) or [""]
+    commands = re.findall(r"^ {4,}(rcdoctor (?:scan|fix)\b.*)", steps[-1], re.MULTILINE) or [""]
+    return " ".join(steps[-1].split()), commands[-1]
+
+
+def new_password_file(deployment):
     secret = deployment.root / "new-password"
     secret.write_text(NEW_PASSWORD)
     secret.chmod(0o600)
-    for node in deployment.nodes:
-        arguments += ["--node-password", f"{node.address}={secret}"] * (node.password == NEW_PASSWORD)
+    return secret
+
+
+def targets(deployment):
+    arguments = [server.address for server in deployment.servers]
+    secret = new_password_file(deployment)
+    for server in deployment.servers:
+        arguments += ["--node-password", f"{server.address}={secret}"] * (server.password == NEW_PASSWORD)
     return arguments
 
 

@@ -69,7 +69,27 @@ CHOICES = {
 }
 WITHOUT_NODE = ("write", "overwrite", "delete", "functions", "open-slot")
 
-History = namedtuple("History", "seed mix server topology nodes persistence policy automatic_failover events")
+# The faults beside a busy application, each with the kinds of persistence to draw from. An event with a question mark
+# happens in half of the histories. The seeds take the stories in turn, so a few seeds cover them all.
+BUSY_STORIES = {
+    "busy-replication": [
+        ("kill-master", "none rdb"),
+        ("lag-replica kill-master", "rdb aof"),
+        ("lag-replica? kill-everything", "rdb aof"),
+        ("delay-sync restart-master", "none rdb"),
+        ("lag-replica? kill-replica? kill-master", "none rdb aof"),
+    ],
+    "busy-sentinel": [
+        ("kill-quorum kill-master", "none"),
+        ("lag-replica kill-quorum? kill-master", "rdb aof"),
+        ("fail-over? kill-everything", "rdb aof"),
+        ("kill-quorum? delay-sync restart-master", "none rdb"),
+        ("kill-replica? kill-quorum kill-sentinels? kill-master", "none rdb aof"),
+    ],
+}
+
+History = namedtuple("History", "seed mix server topology nodes persistence policy automatic_failover events "
+                                "sentinel_password", defaults=[False])
 Event = namedtuple("Event", "kind node variant waits")
 
 
@@ -78,7 +98,9 @@ def needs_node(kind):
 
 
 def draw(seed, mix):
-    """`mix` is "accidents", "choices", "lost" or "all". A seed has the same deployment in each of them."""
+    """`mix` is "accidents", "choices", "lost" or "all", in which a seed has the same deployment, or a busy mix."""
+    if mix in BUSY_STORIES:
+        return draw_busy(seed, mix)
     history, rng = draw_accidents(seed), random.Random(f"{seed}/people")
     if mix == "accidents":
         return history
@@ -110,6 +132,17 @@ def draw(seed, mix):
     return history._replace(mix="all", events=events)
 
 
+def draw_busy(seed, mix):
+    rng = random.Random(f"{seed}/{mix}")
+    topology = mix.removeprefix("busy-")
+    story, persistence = BUSY_STORIES[mix][(seed - 1) % len(BUSY_STORIES[mix])]
+    kinds = [word.rstrip("?") for word in story.split() if not word.endswith("?") or rng.random() < 0.5]
+    return History(seed, mix, server=rng.choice(SERVERS), topology=topology, nodes=rng.choice([2, 3, 3]),
+                   persistence=rng.choice(persistence.split()), policy="noeviction", automatic_failover=True,
+                   events=[Event(kind, node=None, variant="", waits=False) for kind in kinds],
+                   sentinel_password=topology == "sentinel" and rng.random() < 0.25)
+
+
 def draw_accidents(seed):
     rng = random.Random(seed)
 
@@ -136,5 +169,5 @@ def draw_accidents(seed):
 
 
 def describe(event):
-    node = "" if event.kind in WITHOUT_NODE else f":{9001 + event.node}"
+    node = "" if event.node is None or event.kind in WITHOUT_NODE else f":{9001 + event.node}"
     return event.kind + node + (f"({event.variant})" if event.variant else "")

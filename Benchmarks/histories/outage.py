@@ -73,12 +73,7 @@ def main(seed, _, servers, root, records, seconds, program, *__):
             print(time.strftime("%H:%M:%S"), text, file=file)
 
     def run(*words):
-        with (records / "fix.txt").open("a+") as file:
-            print("$", *words, file=file, flush=True)
-            start = file.tell()
-            status = doctor.run(deployment, [program, *words], float(seconds), file)
-            file.seek(start)
-            return status, file.read()
+        return doctor.transcribe(deployment, [program, *words], float(seconds), records / "fix.txt", " ".join(words))
 
     try:
         deployment.build()

@@ -2,13 +2,16 @@
 
 import re
 from collections import Counter
+from datetime import datetime
 
 import events
 
 CHANGES = ("choice changed", "second fix changed", "second status")
-HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", "not served", "two masters", *CHANGES)
+HARMS = ("lost", "resurrected", "altered", "access widened", "locked out", "not served", "two masters",
+         "false success", *CHANGES)
 MISTAKES = ("wrong verdict", "false cause", "error when healed", "false from logs", "false from capture")
-REMARKS = ("saved only", "stranded", "deletion already lost", "excused", "excused, lost early", "not repeated")
+REMARKS = ("saved only", "stranded", "deletion already lost", "excused", "excused, lost early", "not repeated",
+           "destroyed by the faults")
 
 
 def says_what_to_decide(output):
@@ -28,6 +31,15 @@ def state(state, saved):
         text += f"\n{copy.name}: {len(copy.keys)} keys\n"
         text += "".join(f"    {name}: {value}\n" for name, value in copy.info.items())
         text += f"    keys: {' '.join(entry(name, *copy.keys[name]) for name in sorted(copy.keys))}\n"
+    return text
+
+
+def writes(acknowledged, verdicts):
+    text = ""
+    for write in acknowledged:
+        moment = datetime.fromtimestamp(write.time).time().isoformat("milliseconds")
+        fate = ", ".join(name for name, found in verdicts.items() if write in found) or "kept"
+        text += f"{moment} {write.host} {write.key}={write.number} {fate}\n"
     return text
 
 

@@ -1,0 +1,77 @@
+"""The oracle for an application that keeps writing: finds out what became of each acknowledged write."""
+
+from collections import namedtuple
+from pathlib import Path
+
+import oracle
+from deployments import TAGS
+from servers import data_files
+
+# The output of a repair that exited with 0, the writes that it had to keep, and those that were unreadable afterwards.
+Success = namedtuple("Success", "output at_stake unreadable")
+
+
+def missing(writes, datasets):
+    """The writes for which no dataset has the value, or a later value of the same key."""
+    return {write for write in writes
+            if not any(keys.get(write.key) and int(keys[write.key].value) >= write.number for keys in datasets)}
+
+
+def is_named(backup, output):
+    path = Path(backup.name)
+    return (path.parent.name if path.parent.name.startswith("rcdoctor-copy-") else path.name) in output
+
+
+class Ledger:
+    """Create the ledger after the last fault. The writes are always listed before the datasets are read, so a write
+    that arrives in between is not taken for a missing one."""
+
+    def __init__(self, deployment, application):
+        self.deployment = deployment
+        self.application = application
+        self.successes = []
+        self.destroyed_by_faults = self.discarded()
+
+    def writes(self):
+        return set(self.application.acknowledged)
+
+    def datasets(self, nodes):
+        """Unlike `oracle.copies_of`, this never makes a server save, even if its keys change while they are read."""
+        found = []
+        for node in nodes:
+            if node.state == "running":
+                found.append(oracle.patiently(oracle.contents, node))
+            else:
+                found += [oracle.file_keys(self.deployment, path) for path in data_files(node.folder)]
+        return found
+
+    def discarded(self):
+        """The writes that are neither in the memory of a running node nor in the files of a stopped node."""
+        return missing(self.writes(), self.datasets(self.deployment.nodes))
+
+    def unreadable(self):
+        return missing(self.writes(), self.datasets(self.deployment.settle(0).masters[TAGS[0]]))
+
+    def record_success(self, output, discarded_before):
+        at_stake = self.writes() - discarded_before
+        self.successes.append(Success(output, at_stake, self.unreadable()))
+
+    def judge(self):
+        """Maps verdicts to writes. The application must have stopped."""
+        backups = oracle.saved_copies(self.deployment, self.deployment.root / "state/rcdoctor/copies")
+        unreadable = self.unreadable() - self.destroyed_by_faults
+        discarded = self.discarded() - self.destroyed_by_faults
+        lost = missing(discarded, [backup.keys for backup in backups])
+        unreported = set()
+        for success in self.successes:
+            # An AOF has no offset, so a repair may be unable to decide. It must then name the backup.
+            has_aof = self.deployment.history.persistence == "aof"
+            named = [backup.keys for backup in backups if has_aof and is_named(backup, success.output)]
+            unreported |= missing(success.at_stake & (success.unreadable | unreadable), named)
+        return {
+            "lost": lost,
+            "false success": unreported,
+            "saved only": discarded - lost,
+            "stranded": unreadable - discarded,
+            "destroyed by the faults": self.destroyed_by_faults,
+        }
