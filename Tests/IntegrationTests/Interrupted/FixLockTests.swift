@@ -1,3 +1,4 @@
+import ClusterModel
 import RESP
 import TestSupport
 import Testing
@@ -44,6 +45,34 @@ extension RealClusters {
                 let clients = try member.ask("CLIENT", "LIST").string ?? ""
                 #expect(!clients.contains("rcdoctor-"))
                 for member in cluster.members { #expect(try member.ask("DBSIZE").integer == 0) }
+            }
+        }
+
+        @Test("the lock of a holder that sends no heartbeat expires", .tags(.long))
+        func deadHolder() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                try cluster[2].execute("CONFIG", "SET", "cluster-node-timeout", "9000")
+                var holder = try NodeClient(port: cluster[2].port)
+                _ = try holder.send([["CLIENT", "SETNAME", "rcdoctor-lock/db7.example/4711/1764000000000/1"]])
+                try await wait(for: "the holder to be idle") {
+                    let clients = ClientLine.parse(try cluster[2].ask("CLIENT", "LIST").string ?? "")
+                    return clients.contains { $0["name"] != "" && ($0.integer("idle") ?? 0) >= 30 }
+                }
+                let fix = try await cluster.apply("--only", rule)
+                #expect(fix.exit == 0, "\(fix.text)")
+                _ = try holder.send([["PING"]])
+            }
+        }
+
+        @Test("a client list of more than 16 MiB does not prevent a repair")
+        func longClientList() async throws {
+            try await TestCluster.with(nodes: 3) { cluster in
+                try cluster[2].execute("CONFIG", "SET", "cluster-node-timeout", "9000")
+                var client = try NodeClient(port: cluster[2].port)
+                _ = try client.send([["CLIENT", "SETNAME", String(repeating: "x", count: 17 << 20)]])
+                let fix = try await cluster.apply("--only", rule)
+                #expect(try cluster.settings("cluster-node-timeout").last == "15000", "\(fix.text)")
+                _ = try client.send([["PING"]])
             }
         }
 

@@ -58,7 +58,7 @@ struct RepairSession {
         } catch {
             throw CommandError(.fixFailed, "\(error)")
         }
-        let task = Task { try await work() }
+        let task = ClusterLock.$current.withValue(cluster) { Task { try await work() } }
         let interrupt = InterruptHandler { task.cancel() }
         let result = await task.result
         interrupt.end()

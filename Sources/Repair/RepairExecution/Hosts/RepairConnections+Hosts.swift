@@ -16,6 +16,7 @@ extension RepairConnections {
     private static let noReplyTimeout: Duration = .seconds(3)
 
     func execute(_ work: HostOperation, at node: String) async throws(RepairError) {
+        try await ClusterLock.current?.confirm()
         let shell = try shell(at: node)
         switch work {
         case .edit(let step, let backup):

@@ -10,11 +10,24 @@ import RESP
 /// (CLIENT LIST), so at least one of two processes sees the other. A lock beats every claim, and an earlier claim beats
 /// a later claim; the winner waits until the later claim is withdrawn. A node that only one of the two processes can
 /// reach provides no protection.
+///
+/// The connections of a host that lost power stay open for minutes, so a holder that sends no heartbeat is ignored.
 package actor ClusterLock {
+    /// The lock under which the current task changes servers.
+    @TaskLocal package static var current: ClusterLock?
+
+    private static let heartbeatInterval: Duration = .milliseconds(500)
+    /// A holder that has been idle on all nodes for this long has lost the lock.
+    private static let expiry: Duration = .seconds(30)
+    /// The longest idle time after which a holder can still rely on its lock.
+    private static let safeIdleTime: Duration = .seconds(20)
+
     private let connections: RepairConnections
     private let nodes: [String]
     private let me: LockHolder
     private var heartbeat: Task<Void, Never>?
+    private var lastHeartbeat = ContinuousClock.now
+    private var mayHaveExpired = false
 
     private init(connections: RepairConnections, nodes: [String], me: LockHolder) {
         self.connections = connections
@@ -52,6 +65,25 @@ package actor ClusterLock {
         await connections.close()
     }
 
+    /// Throws if another process took the lock while this process was suspended or disconnected.
+    func confirm() async throws(RepairError) {
+        guard mayHaveExpired || ContinuousClock.now - lastHeartbeat > Self.safeIdleTime else { return }
+        let rival: LockHolder?
+        do {
+            try await setClientNames(to: .lock)
+            rival = try await otherHolders().first?.holder
+        } catch {
+            throw RepairError("the lock of this repair may have expired, and can't be renewed: \(error)")
+        }
+        if let rival {
+            throw RepairError(
+                "the lock of this repair has expired, and process \(rival.processID) on \(rival.host) is repairing "
+                    + "the cluster now. Try again when that process has finished"
+            )
+        }
+        mayHaveExpired = false
+    }
+
     private func acquire() async throws {
         try await setClientNames(to: .claim)
         let deadline = ContinuousClock.now + .seconds(10)
@@ -80,13 +112,23 @@ package actor ClusterLock {
         }
     }
 
-    private func otherHolders() async throws -> [(state: LockHolder.State, holder: LockHolder)] {
+    /// The connections of the other processes that are alive.
+    private func otherHolders() async throws -> [LockHolder.Connection] {
+        let others = try await otherConnections()
+        if others.allSatisfy({ $0.idleTime < Self.expiry }) { return others }
+        // A server that was blocked until now has yet to read the heartbeats.
+        try await Task.sleep(for: Self.heartbeatInterval * 2)
+        return try await otherConnections().filter { $0.idleTime < Self.expiry }
+    }
+
+    private func otherConnections() async throws -> [LockHolder.Connection] {
         let all = try await onAllNodes { [connections] node in
-            let reply = try await connections.send(RESPCommand("CLIENT", "LIST"), to: node, lane: .lock)
+            let query = RESPCommand("CLIENT", "LIST")
+            let reply = try await connections.send(query, to: node, lane: .lock, within: Self.safeIdleTime)
             if let error = reply.error {
                 throw JournalError(Self.permissionDenied("CLIENT LIST", on: node, error: error))
             }
-            return LockHolder.all(in: reply.string ?? "")
+            return LockHolder.connections(in: Data(reply.bytes ?? []))
         }
         return all.joined().filter { $0.holder != me }
     }
@@ -95,9 +137,12 @@ package actor ClusterLock {
     private func keepAlive(_ node: String) async {
         // Use SETNAME rather than PING, because a reopened connection has no name.
         let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
-        while (try? await Task.sleep(for: .milliseconds(500))) != nil {
+        while (try? await Task.sleep(for: Self.heartbeatInterval)) != nil {
             // A timeout closes the connection, so it must outlast a command that blocks the server.
-            _ = try? await connections.send(command, to: node, lane: .lock, within: .seconds(120))
+            let reply = try? await connections.send(command, to: node, lane: .lock, within: .seconds(120))
+            guard reply != nil else { continue }
+            if ContinuousClock.now - lastHeartbeat > Self.safeIdleTime { mayHaveExpired = true }
+            lastHeartbeat = .now
         }
     }
 
@@ -115,7 +160,8 @@ package actor ClusterLock {
     private static func refusal(_ holder: LockHolder) -> String {
         let since = Date(timeIntervalSince1970: Double(holder.since) / 1000).formatted(.iso8601)
         return "another rcdoctor fix is running on this cluster: process \(holder.processID) on \(holder.host), "
-            + "since \(since). Try again when it has finished. Nothing was changed."
+            + "since \(since). Try again when it has finished. If that process is no longer running, its lock "
+            + "expires within \(expiry.components.seconds) s. Nothing was changed."
     }
 
     private static func permissionDenied(_ command: String, on node: String, error: RESPServerError) -> String {

@@ -129,11 +129,13 @@ actor RepairConnections {
         let line = ConnectionKey(node: node, lane: lane, database: database)
         // An unstructured task is not cancelled with its parent.
         let work = Task {
+            let isReadOnly = commands.allSatisfy(Permission.observe.allows)
+            if !isReadOnly { try await ClusterLock.current?.confirm() }
             let deadline = ContinuousClock.now + within
             guard let lastReply = lastReplies[line] else {
                 return try await exchange(commands, on: line, until: deadline)
             }
-            if commands.allSatisfy(Permission.observe.allows) {
+            if isReadOnly {
                 return try await query(commands, on: line, until: deadline)
             }
             // This finds out whether the server has closed the connection, and restarts its idle timer.
@@ -433,7 +435,8 @@ actor RepairConnections {
             throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
         }
         var access = access
-        if line.lane == .backup { access.options.limits = .server }
+        // A value may be huge, and so is CLIENT LIST during a connection leak.
+        if line.lane == .backup || line.lane == .lock { access.options.limits = .server }
         let connection = try await connect(access, endpoint, deadline)
         do {
             try await authenticate(connection, at: node, until: deadline)
