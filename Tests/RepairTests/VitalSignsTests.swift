@@ -100,6 +100,33 @@ import Testing
         #expect(lost(30, text: "expired_keys:5\r\nevicted_keys:30\r\n"))
     }
 
+    @Test("a few DEL calls do not excuse the loss of most keys", arguments: [true, false], [1, 200])
+    func mostKeys(isCluster: Bool, calls: Int) throws {
+        var before = try healthy()
+        if !isCluster {
+            before.known = [:]
+            for name in before.nodes.keys { before.nodes[name]?.id = nil }
+        }
+        var after = before
+        after.nodes["h:1"]?.keys = 0
+        after.nodes["h:1"]?.losses = counters("# Commandstats\ncmdstat_del:calls=\(calls)\n")
+        after.lookups["h:1"] = VitalSigns.KeyLookup(sampled: 64, slotsOfMissingKeys: Array(0..<64))
+        #expect(after.regressions(since: before, except: []) == ["64 of 64 sampled keys of h:1 are missing"])
+    }
+
+    @Test("new keys hide no loss of sampled keys, and a loss that one DEL could explain is unverified")
+    func sampledKeys() throws {
+        let before = try healthy()
+        var after = before
+        after.nodes["h:1"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
+        #expect(!after.hasUnverifiedKeys(since: before, merged: 0))
+        after.lookups["h:1"] = VitalSigns.KeyLookup(sampled: 64, slotsOfMissingKeys: Array(0..<20))
+        #expect(after.regressions(since: before, except: []) == ["20 of 64 sampled keys of h:1 are missing"])
+        after.lookups["h:1"]?.slotsOfMissingKeys = Array(repeating: 7, count: 20)
+        #expect(after.regressions(since: before, except: []).isEmpty)
+        #expect(after.hasUnverifiedKeys(since: before, merged: 0))
+    }
+
     @Test("a replica that was promoted has no link, and the old master has one instead")
     func failover() throws {
         let before = try healthy()

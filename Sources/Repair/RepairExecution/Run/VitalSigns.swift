@@ -24,8 +24,22 @@ struct VitalSigns: Sendable {
         var isServing = true
         /// Keys of all databases.
         var keys = 0
+        /// The database with the most keys; nil if there are no keys.
+        var largestDatabase: Int?
+        /// The slots that the cluster assigns to the node.
+        var slots = SlotSet()
         var losses = KeyRemovalCounters()
     }
+
+    /// What has become of the `KnownKeys` of one master.
+    struct KeyLookup: Sendable {
+        var sampled: Int
+        /// One element for each key.
+        var slotsOfMissingKeys: [Int]
+    }
+
+    /// Fewer missing keys of a sample prove nothing, because some rare commands delete keys without being counted.
+    private static let significantKeyCount = 8
 
     /// Nodes that responded, by name.
     var nodes: [String: Node] = [:]
@@ -36,6 +50,16 @@ struct VitalSigns: Sendable {
 
     /// The number of keys in each migrating slot, on the source and the target combined.
     var slotKeys: [Int: Int] = [:]
+    /// By the master that had the keys before the step.
+    var lookups: [String: KeyLookup] = [:]
+
+    /// The master that serves a key now, given the master that served the key before.
+    func master(of key: [UInt8], formerly node: String) -> String? {
+        guard nodes[node]?.id != nil else { return nodes[node]?.isMaster == true ? node : nil }
+        let slot = HashSlot.of(key: key)
+        let owners = nodes.filter { $1.isMaster && $1.isServing && $1.slots.contains(slot) }
+        return owners.count == 1 ? owners.first?.key : nil
+    }
 
     /// Describes what got worse; empty if nothing did.
     ///
@@ -49,7 +73,7 @@ struct VitalSigns: Sendable {
         }
         note(.nodes, text: Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer responds" })
         note(.slots, text: lostSlots(since: before))
-        note(.keys, text: lostKeys(since: before, merged: merged))
+        note(.keys, text: lostKeys(since: before, merged: merged) ?? lostKnownKeys(since: before))
         note(.links, text: lostLinks(since: before))
         note(.members, text: lostMembers(since: before))
         return messages
@@ -66,13 +90,6 @@ struct VitalSigns: Sendable {
 
     /// Describes missing keys that neither expiry nor deletions by clients can account for.
     private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
-        func losses(at names: some Sequence<String>) -> KeyRemovalCounters {
-            names.reduce(KeyRemovalCounters()) { sum, name in
-                sum
-                    + (nodes[name]?.losses.since(before.nodes[name]?.losses ?? KeyRemovalCounters())
-                        ?? KeyRemovalCounters())
-            }
-        }
         let missing = before.keys - keys - merged
         // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
         let masters = before.nodes.filter { $1.isMaster }.keys
@@ -80,13 +97,58 @@ struct VitalSigns: Sendable {
             $0.plus(before.nodes[$1]?.losses.evicted == 0 ? nodes[$1]?.losses.evicted ?? 0 : 0)
         }
         let cause = evicted > 0 ? " (\(evicted) were evicted, which can't be undone)" : ""
-        if missing > 0, !losses(at: masters.filter { nodes[$0]?.isMaster == true }).explains(missing) {
+        if missing > 0, !losses(at: masters.filter { nodes[$0]?.isMaster == true }, since: before).explains(missing) {
             return "\(missing) of \(before.keys) keys are missing" + cause
         }
         // Writes to other slots hide a loss from the totals.
-        let bySlot = slotKeys.map { (before.slotKeys[$0] ?? 0) - $1 }.filter { $0 > 0 }
-        guard merged == 0, !losses(at: masters).explains(bySlot: bySlot) else { return nil }
+        let bySlot = missingKeysBySlot(since: before)
+        guard merged == 0, !losses(at: masters, since: before).explains(bySlot: bySlot) else { return nil }
         return "\(bySlot.reduce(0, +)) keys are missing from the migrated slots" + cause
+    }
+
+    /// Describes sampled keys whose absence the deletions by clients can't plausibly account for.
+    private func lostKnownKeys(since before: VitalSigns) -> String? {
+        let removed = lossesOfMasters(since: before)
+        guard !removed.hasFlushes else { return nil }
+        let unexplained = missingKeyCount(since: before).minus(removed.singleKeyTotal)
+        for (name, lookup) in lookups.sorted(by: { $0.key < $1.key }) {
+            let missing = lookup.slotsOfMissingKeys
+            guard let master = before.nodes[name], missing.count >= Self.significantKeyCount else { continue }
+            // In a cluster, the keys of one call are in one slot.
+            let neededCalls = master.id == nil ? 1 : Set(missing).count
+            let hasTooFewCalls =
+                removed.singleKeyTotal == 0 || neededCalls.minus(removed.singleKeyTotal) >= Self.significantKeyCount
+            let lacksMostKeys = missing.count > lookup.sampled / 2 && unexplained > master.keys / 2
+            if hasTooFewCalls || lacksMostKeys {
+                return "\(missing.count) of \(lookup.sampled) sampled keys of \(name) are missing"
+            }
+        }
+        return nil
+    }
+
+    /// Whether keys are missing that only a flush, or calls that deleted several keys each, can account for.
+    func hasUnverifiedKeys(since before: VitalSigns, merged: Int) -> Bool {
+        missingKeyCount(since: before).minus(merged) > lossesOfMasters(since: before).singleKeyTotal
+    }
+
+    /// A lower bound, because new keys hide missing ones.
+    private func missingKeyCount(since before: VitalSigns) -> Int {
+        let migrated = missingKeysBySlot(since: before).reduce(0) { $0.plus($1) }
+        let sampled = lookups.values.reduce(0) { $0 + $1.slotsOfMissingKeys.count }
+        return max(before.keys.minus(keys), migrated, sampled)
+    }
+
+    private func missingKeysBySlot(since before: VitalSigns) -> [Int] {
+        slotKeys.map { (before.slotKeys[$0] ?? 0) - $1 }.filter { $0 > 0 }
+    }
+
+    private func lossesOfMasters(since before: VitalSigns) -> KeyRemovalCounters {
+        losses(at: nodes.filter { $1.isMaster || before.nodes[$0]?.isMaster == true }.keys, since: before)
+    }
+
+    private func losses(at names: some Sequence<String>, since before: VitalSigns) -> KeyRemovalCounters {
+        names.compactMap { nodes[$0]?.losses.since(before.nodes[$0]?.losses ?? KeyRemovalCounters()) }
+            .reduce(KeyRemovalCounters(), +)
     }
 
     private func lostLinks(since before: VitalSigns) -> String? {

@@ -20,6 +20,9 @@ actor VitalSignsMonitor {
     /// Names of nodes by the address that the cluster has for them.
     private let names: [String: String]
     private var last: VitalSigns?
+    private var knownKeys: [String: KnownKeys] = [:]
+    /// These masters are not asked again, because each refusal would be counted in their ACL LOG.
+    private var unsampledMasters: Set<String> = []
 
     init(connections: RepairConnections, examination: Examination) {
         let answered = examination.sample.nodes.filter { $0.state == .answered }
@@ -30,7 +33,37 @@ actor VitalSignsMonitor {
 
     /// Records the baseline that no step may worsen.
     func recordBaseline() async {
-        if last == nil { last = await measure() }
+        if last == nil { await setBaseline(measure()) }
+    }
+
+    private func setBaseline(_ signs: VitalSigns) async {
+        last = signs
+        last?.slotKeys = [:]
+        knownKeys = [:]
+        await withTaskGroup(of: (String, KnownKeys?).self) { [connections] group in
+            for (name, node) in signs.nodes where node.isMaster && node.isServing && !unsampledMasters.contains(name) {
+                guard let database = node.largestDatabase else { continue }
+                let router: KnownKeys.Router = { signs.master(of: $0, formerly: name) }
+                group.addTask {
+                    (name, await KnownKeys(of: name, database: database, router: router, connections: connections))
+                }
+            }
+            for await (name, keys) in group {
+                knownKeys[name] = keys
+                if keys == nil { unsampledMasters.insert(name) }
+            }
+        }
+    }
+
+    private func lookUpKnownKeys(in signs: VitalSigns) async -> [String: VitalSigns.KeyLookup] {
+        await withTaskGroup(of: (String, VitalSigns.KeyLookup).self) { group in
+            for (name, keys) in knownKeys {
+                group.addTask { (name, await keys.lookUp { signs.master(of: $0, formerly: name) }) }
+            }
+            var lookups: [String: VitalSigns.KeyLookup] = [:]
+            for await (name, lookup) in group { lookups[name] = lookup }
+            return lookups
+        }
     }
 
     /// Adds the keys of the slots that are about to move to the baseline.
@@ -65,11 +98,19 @@ actor VitalSignsMonitor {
             // The counters are read last, so that they cover every deletion that the counts show.
             let counts = await slotKeys(move)
             var now = await measure()
+            let lookups = expected.contains(.keys) ? [:] : await lookUpKnownKeys(in: now)
+            if lookups.values.contains(where: { !$0.slotsOfMissingKeys.isEmpty }) { now = await measure() }
+            now.lookups = lookups
             now.slotKeys = counts
             let regressions = now.regressions(since: before, except: expected, merged: merged)
             if regressions.isEmpty {
-                last = now
-                last?.slotKeys = [:]
+                if !expected.contains(.keys), now.hasUnverifiedKeys(since: before, merged: merged) {
+                    Warnings.report(
+                        "rcdoctor can't verify that no key was lost, because clients deleted an unknown number of "
+                            + "keys during the repair"
+                    )
+                }
+                await setBaseline(now)
                 return nil
             }
             // After cancellation gossip has had no time to settle, so the result is inconclusive.
@@ -98,6 +139,10 @@ actor VitalSignsMonitor {
         for (node, map) in maps {
             signs.known[node] = Set(map.nodes.filter { $0.flags.isDisjoint(with: [.handshake]) }.map(\.id))
         }
+        for (name, node) in signs.nodes where node.isMaster {
+            guard let id = node.id, let map = maps[name] ?? maps.values.first else { continue }
+            signs.nodes[name]?.slots = map[id]?.slots ?? SlotSet()
+        }
         let refusing = Set(signs.nodes.filter { !$1.isServing }.keys)
         signs.served = await served(maps, refusing: refusing)
         return signs
@@ -118,6 +163,7 @@ actor VitalSignsMonitor {
         // A large full sync is slow, but will end in a working link.
         sign.linkIsUp = replication?.linkStatus == .up || replication?.isReceivingSync == true
         sign.keys = info.databases.values.reduce(0) { $0.plus($1) }
+        sign.largestDatabase = info.databases.filter { $1 > 0 }.max { $0.value < $1.value }?.key
         sign.losses = KeyRemovalCounters(info)
         return (node, sign, observes ? replies.last?.string.map { ClusterNodes.parse($0) } : nil)
     }

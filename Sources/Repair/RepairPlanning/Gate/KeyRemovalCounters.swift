@@ -64,6 +64,11 @@ package struct KeyRemovalCounters: Sendable {
         return sum
     }
 
+    /// The number of keys that were removed if each call removed one key.
+    package var singleKeyTotal: Int { expired.plus(evicted).plus(removals).plus(deletions) }
+    /// Whether a client has emptied a database.
+    package var hasFlushes: Bool { flushes > 0 }
+
     /// Whether expiry, eviction and the commands of clients can account for this many missing keys.
     package func explains(_ missing: Int) -> Bool {
         flushes > 0 || missing <= expired.plus(evicted).plus(removals).plus(deletions.times(Self.maxKeysPerCall))
