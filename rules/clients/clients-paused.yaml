@@ -46,6 +46,8 @@ sql: |
     SELECT * FROM reported UNION ALL SELECT * FROM blocked
     UNION ALL SELECT * FROM probed UNION ALL SELECT * FROM silent
   ) AS t
+  -- replication/shutdown-waits reports the pause of a shutdown.
+  WHERE t.node NOT IN (SELECT i.node FROM info AS i WHERE i.field = 'shutdown_in_milliseconds')
   GROUP BY t.node
 message: "Clients of {node:node} are paused, so {effect}"
 impact: >-
@@ -84,6 +86,11 @@ tests:
   - name: writes are paused, and nobody has tried one yet
     given: { probe: [{ kind: pause, node: "h:9001", result: write }] }
     expect: [{ node: "h:9001", effect: writes, waiting: 0 }]
+  - name: the server is waiting to shut down
+    given:
+      probe: [{ kind: pause, node: "h:9001", result: write }]
+      info: [{ node: "h:9001", section: server, field: shutdown_in_milliseconds, value: "8200" }]
+    expect: []
   - name: it says so itself
     given: { client_load: [{ node: "h:9001", paused_reason: client_pause, paused_actions: write, paused_ms: 90000 }] }
     expect: [{ node: "h:9001", actions: write, seconds: 90 }]

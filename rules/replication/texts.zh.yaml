@@ -663,6 +663,14 @@ failover-hangs:
   fix:
     - 中止故障转移。下次请使用 FAILOVER 的 TIMEOUT 选项。
     - 确认分片中只有一个主节点。
+shutdown-waits:
+  title: 服务器在关闭之前等待其从节点
+  message: "{node:node} 正在关闭，最多再等待 {seconds:number} 秒让从节点追上"
+  impact: 写入会一直挂起，直到服务器退出。届时仍未追上的从节点会缺少最新的写入。
+  explain: 收到 SHUTDOWN 或 SIGTERM 后，如果有从节点落后，服务器会暂停写入，并最多等待 shutdown-timeout 秒。CLIENT UNPAUSE 不能结束这种暂停。
+  fix:
+    - 保持从节点运行，并查明哪个从节点落后。
+    - 如果服务器应继续运行，请取消关闭。发起关闭的进程管理器仍可能强制终止该服务器。
 only-copy:
   title: "从节点保存着主节点所没有的数据"
   message: "{replica:node}（{keys:number} 个键）{how}，{master:node}（{master_keys:number} 个键）没有这些数据"

@@ -177,6 +177,24 @@ extension RealClusters {
             }
         }
 
+        @Test("the replica of a master that is waiting to shut down must keep running", .requires(.server(.redis72)))
+        func pendingShutdown() async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
+                try group[0].execute("CONFIG", "SET", "shutdown-timeout", "600")
+                try Self.delay([group[1]], behind: group[0])
+                kill(try #require(group[0].processID), SIGTERM)
+                try await wait(for: "the shutdown") {
+                    try group[0].ask("INFO", "server").string?.contains("shutdown_in_milliseconds") == true
+                }
+                let answer = try await group.doctor("ok-to-stop", group[0].name, group[1].name)
+                #expect(answer.exit == 1)
+                #expect(answer.output.contains("is shutting down"), "\(answer.text)")
+                let plan = try await group.doctor("fix", group[0].name)
+                #expect(plan.output.contains("SHUTDOWN ABORT"), "\(plan.text)")
+                #expect(!plan.output.contains("\(group[0].name) CLIENT UNPAUSE"), "\(plan.text)")
+            }
+        }
+
         @Test("a host stands for all its nodes, and an unknown name is an error", .tags(.quick))
         func names() async throws {
             try await TestCluster.withShared { cluster in

@@ -5,7 +5,8 @@ node-frozen:
     en: A node accepts connections but does not respond
     zh: 节点接受连接但不应答
   about_address: true
-  confirmed_by: [topology/node-unresponsive, host/process-stopped, clients/clients-paused, replication/failover-hangs]
+  confirmed_by: [topology/node-unresponsive, host/process-stopped, clients/clients-paused, replication/failover-hangs,
+    replication/shutdown-waits]
   ruled_out_by:
     - sql: |
         SELECT COUNT(*) AS nodes FROM node HAVING MIN(state = 'answered')

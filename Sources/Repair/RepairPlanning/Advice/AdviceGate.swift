@@ -188,6 +188,8 @@ struct AdviceGate {
     private static let otherCommands: [String: Risk] = [
         "BGSAVE": .safe, "BGREWRITEAOF": .safe, "MEMORY PURGE": .safe, "SCRIPT LOAD": .safe, "ACL LOAD": .disruptive,
         "CLIENT KILL": .disruptive, "CLIENT UNBLOCK": .disruptive, "SCRIPT FLUSH": .disruptive,
+        // Only SHUTDOWN ABORT; the other forms are actions.
+        "SHUTDOWN": .safe,
     ]
 
     /// Kubernetes restarts a server by replacing its pod, which keeps only the files on a persistent volume.

@@ -76,7 +76,18 @@ struct ServiceState {
         guard silent.isEmpty else { return silent }
         guard !masters.isEmpty else { return [language.localized("rcdoctor found no master that is serving clients.")] }
         let dangers = examination.diagnosis.unmutedFindings.filter { $0.rule.harm == .loss || $0.rule.stopsRepairs }
-        return dangers.map(\.sentence) + (isCluster ? clusterObstacles : sentinelObstacles)
+        return dangers.map(\.sentence) + masters.compactMap(departure)
+            + (isCluster ? clusterObstacles : sentinelObstacles)
+    }
+
+    /// Why a master that still responds is about to depend on its replicas.
+    private func departure(of master: String) -> String? {
+        let info = examination.member(master)?.info
+        if info?["shutdown_in_milliseconds"] != nil {
+            return language.localized("The master \(master) is shutting down, and is waiting for its replicas.")
+        }
+        guard let failover = info?["master_failover_state"], failover != "no-failover" else { return nil }
+        return language.localized("A FAILOVER command on \(master) has not finished.")
     }
 
     private var clusterObstacles: [String] {

@@ -203,7 +203,7 @@ package enum Action: Sendable, Hashable {
             case "SCRIPT FLUSH" where text(2).uppercased() == "ASYNC": .flushScripts
             case "FUNCTION LOAD": argv.count == 3 ? .loadLibrary(argv[2]) : nil
             case "FUNCTION DELETE": .deleteLibrary(text(2))
-            case "SHUTDOWN": .shutDown(argv)
+            case "SHUTDOWN" where text(1).uppercased() != "ABORT": .shutDown(argv)
             case "SAVE-COPY": .saveCopy
             case "CLUSTER FLUSHSLOT", "DEBUG": .erase(argv)
             // MIGRATE deletes only what the target has confirmed.
