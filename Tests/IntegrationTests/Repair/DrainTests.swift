@@ -66,6 +66,22 @@ extension RealClusters {
             }
         }
 
+        @Test("a replica that has evicted a few keys on its own is not promoted")
+        func evictedKeys() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].execute("SET", "session", "1", "EX", "9000")
+                try group[0].writeKeys(count: 50, prefix: "key", replicas: 1)
+                try group[1].execute("CONFIG", "SET", "replica-ignore-maxmemory", "no")
+                try group[1].execute("CONFIG", "SET", "maxmemory-policy", "volatile-lru")
+                try group[1].execute("CONFIG", "SET", "maxmemory", "1")
+                try await wait(for: "the eviction") { try group[1].info("evicted_keys") == "1" }
+                try group[1].execute("CONFIG", "SET", "maxmemory", "0")
+                let run = try await group.apply("--drain", group[0].name)
+                #expect(run.exit == 3)
+                #expect(run.errors.contains("1 key"), "\(run.text)")
+            }
+        }
+
         @Test("a handover is repeated if the replica has stood for election a moment ago", .tags(.long))
         func backAndForth() async throws {
             try await TestCluster.with(nodeTimeout: 7000) { cluster in

@@ -143,6 +143,7 @@ struct HandoverPlanner {
         if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) {
             return language.localized("The replica \(replica) is writable, and has keys that its master lacks.")
         }
+        if let obstacle = state.contentObstacle(of: replica) { return obstacle }
         if let user = state.differingUsers[replica] {
             return language.localized(
                 """

@@ -162,6 +162,31 @@ struct ServiceState {
         )
     }
 
+    /// Why a synced replica may lack keys of its master: its own evictions leave no trace in the replication offset.
+    func contentObstacle(of replica: String) -> String? {
+        guard let own = examination.member(replica), let master = examination.member(copies[replica].master) else {
+            return nil
+        }
+        let hasSamePolicy = own.info?["maxmemory_policy"] == master.info?["maxmemory_policy"]
+        // The clients of a full cache expect keys to be evicted.
+        if hasSamePolicy, (master.info?.integer("evicted_keys") ?? 0) > 0 { return nil }
+        if copies[replica].position?.offset == copies[master.name].position?.offset,
+            let keys = copies[replica].keys, let masterKeys = copies[master.name].keys
+        {
+            guard keys < masterKeys else { return nil }
+            return language.localized(
+                "The replica \(replica) lacks \(masterKeys.minus(keys), "key") of its master. Restart the replica without its RDB and AOF files to force a full sync."
+            )
+        }
+        guard let evicted = own.info?.integer("evicted_keys"), evicted > 0 else { return nil }
+        // The counter includes the evictions of a former master, which were replicated.
+        let mayHaveBeenMaster = master.info?["second_repl_offset"] != "-1"
+        if mayHaveBeenMaster, hasSamePolicy, own.config?["replica-ignore-maxmemory"]?.text != "no" { return nil }
+        return language.localized(
+            "The replica \(replica) has evicted \(evicted, "key") that its master may still have. Restart the replica without its RDB and AOF files to force a full sync."
+        )
+    }
+
     /// Why `master` would refuse writes if it had only these replicas.
     func writeObstacle(of master: NodeSample, replicas: some Sequence<String>) -> String? {
         func setting(_ name: String) -> Int? { master.config?[name]?.text.flatMap { Int($0) } }
