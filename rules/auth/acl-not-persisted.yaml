@@ -2,7 +2,6 @@ title: A node's running ACL users differ from its ACL or config file
 severity: warning
 fix_kind: choice
 harm: later
-blocks_restart: node
 applies: ">=6.0"
 key: [node]
 subjects: [node]

@@ -195,6 +195,40 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "an unsaved setting or user prevents a yes until the printed command has saved it",
+            .requires(.server(.redis72)),
+            arguments: [["CONFIG", "SET", "maxmemory", "1gb"], ["ACL", "SETUSER", "app", "on"]],
+            ["--host", "--no-host"]
+        )
+        func unsavedChange(change: [String], option: String) async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
+                let command = ["ok-to-stop", group[0].name, group[1].name, option]
+                try group[1].askAll([change])
+                let refused = try await group.doctor(command)
+                #expect(refused.exit == 1)
+                let save = refused.output.split(separator: "\n").first { $0.contains("redis-cli") }
+                _ = try await group.shell(String(try #require(save, "\(refused.text)")))
+                let accepted = try await group.doctor(command)
+                #expect(accepted.exit == 0, "\(accepted.text)")
+            }
+        }
+
+        @Test("an edit is not an unsaved setting, and no advice erases the edit", .requires(.server(.redis72)))
+        func pendingEdit() async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
+                let command = ["ok-to-stop", group[0].name, group[1].name]
+                let config = try #require(group[1].directory.read("redis.conf"))
+                try group[1].directory.write(config + "\nmaxmemory 1gb\nuser app on\n", to: "redis.conf")
+                let accepted = try await group.doctor(command)
+                #expect(accepted.exit == 0, "\(accepted.text)")
+                try group[1].execute("CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
+                let refused = try await group.doctor(command)
+                #expect(refused.output.contains("maxmemory-policy allkeys-lru"), "\(refused.text)")
+                #expect(!refused.output.contains("CONFIG REWRITE"), "\(refused.text)")
+            }
+        }
+
         @Test("a host stands for all its nodes, and an unknown name is an error", .tags(.quick))
         func names() async throws {
             try await TestCluster.withShared { cluster in

@@ -10,7 +10,7 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Whether running nodes would start again from their files, and rejoin the other nodes.
+/// Whether running nodes would start again from their files as intended, and rejoin the other nodes.
 struct RestartCheck {
     /// Prefixes of the settings that decide whether other nodes accept a node's connections.
     private static let linkSettings = ["masteruser", "tls-replication", "tls-cluster", "protected-mode"]
@@ -18,6 +18,13 @@ struct RestartCheck {
     private static let locationSettings = [
         "port", "tls-port", "bind", "cluster-port", "cluster-announce-", "replica-announce-", "cluster-enabled",
         "cluster-config-file", "dir", "databases", "cluster-databases", "replicaof",
+    ]
+    /// The settings that protect data or service, and so must not be reverted by accident.
+    private static let protectiveSettings: Set = [
+        "appendonly", "appendfsync", "save", "dbfilename", "stop-writes-on-bgsave-error", "maxmemory",
+        "maxmemory-policy",
+        "replica-ignore-maxmemory", "min-replicas-to-write", "min-replicas-max-lag", "replica-priority",
+        "cluster-replica-no-failover",
     ]
 
     private(set) var reasons: [String] = []
@@ -40,15 +47,17 @@ struct RestartCheck {
             return running.contains { scope == .cluster || scope == .node && finding.nodes.first == $0.name }
         }
         reasons = findings.map(\.sentence)
-        let (neverSaved, withoutRole) = (try select(Self.neverSaved), try select(Self.withoutRole))
-        let reconfigured = try select(Self.reconfigured)
+        let withoutRole = try select(Self.withoutRole)
         for server in running where !server.isSentinel {
-            if withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
+            let changes = try RuntimeChanges(of: server.name, in: examination.store)
+            if changes.mayIncludeRole, withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
+            checkUsers(of: server, changes: changes)
             if !files.hasReadFile(of: server.name, for: .rewriteConfig) {
-                checkUnreadFile(of: server, hasUnsavedChanges: neverSaved.contains(server.name))
-            } else if files.mayHaveEditedConfig(server.name) || reconfigured.contains(server.name) {
+                checkUnreadFile(of: server, hasUnsavedChanges: changes.hasNeverSavedSettings)
+            } else if files.mayHaveEditedConfig(server.name) || changes.mayIncludeSettings || changes.mayIncludeRole {
                 // Any other difference comes from the server's command line, which a restart repeats.
-                compareFile(of: server.name)
+                let unsaved = changes.mayIncludeSettings ? try checkProtectiveSettings(of: server.name) : []
+                compareFile(of: server.name, except: unsaved)
             }
         }
         guard !reasons.isEmpty else { return }
@@ -94,12 +103,16 @@ struct RestartCheck {
                     "rcdoctor could not read the config file of \(node). Check access to the host, or add --sudo."
                 )
             )
-        } else if hasUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
-            reasons.append(
-                language.localized(
-                    "The masterauth of \(node) may not be saved: the server has run CONFIG SET, but no CONFIG REWRITE. Add --ssh to check its config file."
-                )
+        } else if hasUnsavedChanges, examination.hosts.containers[node] == nil {
+            let text = language.localized(
+                "\(node) has run CONFIG SET, but no CONFIG REWRITE, so a restart may revert settings such as maxmemory."
             )
+            refuseUnread(text, on: node, savingBy: .rewriteConfig)
+        } else if hasUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
+            let text = language.localized(
+                "The masterauth of \(node) may not be saved: the server has run CONFIG SET, but no CONFIG REWRITE."
+            )
+            refuseUnread(text, on: node, savingBy: .rewriteConfig)
         } else if startsFromFile(node) {
             notes.append(
                 language.localized(
@@ -109,10 +122,88 @@ struct RestartCheck {
         }
     }
 
+    /// Refuses the protective settings that may have been changed at runtime only, and returns their names.
+    private mutating func checkProtectiveSettings(of node: String) throws -> [String] {
+        // Unlike `files`, this table covers included files.
+        let sql = "SELECT name, running, file FROM config_difference WHERE node = ? AND NOT secret ORDER BY name"
+        let rows = try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [node]) }
+            .filter { Self.protectiveSettings.contains($0["name"]) }
+        let names: [String] = rows.map { $0["name"] }
+        guard !names.isEmpty else { return [] }
+        let text = language.localized(
+            "A restart of \(node) would change \(language.names(names)), because the config file does not have the running configuration."
+        )
+        if canSave(names, on: node, by: .rewriteConfig) {
+            refuse(text, on: node, savingBy: .rewriteConfig)
+        } else {
+            let paths = language.names(Set(rows.compactMap { $0["file"] as String? }).sorted())
+            let advice = language.localized("If the running values are correct, set them in \(paths) manually:")
+            let lines = rows.map { row in
+                let value: String = row["running"] ?? ""
+                return "\n  \(row["name"] as String) \(value.isEmpty ? "\"\"" : value)"
+            }
+            reasons.append(language.sentences([text, advice]) + lines.joined())
+        }
+        return names
+    }
+
+    private mutating func checkUsers(of server: NodeSample, changes: RuntimeChanges) {
+        let node = server.name
+        let save = server.saveUsersAction
+        guard files.hasReadFile(of: node, for: save) else {
+            guard changes.hasNeverSavedUsers(by: save) else { return }
+            let text = language.localized(
+                "The ACL users of \(node) were changed at runtime and never saved, so a restart may lock clients out."
+            )
+            return refuseUnread(text, on: node, savingBy: save)
+        }
+        let entries = files.differingEntries(of: node, for: save).filter { $0.hasPrefix("user ") }
+        let users = Set(entries.compactMap { $0.split(separator: " ").dropFirst().first.map(String.init) })
+        guard !users.isEmpty else { return }
+        let names = language.names(users.sorted().map { "\"\($0)\"" })
+        let text = language.localized("A restart of \(node) would add, change or remove these ACL users: \(names).")
+        // Even an intended edit of these users can break replication while only some nodes have restarted.
+        let linkUsers = ["default"] + examination.sample.nodes.compactMap { $0.config?["masteruser"]?.text }
+        if !changes.mayIncludeUsers, users.isDisjoint(with: linkUsers) {
+            notes.append(text)
+        } else if canSave(Array(entries), on: node, by: save) {
+            refuse(text, on: node, savingBy: save)
+        } else {
+            let advice = language.localized(
+                "If the running users are correct, copy their lines from ACL LIST into the config file."
+            )
+            reasons.append(language.sentences([text, advice]))
+        }
+    }
+
+    /// Whether the action would save these entries without erasing an edit of another entry.
+    private func canSave(_ entries: [String], on node: String, by action: Action) -> Bool {
+        let rewrite = files.rewrite(by: action, on: node, changing: entries)
+        return files.differingEntries(of: node, for: action).isSuperset(of: entries)
+            && files.objection(to: action, on: node, permitting: rewrite) == nil
+    }
+
+    private mutating func refuseUnread(_ reason: String, on node: String, savingBy action: Action) {
+        let hint = language.localized("Add --ssh to check the file, which may have edits that saving would erase.")
+        refuse(startsFromFile(node) ? language.sentences([reason, hint]) : reason, on: node, savingBy: action)
+    }
+
+    /// Adds a reason with the command that saves the running configuration, or with why there is no such command.
+    private mutating func refuse(_ reason: String, on node: String, savingBy action: Action) {
+        var gate = AdviceGate(AdviceFacts(examination))
+        let save = Instruction.Action(.run, arguments: action.argv.map(\.shown), on: [node])
+        let advice = gate.render([Instruction(reason, actions: [save])], for: nil)
+        let commands = advice.flatMap(\.commands)
+        let lead = commands.isEmpty ? [] : [language.localized("If the running values are correct, save them:")]
+        let text = language.sentences([reason] + advice.flatMap(\.notes) + lead)
+        reasons.append(([text] + commands).joined(separator: "\n  "))
+    }
+
     /// Most differences are only noted, because a restart is how an edit of the file takes effect.
-    private mutating func compareFile(of node: String) {
+    private mutating func compareFile(of node: String, except reported: [String]) {
         // A rule reports the passwords.
-        let entries = files.differingEntries(of: node, for: .rewriteConfig).subtracting(["masterauth", "requirepass"])
+        let entries = files.differingEntries(of: node, for: .rewriteConfig)
+            .subtracting(["masterauth", "requirepass"] + reported).filter { !$0.hasPrefix("user ") }
         let prefixes = Self.linkSettings + (startsFromFile(node) ? Self.locationSettings : [])
         let vital = entries.filter { prefixes.contains(where: $0.hasPrefix) }
         let names = language.names((vital.isEmpty ? entries : vital).sorted())
@@ -128,22 +219,9 @@ struct RestartCheck {
         }
     }
 
-    /// Servers count subcommands from 7.0 on.
-    private static let neverSaved = """
-        SELECT node FROM command_stat WHERE command = 'config|set' AND calls > coalesce(failed, 0)
-        EXCEPT SELECT node FROM command_stat WHERE command = 'config|rewrite' AND calls > coalesce(failed, 0)
-        """
-
-    private static let reconfigured = """
-        SELECT node FROM command_stat WHERE command IN ('config', 'config|set', 'config|resetstat', \(roleCommands))
-        """
-
-    private static let roleCommands = "'replicaof', 'slaveof', 'failover'"
-
-    /// A replica whose role has never changed gets that role from its command line.
+    /// Replicas whose file names no master; unless their role has changed, their command line does.
     private static let withoutRole = """
         SELECT node FROM node WHERE role = 'replica' AND cluster_enabled = 0
-        INTERSECT SELECT node FROM command_stat WHERE command IN ('config|resetstat', \(roleCommands))
         EXCEPT SELECT node FROM config WHERE name = 'replicaof' AND origin <> 'live'
         """
 }
