@@ -16,7 +16,7 @@ import Testing
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProcess.swift",
         "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",
         "Collect/HostAccess/Containers/ContainerStart.swift",
-        "Repair/RepairPlanning/Advice/CommandRenderer.swift",
+        "Repair/RepairPlanning/Advice/CommandRenderer.swift", "Repair/RepairExecution/Files/PendingEdits.swift",
     ]
 
     @Test("code that examines or repairs never runs a shell")

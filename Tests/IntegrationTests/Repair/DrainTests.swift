@@ -49,7 +49,7 @@ extension RealClusters {
 
         @Test("a drain keeps pending edits, and the restart waits until the file has the new role and the old address")
         func pendingEdits() async throws {
-            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+            try await TestCluster.withDaemons(nodes: 2) { group in
                 func check(appending line: String) async throws -> ProcessRun {
                     let config = try #require(group[0].directory.read("redis.conf"))
                     try group[0].directory.write(config + "\n\(line)\n", to: "redis.conf")
@@ -63,6 +63,30 @@ extension RealClusters {
                 let accepted = try await check(appending: line)
                 #expect(accepted.exit == 0 && accepted.output.contains("maxmemory"), "\(accepted.text)")
                 #expect(try await check(appending: "bind 127.0.0.9").exit == 1)
+            }
+        }
+
+        @Test("pending edits survive a Sentinel failover, even if rcdoctor is killed", arguments: [false, true])
+        func editsUnderSentinel(isKilled: Bool) async throws {
+            try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
+                for node in group.members {
+                    let config = try #require(node.directory.read("redis.conf"))
+                    try node.directory.write(config + "\nhz 25\n", to: "redis.conf")
+                }
+                let drain = ["fix", group[0].name, "--drain", group[0].name, "--wait", "1m", "--apply", "--yes"]
+                // The fourth line of the journal records that the failover was sent.
+                var run = try await group.doctor(drain, environment: isKilled ? ["RCDOCTOR_TEST_DIE_AFTER": "4"] : [:])
+                if isKilled { run = try await group.doctor("fix", "--resume", "--yes") }
+                try #require(run.exit == 0, "\(run.text)")
+                let master = try #require(try group.members.first { try $0.info("role") == "master" })
+                for node in group.members {
+                    let lines = try #require(node.directory.read("redis.conf")).split(separator: "\n").map(String.init)
+                    let role = node.port == master.port ? [] : ["replicaof 127.0.0.1 \(master.port)"]
+                    #expect(lines.contains("hz 25"))
+                    #expect(lines.filter { $0.hasPrefix("replicaof") } == role)
+                }
+                let check = try await group.doctor("ok-to-stop", master.name, group[0].name, "--wait", "1m")
+                #expect(check.exit == 0, "\(check.text)")
             }
         }
 
@@ -112,7 +136,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a Sentinel handover is refused while it could erase an edit or fail halfway, but not for a dead replica")
+        @Test("a Sentinel handover is refused while it could fail halfway, but not for a dead replica")
         func sentinelRefusals() async throws {
             try await TestCluster.withDaemons(nodes: 3, topology: .replication(sentinels: 3)) { group in
                 func expectRefusal(of names: String, because phrase: String) async throws {
@@ -124,9 +148,6 @@ extension RealClusters {
                 for node in group.members { try node.execute("ACL", "SETUSER", "default", "-replicaof") }
                 try await expectRefusal(of: group[0].name, because: "NOPERM")
                 for node in group.members { try node.execute("ACL", "SETUSER", "default", "+@all") }
-                let config = try #require(group[2].directory.read("redis.conf"))
-                try group[2].directory.write(config + "\nmaxmemory 1gb\n", to: "redis.conf")
-                try await expectRefusal(of: group[0].name, because: "pending edits")
                 group[2].kill()
                 let run = try await group.apply("--drain", group[0].name, "--wait", "1m")
                 #expect(try run.exit == 0 && group[1].info("role") == "master", "\(run.text)")

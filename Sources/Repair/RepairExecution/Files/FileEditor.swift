@@ -33,6 +33,17 @@ enum FileEditor {
         }
     }
 
+    /// The file of a server that replicates from `master`, or of a master if that is nil.
+    static func settingRole(in old: Data, master: Endpoint?) -> Data {
+        let newline = UInt8(ascii: "\n")
+        let obsolete = Set(ConfigFile(bytes: old).directives(named: "replicaof").map(\.line))
+        let lines = old.split(separator: newline, omittingEmptySubsequences: false).enumerated()
+        let rest = Data(lines.filter { !obsolete.contains($0.offset + 1) }.map(\.element).joined(separator: [newline]))
+        guard let master else { return rest }
+        // At the end, the line overrides included files.
+        return Data(ConfigFile(bytes: rest).setting("replicaof", to: [master.host, String(master.port)]).bytes)
+    }
+
     /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.
     private static func withoutOpenDefaultUser(_ old: Data) -> Data {
         let lines = old.split(separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false).map { line in

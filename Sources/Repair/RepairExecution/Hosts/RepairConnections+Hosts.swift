@@ -81,7 +81,7 @@ extension RepairConnections {
         )
     }
 
-    private func shell(at node: String) throws(RepairError) -> RepairShell {
+    func shell(at node: String) throws(RepairError) -> RepairShell {
         guard let hosts = nodesOnThisHost.contains(node) ? .here : access.hosts else {
             throw RepairError("this step needs access to the host of \(node). Add --ssh or --via COMMAND")
         }

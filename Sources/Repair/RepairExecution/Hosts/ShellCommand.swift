@@ -31,6 +31,9 @@ struct ShellCommand: ShellCall {
     /// Replaces a file with its backup.
     static func restore(_ file: String, from backup: String) -> ShellCommand { ShellCommand("r_restore", file, backup) }
 
+    /// Deletes a backup that is no longer needed.
+    static func discard(backup: String) -> ShellCommand { ShellCommand("r_discard", backup) }
+
     static func start(_ server: ServerStart) -> ShellCommand {
         if let unit = server.unit { return ShellCommand("r_unit", "start", unit) }
         return ShellCommand("r_start", server.user ?? "", server.directory, server.executable, more: server.arguments)
@@ -146,6 +149,7 @@ struct ShellCommand: ShellCall {
           file=$(r_enter "$1" && echo "${here%/}/$name") || r_fail "$file"
           r_open "$2" && r_put "$file" <&3 && rm -f "./$name"
         )
+        r_discard() ( r_enter "${1%/*}/." && rm -f "./${1##*/}" )
         r_unit() { if [ "$1" = start ]; then systemctl reset-failed "$2"; fi; systemctl "$1" "$2"; }
         r_start() {
           user=$1 && cd "$2" && shift 2 || return 1

@@ -136,6 +136,9 @@ package struct RepairExecutor: Sendable {
             case .success(let count): merged = count
             case .failure(let failure):
                 guard !failure.mayHaveSideEffects, await holds(step.postconditions) else {
+                    await pendingEdits(of: step, number: number)?.abandon(
+                        mayHaveFailedOver: failure.mayHaveSideEffects || before != nil
+                    )
                     report(.failed(number: number, step, reason: failure.description, wasRun: false))
                     return failure.mayHaveSideEffects ? .stopped : .failedCleanly
                 }
@@ -184,6 +187,7 @@ package struct RepairExecutor: Sendable {
         do throws(RepairError) {
             // An interrupted migration no longer meets its guards, and determines the remaining work itself.
             if before == nil || step.move == nil { try await checkGuards(of: step) }
+            try await pendingEdits(of: step, number: number)?.backUp()
             // Back up before the pause too, so that clients wait for a second backup only if they have written since.
             let verdict = try await checkGate(step, number: number, mayLose: mayLose, during: nil, report: report)
             if let planned = verdict.pause { pause = await WritePause.begin(planned, connections: connections) }
@@ -278,6 +282,7 @@ package struct RepairExecutor: Sendable {
     /// work.
     private func failure(after step: RepairStep, number: Int, merged: Int, isResumed: Bool) async throws -> RepairError?
     {
+        if let failure = await pendingEdits(of: step, number: number)?.putBack() { return failure }
         if let failure = await failedCheck(step) {
             if await abortStalledFailover(step) {
                 return RepairError(
@@ -474,6 +479,10 @@ package struct RepairExecutor: Sendable {
         }
         try journal.append(entry(.undone, step: step, number: number))
         return (true, "the step was undone")
+    }
+
+    private func pendingEdits(of step: RepairStep, number: Int) -> PendingEdits? {
+        PendingEdits(of: step, backupSuffix: backupSuffix(forStep: number), connections: connections)
     }
 
     /// The suffix of a step's backup file on a host.

@@ -69,6 +69,11 @@ package struct ConfigEdits: Sendable {
 
     func mayHaveEditedConfig(_ node: String) -> Bool { mayBeEdited[File(node: node, action: .rewriteConfig)] == true }
 
+    /// The path of the node's config file, if that file may have pending edits other than the node's role.
+    func editedConfig(of node: String) -> String? {
+        possibleEdits(of: node, for: .rewriteConfig).first { $0.entry != "replicaof" }?.path
+    }
+
     /// Whether the file has the running values of these entries already.
     package func hasPersisted(_ entries: [String], on node: String, for action: Action) -> Bool {
         entries.allSatisfy(SettingText.isComparable)

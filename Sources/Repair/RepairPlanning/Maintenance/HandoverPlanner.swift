@@ -245,16 +245,10 @@ struct HandoverPlanner {
         let files = ConfigEdits(examination.store, language: language)
         var successors: [String: Endpoint] = [:]
         var obstacles: [String] = []
+        var rewritten: [String] = []
         for replica in sentinel.members where replica != master.name {
             guard let entry = entry(for: replica, at: sentinel) else { continue }
-            let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: ["replicaof"])
-            if files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil {
-                obstacles.append(
-                    language.localized(
-                        "A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that replica first, or revert the edits."
-                    )
-                )
-            }
+            rewritten.append(replica)
             guard entry.integer("slave-priority") != 0 || state.copies[replica].noFailoverSetting == nil else {
                 continue
             }
@@ -268,22 +262,68 @@ struct HandoverPlanner {
             )
             if let problem { obstacles.append(language.sentences([problem, consequence])) }
         }
+        obstacles += rewritten.compactMap { obstacle(toRewritingFileOf: $0, files: files) }
         try PlanningError.requireNone(of: obstacles)
+        var editedFiles: [String: String] = [:]
+        for node in [master.name] + rewritten where canEditFile(of: node) {
+            editedFiles[node] = files.editedConfig(of: node)
+        }
+        var notes = successors.keys.sorted().flatMap(caveats)
+        if !editedFiles.isEmpty {
+            notes.append(
+                language.localized(
+                    "rcdoctor will keep the pending edits in the config files of \(language.names(editedFiles.keys.sorted())), and save the new roles there."
+                )
+            )
+        }
+        if rewritten.contains(where: { hasUnreadFile($0, files: files) }) {
+            notes.append(
+                language.localized(
+                    "Sentinel will overwrite any pending edits in the config files of the replicas. Add --ssh to keep such edits."
+                )
+            )
+        }
         var step = step(
             on: sentinel.node,
             title: language.localized("pause writes on \(master.name), and promote a fully synced replica"),
             action: .sentinelFailover(sentinel.group),
-            notes: successors.keys.sorted().flatMap(caveats)
+            notes: notes
         )
         step.handover = RepairStep.Handover(
             master: master.name,
             successors: successors.mapValues(\.description),
-            catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5)
+            catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5),
+            editedFiles: editedFiles.isEmpty ? nil : editedFiles
         )
         step.guards = [Condition(master.name, kind: .isMaster)]
         let switches = state.copies.sentinels.filter { $0.master == master.name }.map(examination.endOfFailover)
         step.checks = switches + [Condition(master.name, kind: .linkUp)]
-        return [step, persistRole(of: master.name)]
+        return editedFiles[master.name] == nil ? [step, persistRole(of: master.name)] : [step]
+    }
+
+    // MARK: - Pending edits
+
+    private func canEditFile(of node: String) -> Bool {
+        examination.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
+    }
+
+    private func hasUnreadFile(_ node: String, files: ConfigEdits) -> Bool {
+        examination.startsFromFile(node) && !files.hasReadFile(of: node, for: .rewriteConfig)
+    }
+
+    /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
+    private func obstacle(toRewritingFileOf replica: String, files: ConfigEdits) -> String? {
+        if hasUnreadFile(replica, files: files), examination.sample.commandLine.hasRemoteShell {
+            return language.localized(
+                "rcdoctor could not read the config file of \(replica). Check access to the host, or add --sudo."
+            )
+        }
+        let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: ["replicaof"])
+        guard !canEditFile(of: replica), files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil
+        else { return nil }
+        return language.localized(
+            "A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that replica first, or revert the edits."
+        )
     }
 }
 

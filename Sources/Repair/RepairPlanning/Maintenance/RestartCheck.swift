@@ -66,16 +66,11 @@ struct RestartCheck {
         )
     }
 
-    /// False in a container, whose arguments or start script may override the file.
-    private func startsFromFile(_ node: String) -> Bool {
-        examination.hosts.containers[node] == nil && examination.member(node)?.info?["config_file"]?.isEmpty == false
-    }
-
     private mutating func checkUnsavedRole(of server: NodeSample) {
         let node = server.name
         // With Sentinel, a start script usually asks for the current master.
         let isCertain =
-            startsFromFile(node)
+            examination.startsFromFile(node)
             ? files.hasReadFile(of: node, for: .rewriteConfig) : examination.copies.sentinels.isEmpty
         if isCertain, let master = server.masterAddress {
             let text = language.localized(
@@ -97,7 +92,7 @@ struct RestartCheck {
         let getsPassword = examination.hosts.containers[node].map {
             $0.start.settingNames?.contains("masterauth") ?? true
         }
-        if startsFromFile(node), examination.sample.commandLine.hasRemoteShell {
+        if examination.startsFromFile(node), examination.sample.commandLine.hasRemoteShell {
             reasons.append(
                 language.localized(
                     "rcdoctor could not read the config file of \(node). Check access to the host, or add --sudo."
@@ -113,7 +108,7 @@ struct RestartCheck {
                 "The masterauth of \(node) may not be saved: the server has run CONFIG SET, but no CONFIG REWRITE."
             )
             refuseUnread(text, on: node, savingBy: .rewriteConfig)
-        } else if startsFromFile(node) {
+        } else if examination.startsFromFile(node) {
             notes.append(
                 language.localized(
                     "The config file of \(node) was not checked for unsaved settings. Add --ssh to check it."
@@ -185,7 +180,11 @@ struct RestartCheck {
 
     private mutating func refuseUnread(_ reason: String, on node: String, savingBy action: Action) {
         let hint = language.localized("Add --ssh to check the file, which may have edits that saving would erase.")
-        refuse(startsFromFile(node) ? language.sentences([reason, hint]) : reason, on: node, savingBy: action)
+        refuse(
+            examination.startsFromFile(node) ? language.sentences([reason, hint]) : reason,
+            on: node,
+            savingBy: action
+        )
     }
 
     /// Adds a reason with the command that saves the running configuration, or with why there is no such command.
@@ -204,7 +203,7 @@ struct RestartCheck {
         // A rule reports the passwords.
         let entries = files.differingEntries(of: node, for: .rewriteConfig)
             .subtracting(["masterauth", "requirepass"] + reported).filter { !$0.hasPrefix("user ") }
-        let prefixes = Self.linkSettings + (startsFromFile(node) ? Self.locationSettings : [])
+        let prefixes = Self.linkSettings + (examination.startsFromFile(node) ? Self.locationSettings : [])
         let vital = entries.filter { prefixes.contains(where: $0.hasPrefix) }
         let names = language.names((vital.isEmpty ? entries : vital).sorted())
         let text = language.localized(
@@ -224,4 +223,11 @@ struct RestartCheck {
         SELECT node FROM node WHERE role = 'replica' AND cluster_enabled = 0
         EXCEPT SELECT node FROM config WHERE name = 'replicaof' AND origin <> 'live'
         """
+}
+
+extension Examination {
+    /// False in a container, whose arguments or start script may override the file.
+    func startsFromFile(_ node: String) -> Bool {
+        hosts.containers[node] == nil && member(node)?.info?["config_file"]?.isEmpty == false
+    }
 }

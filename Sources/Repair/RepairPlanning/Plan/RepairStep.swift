@@ -12,6 +12,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
         package let successors: [String: String]
         /// The time allowed for catching up; a pause of down-after-milliseconds would make the master appear down.
         package let catchUpMilliseconds: Int
+        /// The paths of the config files whose pending edits are put back after the failover, by server.
+        package var editedFiles: [String: String]?
     }
 
     package var rule: String

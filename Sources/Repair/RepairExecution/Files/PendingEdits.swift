@@ -1,0 +1,114 @@
+import ClusterModel
+import Foundation
+import Platform
+import RESP
+import RepairPlanning
+
+/// Carries the edits that servers have not loaded through a failover, in which Sentinel sends them CONFIG REWRITE.
+///
+/// Each file is backed up on its host, so that `--resume` can put the file back if rcdoctor is killed.
+struct PendingEdits: Sendable {
+    private struct File {
+        let node: String
+        let path: String
+        let suffix: String
+
+        /// The file as it was before the failover.
+        var backup: String { "\(path).edited-\(suffix)" }
+        /// The file as Sentinel left it.
+        var replaced: String { "\(path).before-\(suffix)" }
+    }
+
+    private let files: [File]
+    private let step: RepairStep
+    private let connections: RepairConnections
+
+    /// Nil unless the step endangers pending edits.
+    init?(of step: RepairStep, backupSuffix: String, connections: RepairConnections) {
+        guard let paths = step.handover?.editedFiles else { return nil }
+        files = paths.sorted { $0.key < $1.key }.map { File(node: $0, path: $1, suffix: backupSuffix) }
+        self.step = step
+        self.connections = connections
+    }
+
+    /// Backs up the files, which also proves that they can be replaced.
+    func backUp() async throws(RepairError) {
+        for file in files {
+            do throws(RepairError) {
+                let shell = try await connections.shell(at: file.node)
+                // After an interrupted attempt, only the backup may still have the edits.
+                guard try await shell.contents(ofOptional: file.backup) == nil else { continue }
+                let contents = try await shell.contents(of: file.path)
+                try await shell.run(.replace(file.path, from: contents, to: contents, backup: file.backup))
+            } catch {
+                throw RepairError(
+                    "the failover would overwrite pending edits in \(file.path) of \(file.node), and the backup of "
+                        + "that file failed: \(error). Add --sudo, or restart the edited replicas first"
+                )
+            }
+        }
+    }
+
+    /// Deletes the backups after a failed attempt, unless a failover may have begun.
+    func abandon(mayHaveFailedOver: Bool) async {
+        for file in files {
+            // The failure of the attempt is reported already, and a spare backup does no harm.
+            guard let shell = try? await connections.shell(at: file.node) else { continue }
+            if !mayHaveFailedOver {
+                _ = try? await shell.run(.discard(backup: file.backup))
+            } else if (try? await shell.contents(ofOptional: file.backup)) != nil {
+                Warnings.report(advice(for: file))
+            }
+        }
+    }
+
+    /// Waits for the end of the failover, and puts the files back with the new roles; returns nil on success.
+    func putBack() async -> RepairError? {
+        // Unstructured, because an interruption must not lose the edits.
+        let failures = await Task { await putBackAll() }.value
+        return failures.isEmpty ? nil : RepairError(failures.joined(separator: "; "), mayHaveSideEffects: true)
+    }
+
+    private func putBackAll() async -> [String] {
+        for check in step.checks {
+            guard case .failoverEnded = check.kind else { continue }
+            if await connections.wait(for: check, within: .milliseconds(step.checkWithin)) { continue }
+            return ["the step ran, but rcdoctor could not confirm that \(check)"] + files.map(advice)
+        }
+        var failures: [String] = []
+        for file in files {
+            do {
+                try await putBack(file)
+            } catch {
+                failures += [error.description, advice(for: file)]
+            }
+        }
+        return failures
+    }
+
+    private func putBack(_ file: File) async throws(RepairError) {
+        let shell = try await connections.shell(at: file.node)
+        guard let edited = try await shell.contents(ofOptional: file.backup) else { return }
+        let wanted = FileEditor.settingRole(in: edited, master: try await master(of: file.node))
+        let current = try await shell.contents(of: file.path)
+        if current != wanted {
+            // The replaced file is kept, because someone may have edited it since the failover.
+            try await shell.run(.replace(file.path, from: current, to: wanted, backup: file.replaced))
+        }
+        try await shell.run(.discard(backup: file.backup))
+    }
+
+    /// Nil if the node is a master.
+    private func master(of node: String) async throws(RepairError) -> Endpoint? {
+        let info = InfoText(try await connections.send(RESPCommand("INFO", "replication"), to: node).string ?? "")
+        if info["role"] == "master" { return nil }
+        guard let host = info["master_host"], let port = info.integer("master_port") else {
+            throw RepairError("\(node) does not report its role")
+        }
+        return Endpoint(host: host, port: port)
+    }
+
+    private func advice(for file: File) -> String {
+        "the pending edits of \(file.node) are saved in \(file.backup) until --resume puts them back"
+    }
+}
