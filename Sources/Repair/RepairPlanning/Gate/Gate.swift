@@ -514,7 +514,14 @@ package struct Gate: Sendable {
     /// Records that the old master and the other replicas will sync from `node`, including those that are down now.
     private func evaluateTakeover(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
         verdict.refusal = evictionAsMaster(node)
-        guard let master = copies[node].master else { return }
+        guard let master = copies[node].master else {
+            // Replicas that started while their master had no address know that master only by its ID.
+            guard let masterID = nodes[node]?.masterID else { return }
+            for other in copies.all where other.node != node && nodes[other.node]?.masterID == masterID {
+                evaluateSync(other, from: copies[node], into: &verdict)
+            }
+            return
+        }
         // A server that has returned with a new node ID is not a member, and will not become a replica.
         let isForeignNode = nodes[master]?.id != nil && nodes[node]?.masterID.map { $0 != nodes[master]?.id } == true
         if !isCoordinated, !isForeignNode {

@@ -44,6 +44,10 @@ package struct Condition: Sendable, Hashable, Codable {
         case forgotten(NodeID)
         /// In this node's view the node with this ID is a master.
         case listsAsMaster(NodeID)
+        /// The node's own line in CLUSTER NODES has the master flag.
+        ///
+        /// INFO is no proof: a replica that starts while its master has no address reports role:master (Redis 7.2.11).
+        case isClusterMaster
         /// The node responds to PING.
         case answers
         /// The node accepts this user with this password.
@@ -58,6 +62,7 @@ package struct Condition: Sendable, Hashable, Codable {
             case isMaster = "leads"
             case listsAsReplica = "follows"
             case listsAsMaster = "isMaster"
+            case isClusterMaster
             case acceptsLogin = "admits"
         }
     }
@@ -97,6 +102,7 @@ extension Condition: CustomStringConvertible {
         case .ownEpoch(let epoch): "\(node) has config epoch \(epoch)"
         case .forgotten(let id): "\(node) no longer lists node \(id.short)"
         case .listsAsMaster(let id): "\(node) lists node \(id.short) as a master"
+        case .isClusterMaster: "\(node) lists itself as a master"
         case .answers: "\(node) responds to PING"
         case .acceptsLogin(let user, let password): "\(node) accepts \(password.shown) for the user \"\(user)\""
         case .stateOK: "\(node) reports cluster_state:ok"
@@ -117,7 +123,8 @@ extension Condition {
         case .noKeys: RESPCommand("INFO", "keyspace")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
         case .answers, .acceptsLogin: RESPCommand("PING")
-        case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster:
+        case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster,
+            .isClusterMaster:
             RESPCommand("CLUSTER", "NODES")
         }
     }
@@ -156,7 +163,8 @@ extension Condition {
             let info = reply.string.map { ClusterInfo.parse($0) }
             return info?.state == "ok" && info?.slotsAssigned == HashSlot.count
         case .answers, .acceptsLogin: return reply.error == nil
-        case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster:
+        case .slotClosed, .slotOpen, .slotsBelong, .knows, .listsAsReplica, .ownEpoch, .forgotten, .listsAsMaster,
+            .isClusterMaster:
             return reply.string.map { holds(in: ClusterNodes.parse($0)) } ?? false
         }
     }
@@ -178,6 +186,7 @@ extension Condition {
         case .ownEpoch(let epoch): view.myself?.configEpoch == Int64(epoch)
         case .forgotten(let id): view.myself != nil && view[id] == nil
         case .listsAsMaster(let id): view[id]?.isMaster == true
+        case .isClusterMaster: view.myself?.isMaster == true
         default: false
         }
     }

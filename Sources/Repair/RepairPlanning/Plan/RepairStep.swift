@@ -113,7 +113,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var postconditions: [Condition] {
         switch action {
         case .set(let name, let value): [Condition(node, kind: .config(name: name, oneOf: [value]))]
-        case .failover, .promote: [Condition(node, kind: .isMaster)]
+        case .failover: [Condition(node, kind: .isClusterMaster)]
+        case .promote: [Condition(node, kind: .isMaster)]
         case .sentinelFailover, .switchOver: checks
         case .addSlots, .addSlotRange, .assignSlot, .closeSlots, .setEpoch, .replicate:
             checks.filter { $0.node == node }
