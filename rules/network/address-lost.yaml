@@ -60,6 +60,8 @@ fix:
         shell: ss -ltnp
         where: local
         read_only: true
+      - text: If the server was restarted without its nodes.conf, add its address to the targets of rcdoctor fix.
+        if: address = unknown_address
       - text: If the announced address is wrong, correct it. Set REAL_IP to the node's actual IP address, and REAL_NODE
           to the host and port at which it responds.
         on: REAL_NODE
@@ -101,7 +103,9 @@ cases:
         -- One whose slots are down is not alive elsewhere: node-identity-lost.
         AND i.node IS NULL
         -- Nor is one whose address belongs to a node that knows nobody.
-        AND NOT EXISTS (SELECT 1 FROM node AS n WHERE n.host = t.host AND n.port = t.port AND n.known_nodes = 1)
+        -- If no replica still has that address, any such node may be the one.
+        AND NOT EXISTS (SELECT 1 FROM node AS n
+          WHERE n.known_nodes = 1 AND (t.host IS NULL OR n.host = t.host AND n.port = t.port))
   duplicate_address:
     evidence:
       - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{id}, {role}: no working address" }
@@ -206,6 +210,12 @@ tests:
       ghost_member: [{ id: aa, observers: 5, slot_count: 10 }]
       replication: [{ node: "127.0.0.1:9002", role: slave, master_host: "127.0.0.1", master_port: 9001 }]
       node: [{ node: "127.0.0.1:9001", host: "127.0.0.1", port: 9001, known_nodes: 1 }]
+    expect: []
+  - name: a master without replicas has restarted without its nodes.conf
+    given:
+      member: [{ id: aa, node: node aa, role: master, slot_count: 10, observers: 2 }]
+      ghost_member: [{ id: aa, observers: 2, slot_count: 10 }]
+      node: [{ node: "h:9001", host: h, port: 9001, known_nodes: 1 }]
     expect: []
   - name: nodes that know nobody are elsewhere
     given:

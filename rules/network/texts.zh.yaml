@@ -31,6 +31,7 @@ address-lost:
     CLUSTER NODES 显示它没有地址（noaddr）或已断开（disconnected）。"
   fix:
     - 在 ID 为 {id} 的节点所在主机上，查看服务器监听哪些地址。如果宣告的地址正确却不在其中，把它加入配置文件的 bind。
+    - 如果该服务器重启时丢失了 nodes.conf，请把它的地址加入 rcdoctor fix 的目标。
     - 如果宣告的地址有误，让该节点宣告 REAL_IP，即其他节点能连到它的 IP 地址。REAL_NODE 是它实际应答的主机和端口。
     - 如果其他节点一分钟内仍找不到该节点，重新引入它。REAL_PORT 是它的客户端端口。
   cases:
