@@ -3,7 +3,7 @@ severity: error
 applies: ">=3.0"
 key: [node]
 subjects: [node]
-optional: [log_event]
+optional: [log_event, persistence, disk]
 tables:
   # Crash reports with a known cause; December 2026.
   known:
@@ -16,7 +16,10 @@ tables:
       - ["*isPausedActions(PAUSE_ACTION_REPLICA)*", module_write]
 sql: |
   SELECT n.node AS node, n.state AS state, c.file AS file, c.count AS times, k."case" AS "case",
-    COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text
+    COALESCE(a.age_seconds, c.age_seconds) AS age_seconds, COALESCE(a.text, g.text, c.text) AS text,
+    -- The cause is removed if the server runs again, has room, and reports no failed write.
+    IIF(k."case" = 'replica_disk' AND p.save_status = 'ok' AND p.aof_write_status = 'ok'
+      AND d.free_bytes * 10 > d.total_bytes, 'warning', NULL) AS severity
   FROM node AS n
   JOIN log_event AS c ON c.node = n.node AND c.kind = 'crash'
   LEFT JOIN log_event AS a ON a.node = n.node AND a.kind IN ('assertion', 'crash-site', 'out-of-memory')
@@ -24,6 +27,8 @@ sql: |
     AND a.age_seconds <= c.age_seconds IS NOT 0
   LEFT JOIN log_event AS g ON g.node = n.node AND g.kind = 'signal'
   LEFT JOIN known AS k ON a.text GLOB k.pattern
+  LEFT JOIN persistence AS p ON p.node = n.node
+  LEFT JOIN disk AS d ON d.node = n.node
   WHERE n.state = 'answered' AND c.age_seconds < 86400 OR n.state IN ('answered', 'refused') AND c.since_start = 1
   GROUP BY n.node
 message: "{node:node} {state} {times:plural(time)} (last crash {age_seconds:duration} ago: {text})"
@@ -116,6 +121,25 @@ tests:
               }
         - { node: "h:1", file: /l, kind: signal, count: 2, age_seconds: 60, text: "crashed by signal: 11" }
     expect: [{ node: "h:1", times: 2, case: slot_stats }]
+  - name: replicas crashed on full disks, and only the first disk is repaired
+    given:
+      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }, { node: "h:3", state: answered }]
+      log_event:
+        - { node: "h:1", kind: crash, count: 1, age_seconds: 60 }
+        - { node: "h:1", kind: assertion, age_seconds: 60, text: Replica was unable to write command to disk. }
+        - { node: "h:2", kind: crash, count: 1, age_seconds: 60 }
+        - { node: "h:2", kind: assertion, age_seconds: 60, text: Replica was unable to write command to disk. }
+        - { node: "h:3", kind: crash, count: 1, age_seconds: 60 }
+        - { node: "h:3", kind: assertion, age_seconds: 60, text: Replica was unable to write command to disk. }
+      persistence:
+        - { node: "h:1", save_status: ok, aof_write_status: ok }
+        - { node: "h:2", save_status: ok, aof_write_status: ok }
+        - { node: "h:3", save_status: err, aof_write_status: ok }
+      disk:
+        - { node: "h:1", total_bytes: 100, free_bytes: 50 }
+        - { node: "h:2", total_bytes: 100, free_bytes: 1 }
+        - { node: "h:3", total_bytes: 100, free_bytes: 50 }
+    expect: [{ node: "h:1", severity: warning }, { node: "h:2", severity: null }, { node: "h:3", severity: null }]
   - name: another node's assertion is not quoted
     given:
       node: [{ node: "h:1", state: answered }]

@@ -45,6 +45,7 @@ struct NextStepChooser {
             { plan.risk == .destructive ? apply(plan) : nil },
             { choice(among: causes) },
             { causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) } ? settle : nil },
+            { causes.first { !isPastExit($0) }.map(manualStep) },
             { causes.first.map(manualStep) },
             { examination.unmetGoal.map { NextStep($0) } },
         ]
@@ -56,6 +57,12 @@ struct NextStepChooser {
 
     /// The functions of rules/dependencies.yaml that resume by themselves after a server has returned.
     private static let settling = ["service", "replication", "redundancy", "failover"]
+
+    /// Whether the finding is about the exit of a server that is running again, and explains no current problem.
+    private func isPastExit(_ finding: Finding) -> Bool {
+        finding.rule.breaks.contains("process") && finding.consequenceIDs.isEmpty
+            && examination.member(finding.nodes.first) != nil
+    }
 
     private func hasSteps(_ finding: Finding) -> Bool { plan.steps.contains { $0.findings.contains(finding.id) } }
 
