@@ -57,6 +57,20 @@ extension AdviceGate {
         return try gate.render(yaml: yaml, node: node, cells: cells)
     }
 
+    @Test("SENTINEL MONITOR is followed by the timeouts, and by auth-pass if needed", arguments: [false, true])
+    func sentinelOptions(requiresPassword: Bool) throws {
+        let advice = try render(
+            "[{ text: t, run: SENTINEL REMOVE main }, { run: SENTINEL MONITOR main h 1 2 }]",
+            after: """
+                UPDATE node SET auth_required = \(requiresPassword);
+                INSERT INTO sentinel_master (node, name, master, down_after_ms, failover_timeout_ms)
+                VALUES ('s:1', 'main', 'h:2', 5000, 20000)
+                """
+        )
+        #expect(advice.text.hasSuffix("SENTINEL SET main down-after-milliseconds 5000 failover-timeout 20000"))
+        #expect(advice.text.contains("SENTINEL SET main auth-pass") == requiresPassword)
+    }
+
     @Test("a step is left out if its condition fails, or if any command of its sequence lacks a value")
     func selection() throws {
         let yaml = """

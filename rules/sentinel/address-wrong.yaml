@@ -36,7 +36,6 @@ fix:
       - text: If {master} is the correct address, check that the master is running and that no firewall blocks its port.
       - text: >-
           Otherwise, monitor the master at its real address. Replace MASTER_HOST and MASTER_PORT with that address.
-          Afterwards, set auth-pass and any other options for this master again.
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
 cases:

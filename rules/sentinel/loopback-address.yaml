@@ -34,7 +34,7 @@ fix:
   - advice:
       - text: >-
           Monitor the master at an address that all clients and Sentinels can reach. Replace MASTER_HOST with that
-          address. Afterwards, set auth-pass and any other options for this master again.
+          address.
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {port} {quorum}
 cases:

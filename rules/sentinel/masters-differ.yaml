@@ -37,8 +37,7 @@ fix:
         run: ROLE
       - text: >-
           Correct each Sentinel that reports the wrong master. Replace WRONG_SENTINEL with the Sentinel's address, and
-          MASTER_HOST and MASTER_PORT with the real master's address. Afterwards, set auth-pass and any other options
-          for this master again.
+          MASTER_HOST and MASTER_PORT with the real master's address.
         on: WRONG_SENTINEL
         run: SENTINEL REMOVE {name}
       - on: WRONG_SENTINEL

@@ -61,7 +61,7 @@ fix:
       - text: An unmonitored master is running at {free}. Check whether it is the same master at a new address.
       - text: >-
           If the servers have moved, monitor the master at its new address. Replace MASTER_HOST and MASTER_PORT with
-          that address. Afterwards, set auth-pass and any other options for this master again.
+          that address.
         if: how = gone
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}

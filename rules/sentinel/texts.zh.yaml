@@ -6,7 +6,7 @@ address-wrong:
     或者被防火墙阻断。手动查看：SENTINEL MASTER NAME 显示 num-slaves 为 0，并带有 s_down。"
   fix:
     - 如果 {master} 是正确的地址，请确认主节点在运行，且端口未被防火墙拦截。
-    - 否则，改为监控主节点的实际地址（MASTER_HOST 和 MASTER_PORT）。之后请重新设置该主节点的 auth-pass 及其他选项。
+    - 否则，改为监控主节点的实际地址（MASTER_HOST 和 MASTER_PORT）。
   cases:
     in_files:
       title: Sentinel 无法连接它监视的主节点
@@ -156,7 +156,7 @@ loopback-address:
   explain: "Sentinel 告诉客户端的，就是设置它时所用的地址。在 sentinel monitor 中使用回环地址，只适合所有服务器、\
     Sentinel 和客户端都在同一台主机上的情况。手动查看：SENTINEL GET-MASTER-ADDR-BY-NAME NAME。"
   fix:
-    - 改用所有客户端和 Sentinel 都能访问的地址 MASTER_HOST 监控主节点。之后请重新设置该主节点的 auth-pass 及其他选项。
+    - 改用所有客户端和 Sentinel 都能访问的地址 MASTER_HOST 监控主节点。
   cases:
     in_container:
       title: Sentinel 在自己的容器中寻找主节点
@@ -173,8 +173,7 @@ masters-differ:
   fix:
     - "确定真正的主节点，即带有从节点的那个。如果这是两套独立的部署，则应保留两个主节点，给其中一个改名，并重置所有 \
       Sentinel。"
-    - "让每个记错主节点的 Sentinel（WRONG_SENTINEL）改为监控 MASTER_HOST 和 MASTER_PORT。之后请重新设置该主节点的 \
-      auth-pass 及其他选项。"
+    - "让每个记错主节点的 Sentinel（WRONG_SENTINEL）改为监控 MASTER_HOST 和 MASTER_PORT。"
 no-replica-to-promote:
   title: 没有可以提升的从节点
   message: Sentinel 认为 {name} 没有能够接替 {master:node} 的从节点：{why}
@@ -320,8 +319,7 @@ reaches-nobody:
   fix:
     - 测试从 Sentinel 到主节点的连接，并检查 Sentinel 所在主机的路由和防火墙。
     - 主节点 {free} 没有被任何 Sentinel 监控，它可能就是新地址。
-    - "如果服务器的地址已改变，改为监控主节点的新地址（MASTER_HOST 和 MASTER_PORT）。之后请重新设置该主节点的 \
-      auth-pass 及其他选项。"
+    - "如果服务器的地址已改变，改为监控主节点的新地址（MASTER_HOST 和 MASTER_PORT）。"
     - "如果每次启动地址都会变化，请使用主机名（6.2 及以上）。在 Sentinel 上启用 resolve-hostnames 和 \
       announce-hostnames，并把每台服务器的 replica-announce-ip 设为它的主机名。"
 replica-address-wrong:
@@ -543,4 +541,4 @@ watches-replica:
   fix:
     - 停止把该服务器变为从节点的脚本或配置管理工具。角色只应由 Sentinel 来改变。
     - 确认 {name} 的客户端都没有写入该服务器当前的主节点，然后重新提升该服务器。
-    - 让 Sentinel 监控真正的主节点。之后请重新设置该主节点的 auth-pass 及其他选项。
+    - 让 Sentinel 监控真正的主节点。

@@ -55,8 +55,7 @@ fix:
         run: REPLICAOF NO ONE
       - on: server
         run: CONFIG REWRITE
-      - text: Make the Sentinel monitor the real master. Afterwards, set auth-pass and any other options for this master
-          again.
+      - text: Make the Sentinel monitor the real master.
         if: how = wrong_address
         run: SENTINEL REMOVE {name}
       - run: SENTINEL MONITOR {name} {master.host} {master.port} {quorum}

@@ -98,6 +98,20 @@ struct AdviceFacts {
         }
     }
 
+    /// The failover options of a master as arguments of SENTINEL SET, from this Sentinel or else from another one.
+    func sentinelOptions(of group: String, preferring sentinel: String?) -> [String] {
+        let sql = """
+            SELECT down_after_ms AS "down-after-milliseconds", failover_timeout_ms AS "failover-timeout",
+                parallel_syncs AS "parallel-syncs"
+            FROM sentinel_master WHERE name = ? ORDER BY node IS ? DESC, node LIMIT 1
+            """
+        let rows = withWarningOnFailure("the options of the Sentinel could not be added to the advice") {
+            try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [group, sentinel]) }
+        }
+        guard let row = rows?.first else { return [] }
+        return row.flatMap { name, value in Int.fromDatabaseValue(value).map { [name, String($0)] } ?? [] }
+    }
+
     private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"
 
     /// The file name of a systemd template does not contain the name of its instance, so templates are left out.

@@ -55,7 +55,8 @@ struct AdviceGate {
             result.notes = [facts.language.localized("Risk: this step may interrupt clients.")]
         }
         var renderer = CommandRenderer(facts: facts)
-        renderer.write(persisting(instruction.actions, notes: &result.notes))
+        let actions = restoringSentinelOptions(instruction.actions, notes: &result.notes)
+        renderer.write(persisting(actions, notes: &result.notes))
         let isWithheld = result.risk == .destructive || renderer.isIncomplete || instruction.isOptional
         if instruction.isOptional, result.risk != .destructive, !renderer.commands.isEmpty {
             result.notes.append(facts.language.localized("Uncomment the command only if this applies to you."))
@@ -67,6 +68,32 @@ struct AdviceGate {
             for node in action.nodes { gate.copies[node].process?.isMaster = true }
         }
         return result
+    }
+
+    /// Follows SENTINEL MONITOR with the options that the preceding SENTINEL REMOVE has discarded.
+    private func restoringSentinelOptions(_ actions: [Instruction.Action], notes: inout [String])
+        -> [Instruction.Action]
+    {
+        guard let monitor = actions.last, monitor.command.starts(with: ["SENTINEL", "MONITOR"]),
+            let group = monitor.command.dropFirst(2).first
+        else { return actions }
+        var commands: [[String]] = []
+        if facts.nodes.contains(where: { facts[$0, "role"] != "sentinel" && facts[$0, "auth_required"] == "1" }) {
+            commands.append(["SENTINEL", "SET", group, "auth-pass", ShellLine.variable("MASTER_PASSWORD")])
+            // Before 7.0, a Sentinel authenticates only when it connects.
+            commands.append(["SENTINEL", "RESET", group])
+        }
+        let options = facts.sentinelOptions(of: group, preferring: monitor.nodes.first)
+        if !options.isEmpty { commands.append(["SENTINEL", "SET", group] + options) }
+        notes.append(
+            facts.language.localized(
+                """
+                SENTINEL REMOVE discards all options of this master. Copy the Sentinel's config file first, and \
+                afterwards restore any credentials and scripts that these commands do not set.
+                """
+            )
+        )
+        return actions + commands.map { Instruction.Action(.run, arguments: $0, on: monitor.nodes) }
     }
 
     /// Adds CONFIG REWRITE after settings, unless the rewrite would fail, not survive a restart, or erase an edit.
