@@ -332,6 +332,21 @@ slots-unbalanced:
   fix:
     - 让每个主节点分得相同数量的槽
     - 如果用 redis-cli 重新均衡槽，请选择流量较低的时段。
+migration-rolled-back:
+  title: 已迁移的键可能只存在于原主节点的 RDB 文件中
+  message: "从 {node:node} 迁出的键现在可能只存在于它的 RDB 文件中"
+  cause: "{how}"
+  impact: 客户端读不到这些键，而下一次保存会覆盖该文件。
+  words:
+    how:
+      target_restarted: "{target:node} 在迁移期间从 RDB 文件重启"
+      deleted: 该节点加载了已不属于它的槽中的键，并删除了这些键
+  explain: "服务器会立即把槽的归属写入 nodes.conf，但键要到下一次保存才写入 RDB 文件。如果迁移目标在保存之前崩溃，\
+    它会保留槽，却丢失迁入的键。源节点已从内存中删除这些键，但在它下一次保存之前，这些键仍在它的 RDB 文件中。\
+    手动查看：比较迁移的时间与目标节点所加载的 RDB 文件的时间。"
+  fix:
+    - 立即把 {node} 的 RDB 文件复制到其他目录，以免被下一次保存覆盖。
+    - 用一台未启用集群模式的服务器加载复制的文件，再用 DUMP 和 RESTORE 恢复已迁移槽中缺失的键（客户端有意删除的除外）。
 wrong-data-file:
   title: 主节点启动时用了另一个节点的数据
   message: "{node:node} 的数据中有属于其他主节点的 {slots:number} 个槽中的键"

@@ -1,0 +1,97 @@
+title: Migrated keys may exist only in the RDB file of their former master
+severity: warning
+harm: loss
+applies: ">=7.0"
+for: cluster
+key: [node]
+subjects: [node]
+optional: [log_event]
+sql: |
+  WITH restarted AS (
+    -- The dataset is from an RDB file. Neither a master nor a migration has added to it since.
+    SELECT p.node AS node FROM persistence AS p
+    JOIN info AS i ON i.node = p.node AND i.field = 'total_net_repl_input_bytes' AND i.value = '0'
+    WHERE p.aof_enabled = 0 AND p.loaded_keys > 0
+      AND p.node NOT IN (SELECT c.node FROM command_stat AS c WHERE c.command IN ('cluster|setslot', 'restore-asking'))
+  ), affected AS (
+    SELECT o.node AS node, t.node AS target, 'target_restarted' AS how, NULL AS log, NULL AS text
+    FROM open_slot AS o
+    JOIN member AS t ON o.peer_id IN (t.id, t.master_id)
+    JOIN restarted AS r ON r.node = t.node
+    WHERE o.direction = 'migrating' AND o.owner = o.node
+      AND (o.node IN (SELECT s.node FROM restarted AS s)
+        OR o.node IN (SELECT c.node FROM command_stat AS c WHERE c.command = 'migrate'))
+    UNION ALL
+    -- For more slots, see wrong-data-file.
+    SELECT e.node, NULL, 'deleted', e.file, e.text FROM log_event AS e
+    JOIN info AS i ON i.node = e.node AND i.field = 'rdb_saves' AND i.value = '0'
+    JOIN persistence AS p ON p.node = e.node AND p.aof_enabled = 0
+    WHERE e.kind = 'keys-of-foreign-slot' AND e.since_start = 1 AND e.count < 200 AND e.text LIKE '%deleting%'
+  )
+  SELECT a.node AS node, MIN(a.how) AS how, a.target AS target, a.log AS log, a.text AS text
+  FROM affected AS a GROUP BY a.node
+message: "Keys that were migrated from {node:node} may now exist only in its RDB file"
+cause: "{how}"
+impact: "Clients cannot read such keys, and the next save overwrites the file."
+words:
+  how:
+    target_restarted: "{target:node} restarted from an RDB file during the migration"
+    deleted: "the node loaded keys of slots that it no longer owns, and deleted them"
+explain: |
+  A server writes slot ownership to nodes.conf at once, but writes keys to the RDB file only at the next save. If the
+  target of a migration crashes before that save, it keeps the slots and loses the migrated keys. The source has
+  already deleted these keys from memory, but they remain in its RDB file until its own next save.
+  To check manually: compare the time of the migration with the age of the RDB file that the target loaded.
+evidence:
+  - { node: target, info: rdb_last_load_keys_loaded }
+  - { node: node, info: rdb_last_save_time }
+  - { source: "{log}", text: "{text}" }
+falsepositives:
+  - "The target saved after the last key had arrived, for example during a clean shutdown."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]
+fix:
+  - advice:
+      - text: Copy the RDB file of {node} to another directory now, before the next save overwrites it.
+        run: CONFIG GET dir dbfilename
+      - text: Load the copied file into a separate server without cluster mode. Then restore the missing keys of the
+          migrated slots with DUMP and RESTORE, unless clients have deleted them on purpose.
+tests:
+  - name: source and target lost power
+    given:
+      open_slot: [{ node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }]
+      member: [{ node: "h:2", id: bb }]
+      persistence: [{ node: "h:1", aof_enabled: 0, loaded_keys: 9 }, { node: "h:2", aof_enabled: 0, loaded_keys: 9 }]
+      info:
+        - { node: "h:1", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "h:2", field: total_net_repl_input_bytes, value: "0" }
+    expect: [{ node: "h:1", target: "h:2", how: target_restarted }]
+  - name: the target is lost, and its replica has started from an RDB file
+    given:
+      open_slot: [{ node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }]
+      member: [{ node: "h:3", id: cc, master_id: bb }]
+      persistence: [{ node: "h:3", aof_enabled: 0, loaded_keys: 9 }]
+      info: [{ node: "h:3", field: total_net_repl_input_bytes, value: "0" }]
+      command_stat: [{ node: "h:1", command: migrate }]
+    expect: [{ node: "h:1", target: "h:3" }]
+  - name: the target started before the migration, and its replicas have synced or loaded an AOF
+    given:
+      open_slot: [{ node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }]
+      member: [{ node: "h:2", id: bb }, { node: "h:3", master_id: bb }, { node: "h:4", master_id: bb }]
+      persistence:
+        - { node: "h:2", aof_enabled: 0, loaded_keys: 9 }
+        - { node: "h:3", aof_enabled: 0, loaded_keys: 9 }
+        - { node: "h:4", aof_enabled: 1, loaded_keys: 9 }
+      info:
+        - { node: "h:2", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "h:3", field: total_net_repl_input_bytes, value: "900" }
+        - { node: "h:4", field: total_net_repl_input_bytes, value: "0" }
+      command_stat: [{ node: "h:1", command: migrate }, { node: "h:2", command: restore-asking }]
+    expect: []
+  - name: two nodes deleted keys at startup, and the second has saved since
+    given:
+      log_event:
+        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys in the slot. }
+        - { node: "h:2", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys in the slot. }
+      persistence: [{ node: "h:1", aof_enabled: 0 }, { node: "h:2", aof_enabled: 0 }]
+      info: [{ node: "h:1", field: rdb_saves, value: "0" }, { node: "h:2", field: rdb_saves, value: "1" }]
+    expect: [{ node: "h:1", how: deleted }]
