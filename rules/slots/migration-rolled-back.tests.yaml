@@ -1,0 +1,39 @@
+tests:
+  - name: sources that have moved no keys, replicas, importers, and targets that loaded nothing or have synced
+    given:
+      open_slot:
+        - { node: "h:1", direction: migrating, peer_id: bb, owner: "h:1" }
+        - { node: "h:3", direction: migrating, peer_id: bb, owner: "h:1" }
+        - { node: "h:3", direction: importing, peer_id: bb, owner: "h:3" }
+        - { node: "h:3", direction: migrating, peer_id: dd, owner: "h:3" }
+        - { node: "h:6", direction: migrating, peer_id: bb, owner: "h:6" }
+      member: [{ node: "h:2", id: bb }, { node: "h:4", id: dd }, { node: "h:5", master_id: dd }]
+      persistence:
+        - { node: "h:2", aof_enabled: 0, loaded_keys: 9 }
+        - { node: "h:4", aof_enabled: 0, loaded_keys: 0 }
+        - { node: "h:5", aof_enabled: 0, loaded_keys: 9 }
+      info:
+        - { node: "h:2", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "h:4", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "h:5", field: rdb_saves, value: "0" }
+      command_stat:
+        - { node: "h:1", command: get }
+        - { node: "h:2", command: get }
+        - { node: "h:3", command: migrate }
+        - { node: "h:6", command: migrate }
+    expect: [{ node: "h:6" }]
+  - name: deletions that are old, unrelated, too many, or from an AOF
+    given:
+      log_event:
+        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 0, count: 2, text: Deleting keys }
+        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 900, text: Deleting keys }
+        - { node: "h:1", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Setting it to importing state }
+        - { node: "h:1", kind: saved, since_start: 1, count: 2, text: Deleting keys }
+        - { node: "h:2", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys }
+        - { node: "h:3", kind: keys-of-foreign-slot, since_start: 1, count: 2, text: Deleting keys }
+      persistence: [{ node: "h:1", aof_enabled: 0 }, { node: "h:2", aof_enabled: 1 }, { node: "h:3", aof_enabled: 0 }]
+      info:
+        - { node: "h:1", field: rdb_saves, value: "0" }
+        - { node: "h:2", field: rdb_saves, value: "0" }
+        - { node: "h:3", field: loading, value: "0" }
+    expect: []
