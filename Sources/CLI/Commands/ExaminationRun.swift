@@ -103,7 +103,8 @@ struct ExaminationRun {
         }
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
-        let examination = try await work.value
+        var examination = try await work.value
+        examination.failedSteps = JournalFinder.failedSteps(in: examination)
         if !allowsUnreachable { try requireAnswer(examination) }
         return examination
     }

@@ -38,6 +38,8 @@ package struct Examination: Sendable {
     package let slotKeys: [String: [Int: Int]]
     /// The addresses of nodes that the operator has declared permanently lost; nil without `--gone`.
     package var lost: Set<String>?
+    /// The steps that have recently failed on these nodes, the newest first.
+    package var failedSteps: [FailedStep] = []
     private let cache = Cache()
 
     private final class Cache: Sendable {

@@ -5,6 +5,7 @@ import Examination
 import Foundation
 import Localization
 import Nodes
+import Platform
 import RepairExecution
 import RepairPlanning
 import Reports
@@ -196,7 +197,7 @@ struct ApplyRun {
                         Output.progress("  \(number)  \(labels[step.node])   \(labels.applied(to: message))")
                     } else {
                         if case .needsOption(let option) = event { journals.neededOption = option }
-                        if case .failed(_, let step, _, _) = event { journals.failed.formUnion(step.findings) }
+                        if case .failed(_, let step, let reason, _) = event { journals.failed.append((step, reason)) }
                         Output.result(StepText.line(event, unicode: style.unicode, target: target, labels: labels))
                     }
                 }
@@ -221,24 +222,40 @@ struct ApplyRun {
             let text = language.localized("If you accept the consequences described above, finish the repair:")
             show(NextStep(text, command: "\(resume?.command ?? repeated) \(option)"), labels: labels)
         } else {
-            showAdvice(journals.failed, in: examination)
-            if let step = await stepAfterFailure(seeds: seeds, resume: resume) { show(step, labels: labels) }
+            await explainFailures(of: journals, in: examination, seeds: seeds, resume: resume)
         }
         throw ExitCode(ExitStatus.fixFailed.rawValue)
     }
 
-    /// The next step from a new scan, if the state has changed; a retry helps only once the error is corrected.
-    private func stepAfterFailure(seeds: [Endpoint], resume: NextStep?) async -> NextStep? {
+    /// Scans again, records the failures, and prints their causes and the next step.
+    private func explainFailures(
+        of result: RepairResultBox,
+        in before: Examination,
+        seeds: [Endpoint],
+        resume: NextStep?
+    ) async {
+        let labels = before.diagnosis.labels
+        let unrepaired = Set(result.failed.flatMap(\.step.findings))
         // The failure has been reported, and may be the reason why no node responds.
-        guard let now = try? await scanner.examine(seeds), var step = RepairPlanner.plan(now).next else {
-            return resume
+        guard var now = try? await scanner.examine(seeds) else {
+            showAdvice(unrepaired, in: before)
+            if let resume { show(resume, labels: labels) }
+            return
         }
-        if step.command != nil {
-            step.text = language.sentences([
-                language.localized("First resolve the error that the failed step reported."), step.text,
-            ])
+        let failures = result.failed.map { now.failure(of: $0.step, reason: $0.reason) }
+        withWarningOnFailure("the failure could not be recorded in the journal") {
+            for failure in failures { try result.journal?.record(failure) }
         }
-        return step
+        now.failedSteps.insert(contentsOf: failures, at: 0)
+        if let command = resume?.command {
+            Output.result(language.localized("  To resume after the error is resolved:  \(command)\n\n"))
+        }
+        let causes = Set(failures.compactMap(\.cause))
+        if causes.isEmpty { showAdvice(unrepaired, in: before) }
+        for finding in now.diagnosis.findings where causes.contains(finding.id) {
+            Output.result(finding.summary(style))
+        }
+        if let last = failures.last { show(now.nextStep(after: last), labels: labels) }
     }
 
     /// Prints the journal's path and commands.

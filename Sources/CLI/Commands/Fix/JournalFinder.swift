@@ -78,6 +78,11 @@ enum JournalFinder {
             .flatMap { $0.state.isResumable ? $0.journal : nil }
     }
 
+    /// See `Examination.failedSteps`.
+    static func failedSteps(in examination: Examination) -> [FailedStep] {
+        Journal.failedSteps(in: Array(newestFirst().prefix(searchLimit)), for: examination)
+    }
+
     /// Nil for a journal without a plan and, with a warning, for one that can't be read.
     static func readableState(of journal: Journal) -> JournalState? {
         if let state = try? JournalState(journal) { return state }
@@ -103,10 +108,10 @@ enum JournalFinder {
     }
 }
 
-/// Collects a running repair's journal, backups and failures for the closing message.
+/// Collects a running repair's journal and failures for the closing message.
 final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
-    private let failures = Mutex<Set<String>>([])
+    private let failures = Mutex<[(step: RepairStep, reason: String)]>([])
     private let option = Mutex<String?>(nil)
 
     /// The command-line option that lets a failed step finish.
@@ -115,8 +120,8 @@ final class RepairResultBox: Sendable {
         set { option.withLock { $0 = newValue } }
     }
 
-    /// Findings with a failed step.
-    var failed: Set<String> {
+    /// The failed steps, each with its error.
+    var failed: [(step: RepairStep, reason: String)] {
         get { failures.withLock { $0 } }
         set { failures.withLock { $0 = newValue } }
     }

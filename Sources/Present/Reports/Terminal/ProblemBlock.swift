@@ -145,6 +145,14 @@ extension Problem {
     }
 }
 
+extension Finding {
+    /// The severity, the rule and the message, without evidence or advice.
+    package func summary(_ style: TerminalStyle) -> String {
+        "\(style.label(severity)) \(style.bold(TerminalText.clean(rule.id)))\n"
+            + TerminalText.paragraph(message, indent: 2, width: style.width)
+    }
+}
+
 extension Diagnosis {
     /// The rule and the first messages of each problem that leads to an error, without evidence or advice.
     package func errorSummary(_ style: TerminalStyle) -> String {

@@ -1,3 +1,4 @@
+package import Examination
 package import RepairPlanning
 import RuleFormat
 
@@ -16,7 +17,7 @@ package struct JournalEntry: Codable, Sendable {
         case done
         /// The step's checks have passed.
         case verified
-        /// The command was rejected, and has changed nothing.
+        /// The command was rejected, and has changed nothing; without a step number, the entry holds a `failure`.
         case failed
         /// The step made the cluster worse than it was before, which a later run can't check again.
         case harmful
@@ -56,6 +57,8 @@ package struct JournalEntry: Codable, Sendable {
     package var detail: String?
     /// For `saved`; nil in journals up to version 1.2.
     package var backup: SavedBackup?
+    /// Why a step has failed, according to the scan after the repair.
+    package var failure: FailedStep?
     /// Set only in the `planned` entry that begins a round.
     package var plan: RepairPlan?
     /// Only in the first line: targets of the repair, and the tool's version.

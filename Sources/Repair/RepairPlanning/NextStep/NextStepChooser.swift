@@ -45,7 +45,7 @@ struct NextStepChooser {
             { plan.risk == .destructive ? apply(plan) : nil },
             { choice(among: causes) },
             { causes.allSatisfy { $0.rule.symptomOf.contains(where: Self.settling.contains) } ? settle : nil },
-            { causes.first { !isPastExit($0) }.map(manualStep) },
+            { causes.first { !examination.isPastExit($0) }.map(manualStep) },
             { causes.first.map(manualStep) },
             { examination.unmetGoal.map { NextStep($0) } },
         ]
@@ -58,16 +58,13 @@ struct NextStepChooser {
     /// The functions of rules/dependencies.yaml that resume by themselves after a server has returned.
     private static let settling = ["service", "replication", "redundancy", "failover"]
 
-    /// Whether the finding is about the exit of a server that is running again, and explains no current problem.
-    private func isPastExit(_ finding: Finding) -> Bool {
-        finding.rule.breaks.contains("process") && finding.consequenceIDs.isEmpty
-            && examination.member(finding.nodes.first) != nil
-    }
-
     private func hasSteps(_ finding: Finding) -> Bool { plan.steps.contains { $0.findings.contains(finding.id) } }
 
     private func apply(_ plan: RepairPlan) -> NextStep? {
         guard !plan.steps.isEmpty else { return nil }
+        if let failure = examination.failure(repeatedBy: plan) {
+            return remedy(avoiding: failure, in: plan) ?? examination.manualStep(after: failure)
+        }
         var step = NextStep(applying: plan, command: examination.command(applying: plan), in: language)
         step.text = language.sentences([ReplicationRecovery(recovery).unlistedReplicas ?? "", step.text])
         return step
@@ -79,6 +76,24 @@ struct NextStepChooser {
             "A full sync is about to overwrite the data of \(replicas). Unless you have a backup, run the repair now:"
         )
         return NextStep(text, command: examination.command())
+    }
+
+    /// The repair of the failure's cause, or else another part of the plan that repeats no failed step.
+    private func remedy(avoiding failure: FailedStep, in plan: RepairPlan) -> NextStep? {
+        let cause = examination.cause(of: failure)
+        if let cause, let step = choice(among: [cause]) { return step }
+        // Other repairs would only distract from a shard that stays down.
+        let urgent = plan.steps.filter { recovery.outages.isEmpty || $0.restoresNodes == true }
+        let rules = [cause?.rule.id].compactMap(\.self) + urgent.map(\.rule)
+        for rule in rules.withoutDuplicates {
+            let part = RepairPlanner.plan(examination, only: Selection(rule: rule))
+            // Selecting a rule also selects its optional and its forced steps.
+            guard !part.steps.isEmpty, part.steps.allSatisfy({ plan.step(like: $0) != nil }),
+                part.risk < .destructive, examination.failure(repeatedBy: part) == nil
+            else { continue }
+            return NextStep(applying: part, command: examination.command(applying: part), in: language)
+        }
+        return nil
     }
 
     private var passwords: NextStep? {
@@ -108,6 +123,7 @@ struct NextStepChooser {
             else { continue }
             let plan = RepairPlanner.plan(examination, only: Selection(rule: finding.rule.id, value: option.value))
             guard !plan.steps.isEmpty || !option.arguments.isEmpty else { continue }
+            if let failure = examination.failure(repeatedBy: plan) { return examination.manualStep(after: failure) }
             return NextStep(
                 language.localized("To \(option.title ?? ""):"),
                 command: examination.command(applying: plan, adding: option.arguments)
@@ -152,6 +168,11 @@ extension NextStep {
 }
 
 extension Examination {
+    /// Whether the finding is about the exit of a server that is running again, and explains no current problem.
+    func isPastExit(_ finding: Finding) -> Bool {
+        finding.rule.breaks.contains("process") && finding.consequenceIDs.isEmpty && member(finding.nodes.first) != nil
+    }
+
     /// A finding that only a person can repair, with its advice.
     ///
     /// - Parameter advice: replaces the rule's advice, and must have passed the gate.

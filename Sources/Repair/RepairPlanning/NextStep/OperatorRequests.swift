@@ -179,6 +179,7 @@ struct OperatorRequests {
             guard let warning = wipeWarning(for: master), let plan = forcedPlan(for: master),
                 let replica = plan.steps.first(where: \.action.replacesMaster)?.node
             else { continue }
+            if let failure = examination.failure(repeatedBy: plan) { return examination.manualStep(after: failure) }
             let title =
                 recovery.copies[replica].noFailoverSetting.map {
                     language.localized("promote \(replica) despite its setting \"\($0)\"")
@@ -235,6 +236,7 @@ struct OperatorRequests {
             sentences.append(language.localized("Start \(names(safe)) manually."))
         }
         guard let offer else { return NextStep(language.sentences(sentences + [sentinelReset])) }
+        guard offer.command != nil else { return offer }
         if !down.isEmpty, !hosts.isEmpty {
             sentences.append(
                 language.localized("A host that is unreachable from here may still be serving clients.")
@@ -275,8 +277,9 @@ struct OperatorRequests {
                     without it:
                     """
                 )
-                return LostNodes.offer(for: [member], in: examination).map {
-                    request(NextStep(language.sentences([cause, text]), command: $0.command), for: [member])
+                return LostNodes.offer(for: [member], in: examination).map { offer in
+                    let step = offer.command.map { NextStep(language.sentences([cause, text]), command: $0) }
+                    return request(step ?? offer, for: [member])
                 }
             }
             let text = language.localized("If that server is now at \(candidate), add it back to the cluster:")

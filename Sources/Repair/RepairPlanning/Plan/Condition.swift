@@ -46,7 +46,7 @@ package struct Condition: Sendable, Hashable, Codable {
         case listsAsMaster(NodeID)
         /// The node's own line in CLUSTER NODES has the master flag.
         ///
-        /// INFO is no proof: a replica that starts while its master has no address reports role:master (Redis 7.2.11).
+        /// A replica that starts while its master has no address reports role:master in INFO (Redis 7.2.11).
         case isClusterMaster
         /// The node responds to PING.
         case answers

@@ -147,12 +147,28 @@ package struct RepairPlanner: Sendable {
         var plan = plan
         let gate = Gate(examination)
         plan.assessRisks(with: gate)
+        dropStepsWithoutRoomForBackup(&plan, gate: gate, in: examination)
         lazy var adviceGate = AdviceGate(AdviceFacts(examination), gate: gate)
         let findings = Dictionary(examination.diagnosis.findings.map { ($0.id, $0) }) { first, _ in first }
         for (index, advice) in plan.advice.enumerated() {
             plan.advice[index].steps = adviceGate.render(advice.steps, for: findings[advice.finding])
         }
         return plan
+    }
+
+    /// Drops the repairs that are certain to fail, because the files of a stopped server are backed up on its own disk.
+    private static func dropStepsWithoutRoomForBackup(_ plan: inout RepairPlan, gate: Gate, in examination: Examination)
+    {
+        for step in plan.steps {
+            guard let finding = examination.fullDisk(preventing: step) else { continue }
+            let message = examination.language.localized(
+                "The step \(step.run.prefix(6).shown) on \(step.node) needs a backup first. \(finding.message)."
+            )
+            plan.advise(finding, steps: [Instruction(message)] + AdviceFacts(examination).advice(for: finding))
+            plan.steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
+            plan.assessRisks(with: gate)
+            return dropStepsWithoutRoomForBackup(&plan, gate: gate, in: examination)
+        }
     }
 
     /// What a person can do about findings whose steps have failed.

@@ -110,10 +110,13 @@ enum LostNodes {
     }
 
     /// The command that declares these members lost, and its caveats; nil if it would be refused, or would do nothing.
+    ///
+    /// If that recovery would repeat a failed step, the result has no command, and says what to resolve first.
     static func offer(for members: [Member], in examination: Examination) -> NextStep? {
         guard !members.isEmpty, var plan = try? draft(lost: members.map(\.name), promoting: [], in: examination),
             !plan.steps.isEmpty
         else { return nil }
+        if let failure = examination.failure(repeatedBy: plan) { return examination.manualStep(after: failure) }
         let choices = openChoices(in: plan, of: examination)
         plan.lost?.promoted = choices.isEmpty ? nil : choices.map(\.node)
         var caveats = [unlistedReplicasWarning(in: examination)].compactMap(\.self) + choices.map(\.text)

@@ -1,0 +1,20 @@
+/// A step of a repair that has failed, as its journal records it.
+package struct FailedStep: Sendable, Hashable, Codable {
+    package let node: String
+    /// The command as plans show it, without passwords.
+    package let command: String
+    /// The error that the step reported.
+    package let reason: String
+    /// Whether the step was confirmed as destructive.
+    package let wasDestructive: Bool
+    /// The ID of the finding that explains the failure; nil if none does.
+    package let cause: String?
+
+    package init(node: String, command: String, reason: String, wasDestructive: Bool, cause: String?) {
+        self.node = node
+        self.command = command
+        self.reason = reason
+        self.wasDestructive = wasDestructive
+        self.cause = cause
+    }
+}
