@@ -23,10 +23,9 @@ enum FileEditor {
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
             return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
         case .startAsReplica(let host, let port):
-            // At the end of the file, no included file can override the line.
-            return Data(ConfigFile(bytes: old).removing("replicaof").setting("replicaof", to: [host, "\(port)"]).bytes)
+            return settingRole(in: old, master: Endpoint(host: host, port: port))
         case .startAsMaster:
-            return Data(ConfigFile(bytes: old).removing("replicaof").bytes)
+            return settingRole(in: old, master: nil)
         case .rebuild(let peer, let port):
             let text = String(decoding: source, as: UTF8.self)
             return Data(try NodesConfRebuild(peer: text, peerFile: peer).text(forPort: port).utf8)
@@ -35,13 +34,10 @@ enum FileEditor {
 
     /// The file of a server that replicates from `master`, or of a master if that is nil.
     static func settingRole(in old: Data, master: Endpoint?) -> Data {
-        let newline = UInt8(ascii: "\n")
-        let obsolete = Set(ConfigFile(bytes: old).directives(named: "replicaof").map(\.line))
-        let lines = old.split(separator: newline, omittingEmptySubsequences: false).enumerated()
-        let rest = Data(lines.filter { !obsolete.contains($0.offset + 1) }.map(\.element).joined(separator: [newline]))
-        guard let master else { return rest }
+        let rest = ConfigFile(bytes: old).removing("replicaof")
+        guard let master else { return Data(rest.bytes) }
         // At the end, the line overrides included files.
-        return Data(ConfigFile(bytes: rest).setting("replicaof", to: [master.host, String(master.port)]).bytes)
+        return Data(rest.setting("replicaof", to: [master.host, String(master.port)]).bytes)
     }
 
     /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.
