@@ -104,7 +104,7 @@ struct ExaminationRun {
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         var examination = try await work.value
-        examination.failedSteps = JournalFinder.failedSteps(in: examination)
+        JournalFinder.addHistory(to: &examination)
         if !allowsUnreachable { try requireAnswer(examination) }
         return examination
     }

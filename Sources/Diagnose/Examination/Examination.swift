@@ -40,6 +40,8 @@ package struct Examination: Sendable {
     package var lost: Set<String>?
     /// The steps that have recently failed on these nodes, the newest first.
     package var failedSteps: [FailedStep] = []
+    /// The path of the journal of a recovery that has demoted a master, and has yet to hand the role back.
+    package var unfinishedHandBack: String?
     private let cache = Cache()
 
     private final class Cache: Sendable {

@@ -36,6 +36,23 @@ extension RealClusters {
             }
         }
 
+        @Test("after a kill before the hand-back, the next step resumes the repair")
+        func interrupted() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 1)
+                group[0].kill()
+                // Two lines open the journal, and the edit, the start and the promotion have three lines each.
+                _ = try await group.shell("RCDOCTOR_TEST_DIE_AFTER=11 rcdoctor fix \(group.names[1]) --apply --yes")
+                try await wait(for: "the sync") { try group[0].info("master_link_status") == "up" }
+                let again = try await group.doctorOnAll("fix", "--apply", "--yes")
+                #expect(again.exit == 1, "\(again.text)")
+                let command = try #require(again.nextStep.firstMatch(of: /rcdoctor fix --resume.*/), "\(again.text)").0
+                let resumed = try await group.shell(command + " --yes")
+                #expect(try group[0].info("role") == "master", "\(resumed.text)")
+                #expect(try group[0].keyCount() == 20)
+            }
+        }
+
         @Test("without a quorum, the former master starts as a replica, also after another restart")
         func sentinelWithoutQuorum() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in

@@ -78,9 +78,11 @@ enum JournalFinder {
             .flatMap { $0.state.isResumable ? $0.journal : nil }
     }
 
-    /// See `Examination.failedSteps`.
-    static func failedSteps(in examination: Examination) -> [FailedStep] {
-        Journal.failedSteps(in: Array(newestFirst().prefix(searchLimit)), for: examination)
+    /// Adds what the journals of earlier repairs record about the examined nodes.
+    static func addHistory(to examination: inout Examination) {
+        let journals = Array(newestFirst().prefix(searchLimit))
+        examination.failedSteps = Journal.failedSteps(in: journals, for: examination)
+        examination.unfinishedHandBack = Journal.unfinishedHandBack(in: journals, for: examination)?.path
     }
 
     /// Nil for a journal without a plan and, with a warning, for one that can't be read.

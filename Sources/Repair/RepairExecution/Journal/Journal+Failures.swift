@@ -1,5 +1,8 @@
+import ClusterModel
+import Derivations
 package import Examination
 package import Foundation
+import Nodes
 import Platform
 import RepairPlanning
 
@@ -12,6 +15,29 @@ extension Journal {
         var entry = entry(.failed)
         entry.failure = failure
         try append(entry)
+    }
+
+    /// The journal of a recovery without Sentinel that stopped while the clients' master was a replica, if it still is.
+    ///
+    /// The servers look healthy in that state, and only the journal shows which address the clients use.
+    ///
+    /// - Parameter journals: the newest first.
+    package static func unfinishedHandBack(in journals: [Journal], for examination: Examination) -> Journal? {
+        guard examination.sample.isOutsideCluster else { return nil }
+        func isHandover(_ step: RepairStep) -> Bool { if case .switchOver = step.action { true } else { false } }
+        for journal in journals {
+            guard let state = try? JournalState(journal), !state.cluster.isReplaced(in: examination),
+                state.plan.steps.contains(where: isHandover)
+            else { continue }
+            guard state.isResumable, state.plan.maintenance == nil,
+                let step = state.remainingSteps.first(where: isHandover),
+                let master = step.checks.first(where: { $0.kind == .isMaster })?.node
+            else { return nil }
+            let copies = examination.copies
+            let areRunning = copies[master].process != nil && copies[step.node].process != nil
+            return areRunning && copies[master].master == step.node ? journal : nil
+        }
+        return nil
     }
 
     /// The steps that have recently failed on the examined nodes and have not succeeded since, the newest first.

@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
+import Hosts
 package import Localization
 import Nodes
 import RuleFormat
@@ -39,6 +40,7 @@ struct NextStepChooser {
             { requests.first(where: \.endsOutage)?.step },
             { recovery.outages.isEmpty ? nil : apply(plan) },
             { apply(safe) },
+            { examination.handBack },
             { choice(among: causes.filter { $0.severity == .critical || $0.clientEffect != .unproved }) },
             { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },
             { requests.first?.step },
@@ -70,7 +72,8 @@ struct NextStepChooser {
         return step
     }
 
-    private var urgentBackup: NextStep {
+    private var urgentBackup: NextStep? {
+        guard examination.failure(repeatedBy: plan) == nil else { return nil }
         let replicas = language.names(plan.steps.filter { $0.action == .saveCopy }.map(\.node))
         let text = language.localized(
             "A full sync is about to overwrite the data of \(replicas). Unless you have a backup, run the repair now:"
@@ -186,6 +189,21 @@ extension Examination {
         return step
     }
 
+    /// The recommendation to resume the repair in `unfinishedHandBack`.
+    var handBack: NextStep? {
+        guard let journal = unfinishedHandBack else { return nil }
+        let text = language.localized(
+            """
+            An unfinished repair has left the former master as a replica, so its clients can't write. Unless you have \
+            moved the clients, resolve any error that the repair reported, and resume it:
+            """
+        )
+        // The last steps edit the config file of the former master.
+        let needsShell = !sample.commandLine.hasRemoteShell && !servers.allSatisfy { hosts.canAccessHost(of: $0.name) }
+        let arguments = ["--resume", ShellWord.quoted(journal)] + (needsShell ? ["--ssh"] : [])
+        return NextStep(text, command: sample.commandLine.command("fix", arguments: arguments))
+    }
+
     /// Advice for the first unmet condition of a full recovery; nil if all conditions are met.
     ///
     /// The goal is that all members run and belong to the cluster, all slots are served and closed, and all replicas are
@@ -195,6 +213,7 @@ extension Examination {
         func first(of nodes: [NodeSample], where condition: (NodeSample) -> Bool = { _ in true }) -> String? {
             nodes.first { !muted.contains($0.name) && condition($0) }?.name
         }
+        if let handBack { return handBack.text }
         let members = clusterMembers
         if let member = Recovery(self).absent.first {
             return language.localized("Find out why \(member.name) does not respond.")
