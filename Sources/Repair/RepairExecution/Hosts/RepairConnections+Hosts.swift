@@ -97,9 +97,12 @@ extension RepairConnections {
         let deadline = ContinuousClock.now + Self.startupTimeout
         var lastReplyTime = ContinuousClock.now
         while ContinuousClock.now < deadline {
-            if let reply = try? await send(RESPCommand("PING"), to: node, within: .seconds(1)) {
+            do {
+                let reply = try await send(RESPCommand("PING"), to: node, within: .seconds(1))
                 if reply.error?.code != "LOADING" { return true }
                 lastReplyTime = .now
+            } catch {
+                if error.cause == .rejectedPassword { return true }
             }
             if ContinuousClock.now - lastReplyTime > Self.noReplyTimeout { return false }
             // Unstructured, so that Ctrl-C does not end the wait.

@@ -474,7 +474,7 @@ actor RepairConnections {
             }
             if text.contains("without any password") || text.contains("no password is set") { return }
         }
-        if let refusal { throw RepairError("\(node) rejected the password: \(refusal)") }
+        if let refusal { throw RepairError("\(node) rejected the password: \(refusal)", cause: .rejectedPassword) }
     }
 }
 
@@ -483,6 +483,7 @@ package struct RepairError: Error, CustomStringConvertible, Sendable {
     /// The causes that have a remedy of their own.
     enum Cause {
         case oversizedReply
+        case rejectedPassword
         /// A key exists on both the source and the target, which `--keep-both` can resolve.
         case duplicateKeys
     }
