@@ -1,5 +1,6 @@
 title: Migrated keys may exist only in the RDB file of their former master
 severity: warning
+fix_kind: repair
 harm: loss
 applies: ">=7.0"
 for: cluster
@@ -50,6 +51,9 @@ falsepositives:
   - "The target saved after the last key had arrived, for example during a clean shutdown."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/"]
 fix:
+  - title: "back up the RDB file"
+    risk: safe
+    procedure: back-up-rdb-file
   - advice:
       - text: Copy the RDB file of {node} to another directory now, before the next save overwrites it.
         run: CONFIG GET dir dbfilename

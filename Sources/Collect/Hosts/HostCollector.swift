@@ -183,6 +183,12 @@ package struct HostSample: Sendable {
         return Set(cachedFiles.nodesConfs.filter { stopped.contains($0.fact.node) }.flatMap(\.otherMembers))
     }
 
+    /// The server binary of a running or stopped node; nil if it is unknown.
+    package func executable(of node: String) -> String? {
+        stoppedServer(named: node)?.executable
+            ?? system.processes.first { $0.node == node }?.executable.map(StoppedServers.server)
+    }
+
     /// The config file from which a stopped server would be started; nil if that file is unknown or only a guess.
     package func config(ofStopped node: String) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
 

@@ -26,6 +26,8 @@ struct ApplyRun {
     /// The steps that were confirmed so far, and their journals.
     private var confirmed: [RepairStep] = []
     private var finishedJournals: [Journal] = []
+    /// See `Examination.manualBackup`.
+    private var manualBackup: NextStep?
 
     init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
         self.scanner = examining
@@ -41,6 +43,7 @@ struct ApplyRun {
         var (plan, examination) = (plan, examination)
         scanner.lost = plan.lost.map { Set($0.addresses) } ?? scanner.lost
         examination.lost = scanner.lost
+        manualBackup = manualBackup ?? examination.manualBackup
         // Run the other steps if destructive ones are not allowed. A saved or preconfirmed plan is never split.
         if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, replan != nil,
             case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
@@ -326,10 +329,15 @@ struct ApplyRun {
             )
         }
         // A restore needs running masters. It comes before other repairs, because no later scan knows of the backups.
-        if !after.hasOutage, left?.risk != .destructive {
-            reports.nextStep = restore
-        } else if let restore {
+        if let restore, after.hasOutage || left?.risk == .destructive {
             remind(of: restore, labels: labels)
+        } else {
+            reports.nextStep = restore
+        }
+        if let manualBackup, restore != nil || RepairPlanner.plan(after).next != nil {
+            remind(of: manualBackup, labels: labels)
+        } else if let manualBackup {
+            reports.nextStep = manualBackup
         }
         try await reports.write(after, with: scanner.book)
         // Running the command again would be refused; exit with the same status now.

@@ -159,7 +159,7 @@ struct StoppedServers {
     }
 
     /// Packages symlink the server to the RDB checker, which behaves according to the name it is invoked by.
-    private static func server(_ executable: String) -> String {
+    static func server(_ executable: String) -> String {
         executable.replacing("-check-rdb", with: "-server")
     }
 

@@ -112,6 +112,9 @@ package struct DataCopy: Sendable {
 
     package var isEmpty: Bool { place == .none || keys == 0 && process?.libraries ?? 0 == 0 }
 
+    /// The dataset in the node's files, even if the node is running.
+    package var onDisk: DataCopy { DataCopy(node: node, files: files) }
+
     /// Whether the node is a master that continues the replication stream of a former master.
     package var wasPromoted: Bool { process?.isMaster == true && fork != nil }
 

@@ -234,7 +234,8 @@ package struct RepairExecutor: Sendable {
             if mayRestoreDeletedKeys { report(.needsOption("--allow destructive")) }
             throw RepairError("the step is destructive, and you have not confirmed that risk. \(verdict.warning)")
         }
-        for copy in verdict.datasetsToBackUp where !saved.contains(copy) {
+        let datasets = step.savesFiles == true ? verdict.datasetsToBackUp.map(\.onDisk) : verdict.datasetsToBackUp
+        for copy in datasets where !saved.contains(copy) {
             let backup = try await save(copy, loss: verdict.loss(of: copy), number: number, during: pause)
             report(.saved(number: number, backup))
             saved.insert(copy)
@@ -262,7 +263,7 @@ package struct RepairExecutor: Sendable {
                 result = try await connections.save(
                     copy,
                     as: name,
-                    executable: hosts.stoppedServer(named: copy.node)?.executable
+                    executable: hosts.executable(of: copy.node)
                 )
             }
             result.loss = loss

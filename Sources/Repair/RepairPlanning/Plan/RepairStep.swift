@@ -60,6 +60,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var successor: String?
     /// Whether ``Recovery`` planned the step; such steps depend on their order, and run without a rescan in between.
     package var restoresNodes: Bool?
+    /// For a backup of a running node: whether its data files are saved instead of its keys.
+    package var savesFiles: Bool?
     /// Set if a SENTINEL FAILOVER replaces a working master.
     package var handover: Handover?
 
@@ -68,7 +70,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
         case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor
         case resolvedWithin = "goneWithin"
         case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves, pause, rewrite, successor
-        case restoresNodes, handover
+        case restoresNodes, savesFiles, handover
     }
 
     /// The command; for anything but a single command, its description.

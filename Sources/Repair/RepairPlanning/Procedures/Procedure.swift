@@ -113,7 +113,7 @@ package enum Procedures {
         LowerMinReplicas(), SetSentinelPassword(),
         CloseOrphanedSlot(), SwapReplicas(), SpreadMasters(), CorrectFile(), ForceFullSync(),
         PromoteNewestReplica(), EnableClusterMode(), CompletePasswords(), RebuildNodesConf(), ChooseMaster(),
-        DivideSlots(),
+        DivideSlots(), BackUpRDBFile(),
     ]
 
     /// The names by which a rule leaves its absent members to ``Recovery``; the last two are those of version 1.1.

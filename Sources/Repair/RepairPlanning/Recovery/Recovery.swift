@@ -302,10 +302,10 @@ struct Recovery {
 
 extension Finding {
     /// Whether its rule leaves absent members to ``Recovery``.
-    var isForRecovery: Bool {
-        rule.fixes.contains {
-            if case .procedure(let name, _, _) = $0 { Procedures.recovery.contains(name) } else { false }
-        }
+    var isForRecovery: Bool { usesProcedure(named: Procedures.recovery) }
+
+    func usesProcedure(named names: [String]) -> Bool {
+        rule.fixes.contains { if case .procedure(let name, _, _) = $0 { names.contains(name) } else { false } }
     }
 
     func isAbout(_ member: Member) -> Bool {
