@@ -36,6 +36,13 @@ import Testing
         #expect(!holds(.config(name: "masterauth", oneOf: [.text("")]), for: .array([])))
     }
 
+    @Test("a master is started only well before a Sentinel marks it as down", arguments: [20_000: true, 28_000: false])
+    func failoverMargin(silence: Int, isSafe: Bool) {
+        let fields = ["name", "main", "down-after-milliseconds", "30000", "last-ok-ping-reply", "\(silence)"]
+        let reply = RESPValue.array(fields.map { text($0) })
+        #expect(holds(.postponesFailover(group: "main", milliseconds: 4000), for: reply) == isSafe)
+    }
+
     @Test("a Sentinel has switched only if both the host and the port are those of the new master")
     func announcement() {
         let switched = Condition.Kind.announces(group: "main", oneOf: ["10.0.0.2:6379"])

@@ -151,12 +151,15 @@ extension ConfigSample {
 
     /// Required commands that rename-command removes.
     var missingCommands: [MissingCommandFact] {
-        lines.lines.compactMap { line in
-            guard line.directive.name == "rename-command", let arguments = line.directive.value.secret?.reveal(),
-                let command = arguments.split(separator: " ").first?.lowercased(),
-                DetailQuery.requiredCommands.contains(command)
-            else { return nil }
-            return MissingCommandFact(node: node, command: command)
+        renamedCommands.filter(DetailQuery.requiredCommands.contains).map {
+            MissingCommandFact(node: node, command: $0)
+        }
+    }
+
+    /// The commands that rename-command renames or removes, in lower case.
+    package var renamedCommands: [String] {
+        lines.lines.filter { $0.directive.name == "rename-command" }.compactMap {
+            $0.directive.value.secret?.reveal().split(separator: " ").first?.lowercased()
         }
     }
 

@@ -83,6 +83,9 @@ package struct ConfigSample: Sendable {
         return secret("requirepass") != nil || isLocked || text("aclfile") != nil
     }
 
+    /// Whether the server would send a password to a master.
+    package var hasMasterPassword: Bool { secret("masterauth") != nil }
+
     /// Nil where none is set.
     func secret(_ name: String) -> Secret? { last(name)?.directive.value.secret.flatMap { $0.isEmpty ? nil : $0 } }
 

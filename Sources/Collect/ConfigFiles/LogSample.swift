@@ -16,6 +16,8 @@ package struct LogSample: Sendable {
     private(set) var failure: FileError?
     /// Nil for a log that is judged as of its last line, however old that is.
     private let clock: HostClock?
+    /// The time since the log was read, if a later pass of the scan reuses it.
+    package var secondsSinceRead = 0
 
     /// Whether this is a container's complete output, which begins at startup even without a startup message.
     private var isCompleteOutput = false
@@ -147,7 +149,7 @@ package struct LogSample: Sendable {
                 minute: time.minute,
                 second: time.second
             )
-        return clock.age(moment)
+        return clock.age(moment).plus(secondsSinceRead)
     }
 
     package var collection: CollectionFact { CollectionFact(node: node, collector: .serverLog, failure: failure) }

@@ -59,6 +59,7 @@ package struct HostCollector: Sendable {
         sample.files = await localFiles(nodes, sample: sample)
         let seconds = sample.sampledAt.now - first.sampledAt.now
         for index in sample.cachedFiles.dataFiles.indices { sample.cachedFiles.dataFiles[index].age(by: seconds) }
+        for index in sample.cachedFiles.logs.indices { sample.cachedFiles.logs[index].secondsSinceRead += seconds }
         return sample
     }
 
@@ -191,6 +192,11 @@ package struct HostSample: Sendable {
 
     /// The config file from which a stopped server would be started; nil if that file is unknown or only a guess.
     package func config(ofStopped node: String) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
+
+    /// The commands that the config file of a running or stopped server renames, in lower case.
+    package func renamedCommands(of node: String) -> [String] {
+        (files.configs + cachedFiles.configs).filter { $0.node == node }.flatMap(\.renamedCommands)
+    }
 
     /// The masters, replicas and Sentinels that the config files of stopped servers name.
     package var peersInConfigsOfStoppedServers: Set<Endpoint> { Set(configsOfStoppedServers.flatMap(\.listedPeers)) }

@@ -1,5 +1,5 @@
 package import ClusterModel
-import RESP
+package import RESP
 import ServerConnection
 
 /// Queries a Sentinel after authentication: what it monitors, and how it sees each server.
@@ -102,7 +102,8 @@ package struct SentinelView: Sendable {
 package struct SentinelEntry: Sendable {
     private let fields: [String: String]
 
-    init?(_ reply: RESPValue) {
+    /// Nil unless the reply is such an entry.
+    package init?(_ reply: RESPValue) {
         guard let pairs = reply.pairs else { return nil }
         fields = Dictionary(pairs.map { ($0.key.string ?? "", $0.value.string ?? "") }) { first, _ in first }
         guard fields["name"] != nil else { return nil }

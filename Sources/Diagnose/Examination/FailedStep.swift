@@ -3,6 +3,8 @@ package struct FailedStep: Sendable, Hashable, Codable {
     package let node: String
     /// The command as plans show it, without passwords.
     package let command: String
+    /// The descriptions of its guards; with other guards, the same command belongs to the plan for another state.
+    package let guards: [String]
     /// The error that the step reported.
     package let reason: String
     /// Whether the step was confirmed as destructive.
@@ -10,9 +12,11 @@ package struct FailedStep: Sendable, Hashable, Codable {
     /// The ID of the finding that explains the failure; nil if none does.
     package let cause: String?
 
-    package init(node: String, command: String, reason: String, wasDestructive: Bool, cause: String?) {
+    package init(node: String, command: String, guards: [String], reason: String, wasDestructive: Bool, cause: String?)
+    {
         self.node = node
         self.command = command
+        self.guards = guards
         self.reason = reason
         self.wasDestructive = wasDestructive
         self.cause = cause

@@ -94,6 +94,24 @@ import Testing
         #expect(!stalled.wasConnected(untilStopOf: stoppedMaster))
     }
 
+    @Test("an AOF that was synced to disk wins, unless it ends before the replica's last contact")
+    func syncedAOF() {
+        var master = stoppedMaster
+        #expect(replica(down: 100).isPreferred(toAOFOf: master))
+        master.hasSyncedAOF = true
+        #expect(!replica(down: 100).isPreferred(toAOFOf: master))
+        #expect(replica(down: 60).isPreferred(toAOFOf: master))
+    }
+
+    @Test("the replica's own AOF shows a link that had stalled before it broke")
+    func stalledLink() {
+        let file = DataFileFact(node: "replica", kind: "aof", path: "/r/a.aof", bytes: 99, ageSeconds: 110, state: "ok")
+        let fields = "role:slave master_link_status:down master_link_down_since_seconds:90 aof_enabled:1"
+        let stalled = copy("replica", keys: 5, fields: fields, files: [file])
+        #expect(!stalled.isPreferred(toAOFOf: stoppedMaster))
+        #expect(stalled.lacksWrites(of: stoppedMaster))
+    }
+
     @Test("a disconnection in the master's log rules a replica out; a later write to the AOF is a missing write")
     func loggedDisconnection() {
         var master = stoppedMaster

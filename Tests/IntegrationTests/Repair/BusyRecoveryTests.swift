@@ -115,6 +115,29 @@ extension RealClusters {
             }
         }
 
+        @Test("a running Sentinel that has missed a failover does not decide the roles")
+        func staleSentinel() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                try group[0].writeKeys(count: 20, prefix: "old", replicas: 1)
+                try group[0].execute("SAVE")
+                _ = try await group.doctor("scan", group.sentinels[0].name)
+                for server in [group.sentinels[0], group[0]] { server.kill() }
+                try await wait(for: "the failover to begin") {
+                    try group.sentinels[1].ask("SENTINEL", "FAILOVER", "main").isOK || group[1].info("role") == "master"
+                }
+                try await wait(for: "the failover") {
+                    try group.sentinels[1].ask("SENTINEL", "MASTER", "main")["port"]?.string == "\(group.ports[1])"
+                }
+                try group[1].writeKeys(count: 20, prefix: "new")
+                try group[1].execute("SAVE")
+                for server in [group.sentinels[1], group.sentinels[2], group[1]] { server.kill() }
+                try await group.sentinels[0].start()
+                let plan = try await group.doctor("fix", group.sentinels[0].name)
+                #expect(plan.output.contains("--sentinel"), "\(plan.text)")
+                #expect(!plan.output.contains("redis.conf replicaof"), "\(plan.text)")
+            }
+        }
+
         @Test("a master whose replica was promoted manually does not return as a second master")
         func promotedManually() async throws {
             try await TestCluster.withDaemons(nodes: 3) { group in

@@ -147,12 +147,15 @@ extension Copies {
             """
             SELECT node, name, value FROM config
             WHERE name IN ('appendonly', 'aof-use-rdb-preamble', 'repl-backlog-ttl', 'replicaof',
-                'save', 'cluster-enabled', 'cluster-replica-no-failover')
+                'save', 'appendfsync', 'cluster-enabled', 'cluster-replica-no-failover')
             ORDER BY origin = 'live'
             """
         ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
         let files = try Self.files(db)
         let stopped = Set(try db.strings(Self.stoppedNodes))
+        let shutDown = Set(
+            try db.strings("SELECT node FROM log_event WHERE kind = 'stopped' AND since_start AND node IS NOT NULL")
+        )
         for node in try db.strings(Self.servers) {
             let info = try infoRows?.info(of: node)
             if let info {
@@ -165,6 +168,7 @@ extension Copies {
             )
             var copy = info.map { DataCopy(node: node, info: $0, files: own) } ?? DataCopy(node: node, files: own)
             copy.backlogTTL = settings[node]?["repl-backlog-ttl"].flatMap { Int($0) } ?? copy.backlogTTL
+            copy.hasSyncedAOF = shutDown.contains(node) || settings[node]?["appendfsync"] == "always"
             copy.hasSavePoints = settings[node]?["save"]?.isEmpty == false
             if ["cluster-enabled", "cluster-replica-no-failover"].allSatisfy({ settings[node]?[$0] == "yes" }) {
                 copy.noFailoverSetting = "cluster-replica-no-failover yes"
@@ -333,7 +337,7 @@ extension Copies {
     private static let infoCondition = """
         section IN ('replication', 'keyspace', 'commandstats', 'persistence') OR field IN ('uptime_in_seconds',
             'used_memory', 'used_memory_dataset', 'sync_full', 'sync_partial_ok', 'total_net_repl_input_bytes',
-            'number_of_libraries')
+            'number_of_libraries', 'evicted_keys')
         """
 
     private static func files(_ db: Database) throws -> [String: [DataFileFact]] {

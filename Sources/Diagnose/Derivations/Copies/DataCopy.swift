@@ -67,6 +67,7 @@ package struct DataCopy: Sendable {
         package var libraries: Int
         /// Calls of FLUSHALL and FLUSHDB since it started; a replica counts those of its master.
         var flushes: Int
+        var hasEvictedKeys: Bool
         /// The server is a writable replica.
         var isWritable: Bool
         /// The server is a replica that has not reached a master since it started or was demoted.
@@ -109,6 +110,8 @@ package struct DataCopy: Sendable {
     var backlogTTL = 3600
     /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
     var disconnections: [String: Int] = [:]
+    /// Whether a stopped server had synced its AOF to disk: it was shut down cleanly, or has `appendfsync always`.
+    var hasSyncedAOF = false
 
     package var isEmpty: Bool { place == .none || keys == 0 && process?.libraries ?? 0 == 0 }
 
@@ -193,6 +196,7 @@ package struct DataCopy: Sendable {
             flushes: ["cmdstat_flushall", "cmdstat_flushdb"].reduce(0) {
                 $0.plus(info[$1].flatMap { InfoPairs($0).integer("calls") } ?? 0)
             },
+            hasEvictedKeys: (info.integer("evicted_keys") ?? 0) > 0,
             isWritable: link.role == .replica && info["slave_read_only"] == "0",
             hasNeverSynced: link.role == .replica && link.neverConnected
         )
@@ -256,9 +260,28 @@ package struct DataCopy: Sendable {
     }
 
     /// Whether this is a running replica whose link was up for as long as its stopped master is known to have run.
-    package func wasConnected(untilStopOf master: DataCopy) -> Bool {
+    func wasConnected(untilStopOf master: DataCopy) -> Bool {
         guard place == .memory, self.master == master.node, process?.hasNeverSynced == false else { return false }
-        return master.disconnections[node] == nil && !master.hasChanged(after: self)
+        return master.disconnections[node] == nil && !master.hasChanged(after: self) && (lag(behind: master) ?? 0) <= 1
+    }
+
+    /// Whether to promote this replica instead of starting its master from an AOF, whose end may have been lost.
+    package func isPreferred(toAOFOf master: DataCopy) -> Bool {
+        guard master.place == .aof, !isEmpty, wasConnected(untilStopOf: master), containment(of: master) >= .presumed
+        else { return false }
+        // An AOF that ends before the replica's last write may have been switched off, however often it was synced.
+        let mayEndEarly = lag(behind: master).map { $0 < -1 } ?? hasChanged(after: master)
+        return mayEndEarly || !master.hasSyncedAOF && process?.hasEvictedKeys == false
+    }
+
+    /// The seconds by which the AOF of this running replica ends before that of its stopped master; nil if unknown.
+    ///
+    /// This also shows a link that had stalled, which both servers report as up until `repl-timeout`.
+    private func lag(behind master: DataCopy) -> Int? {
+        guard process?.writesAOF == true, process?.isMaster == false, self.master == master.node, master.place == .aof,
+            let ownAge = files.aofAge, let masterAge = master.files.aofAge
+        else { return nil }
+        return ownAge.minus(masterAge)
     }
 
     /// Whether the timestamps show that this dataset was still changing when `other` no longer was.
@@ -267,8 +290,9 @@ package struct DataCopy: Sendable {
         return changedAt > otherTime.plus(Self.timeTolerance)
     }
 
-    /// Whether this stopped master wrote to its AOF after it had lost the connection of a replica.
+    /// Whether this stopped master wrote to its AOF after a replica had stopped receiving its writes.
     private func hasWritten(without replica: DataCopy) -> Bool {
+        if let lag = replica.lag(behind: self), lag > Self.timeTolerance { return true }
         guard place == .aof, let changedAt, let disconnectedAt = disconnections[replica.node] else { return false }
         // The replica may have received further writes through another replica.
         let isReplicaCurrent = replica.changedAt.map { $0 >= changedAt } ?? false
@@ -362,6 +386,8 @@ package struct DataCopy: Sendable {
         guard isMasterOfOther, place == .aof || process?.loaded == .aof else {
             return isAtLeastAsRecent == true ? .presumed : .unknown
         }
+        // A replica whose AOF continues after that of its master was promoted, or the master's AOF was switched off.
+        if place == .aof, isFromAOF, other.hasChanged(after: self) { return .unknown }
         // An AOF older than the last contact is complete if there were no later writes; then the key counts match.
         if isAtLeastAsRecent == false, let own = process?.persistentKeys, let others = other.process?.persistentKeys,
             own != others

@@ -29,11 +29,18 @@ extension Journal {
             guard let state = try? JournalState(journal), !state.cluster.isReplaced(in: examination),
                 state.plan.steps.contains(where: isHandover)
             else { continue }
-            guard state.isResumable, state.plan.maintenance == nil,
-                let step = state.remainingSteps.first(where: isHandover),
-                let master = step.checks.first(where: { $0.kind == .isMaster })?.node
-            else { return nil }
+            guard state.isResumable, state.plan.maintenance == nil else { return nil }
             let copies = examination.copies
+            guard let step = state.remainingSteps.first(where: isHandover),
+                let master = step.checks.first(where: { $0.kind == .isMaster })?.node
+            else {
+                let edit = state.remainingSteps.first { $0.edit?.edit == .startAsMaster }
+                return edit.flatMap { copies[$0.node].process }?.isMaster == true ? journal : nil
+            }
+            // The repair may have stopped right after its FAILOVER.
+            if copies[step.node].master == master, copies[master].process?.isMaster == true {
+                return state.remainingSteps.first == step ? journal : nil
+            }
             let areRunning = copies[master].process != nil && copies[step.node].process != nil
             return areRunning && copies[master].master == step.node ? journal : nil
         }

@@ -190,6 +190,9 @@ package struct RepairExecutor: Sendable {
             try await pendingEdits(of: step, number: number)?.backUp()
             // Back up before the pause too, so that clients wait for a second backup only if they have written since.
             let verdict = try await checkGate(step, number: number, mayLose: mayLose, during: nil, report: report)
+            // A backup can take minutes.
+            let hasSaved = !verdict.datasetsToBackUp.isEmpty && step.action != .saveCopy
+            if hasSaved, step.move == nil { try await checkGuards(of: step) }
             if let planned = verdict.pause { pause = await WritePause.begin(planned, connections: connections) }
             if let pause {
                 try await checkGate(step, number: number, mayLose: mayLose, during: pause, report: report)

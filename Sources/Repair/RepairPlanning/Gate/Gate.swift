@@ -600,7 +600,11 @@ package struct Gate: Sendable {
         for follower in followers { evaluateSync(follower, from: runningMaster ?? loaded, into: &verdict) }
         // A flush keeps the replication ID like any other write, and files don't show how many keys they hold.
         var behind = followers.filter { runningMaster == nil && $0.place == .memory && $0.position != stored.position }
-        if stored.master != nil, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
+        // An election that has begun may still replace a master with a replica that lacks some of its writes.
+        let hasElections = !copies.sentinels.isEmpty || nodes.values.contains { $0.id != nil }
+        let mayBeReplaced =
+            hasElections && followers.contains { $0.place == .memory && $0.containment(of: stored) < .presumed }
+        if stored.master != nil || mayBeReplaced, [.rdb, .aof].contains(stored.place) { behind.append(stored) }
         evaluateSyncAfterFlush(stored, into: &verdict)
         verdict.unverified = behind.filter { copy in
             !copy.isEmpty && !verdict.endangered.contains { $0.node == copy.node }

@@ -28,6 +28,7 @@ extension Examination {
         return FailedStep(
             node: step.node,
             command: step.run.shown,
+            guards: step.guards.map(\.description),
             reason: reason,
             wasDestructive: step.risk == .destructive,
             cause: cause?.id
@@ -47,8 +48,10 @@ extension Examination {
     /// The first failure that a plan would repeat.
     func failure(repeatedBy plan: RepairPlan) -> FailedStep? {
         for step in plan.steps {
-            guard let failure = failedSteps.first(where: { $0.node == step.node && $0.command == step.run.shown })
-            else { continue }
+            let failure = failedSteps.first {
+                $0.node == step.node && $0.command == step.run.shown && $0.guards == step.guards.map(\.description)
+            }
+            guard let failure else { continue }
             // The step may have been refused only because its risk had not been confirmed.
             let needsNewConsent = step.risk == .destructive && !failure.wasDestructive
             let remains = failure.cause == nil ? !needsNewConsent : cause(of: failure) != nil

@@ -194,8 +194,8 @@ extension Examination {
         guard let journal = unfinishedHandBack else { return nil }
         let text = language.localized(
             """
-            An unfinished repair has left the former master as a replica, so its clients can't write. Unless you have \
-            moved the clients, resolve any error that the repair reported, and resume it:
+            An unfinished repair has left the former master configured as a replica, which accepts no writes. Either \
+            point the clients at the current master, or resolve any error that the repair reported and resume it:
             """
         )
         // The last steps edit the config file of the former master.
@@ -224,6 +224,11 @@ extension Examination {
         if let node = first(of: masters, where: { $0.nodes?.myself?.openSlots.isEmpty == false }) {
             return language.localized(
                 "\(node) has an open slot. If resharding is in progress, wait for it to finish, and scan again."
+            )
+        }
+        if let node = first(of: replacedMasters) {
+            return language.localized(
+                "\(node) still runs as a master, although the Sentinels have replaced it. Keep clients away from it."
             )
         }
         if let node = first(of: unsyncedReplicas) {

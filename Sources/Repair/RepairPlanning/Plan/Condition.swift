@@ -22,6 +22,8 @@ package struct Condition: Sendable, Hashable, Codable {
         case isReplica(replicationID: String)
         /// The Sentinel gives clients one of these addresses, as `host:port`, for the master of this group.
         case announces(group: String, oneOf: [String])
+        /// The Sentinel runs no failover of this group, and needs at least this long to mark its master as down.
+        case postponesFailover(group: String, milliseconds: Int?)
         /// The Sentinel has reconfigured the replicas, and no longer monitors the master at this address.
         case failoverEnded(group: String, master: String)
         /// Number of keys the node holds in these slots, in all databases.
@@ -59,6 +61,7 @@ package struct Condition: Sendable, Hashable, Codable {
         private enum CodingKeys: String, CodingKey {
             case config, linkUp, caughtUp, syncEnded, isReplica, announces, failoverEnded, keysInSlot, noKeys
             case slotClosed, slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
+            case postponesFailover
             case isMaster = "leads"
             case listsAsReplica = "follows"
             case listsAsMaster = "isMaster"
@@ -88,6 +91,7 @@ extension Condition: CustomStringConvertible {
         case .isReplica: "\(node) is still a replica, and has not synced since the scan"
         case .announces(let group, let addresses):
             "Sentinel \(node) reports the master \"\(group)\" at \(addresses.joined(separator: " or "))"
+        case .postponesFailover(let group, _): "Sentinel \(node) is not about to replace the master \"\(group)\""
         case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of the master \"\(group)\""
         case .keysInSlot(let slot, let count): "\(node) holds \(count.plural("key")) in \(slot.named)"
         case .noKeys: "\(node) holds no keys"
@@ -118,7 +122,8 @@ extension Condition {
         case .linkUp, .caughtUp, .syncEnded, .isMaster, .isReplica: RESPCommand("INFO", "replication")
         case .announces(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
-        case .failoverEnded(let group, _): RESPCommand("SENTINEL", "MASTER", .text(group))
+        case .failoverEnded(let group, _), .postponesFailover(let group, _):
+            RESPCommand("SENTINEL", "MASTER", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
         case .noKeys: RESPCommand("INFO", "keyspace")
         case .stateOK: RESPCommand("CLUSTER", "INFO")
@@ -150,6 +155,12 @@ extension Condition {
                 return false
             }
             return addresses.contains(Endpoint(host: parts[0], port: port).description)
+        case .postponesFailover(_, let margin):
+            guard let entry = SentinelEntry(reply), !entry.hasFlag("failover_in_progress") else { return false }
+            let timeLeft = (entry.integer("down-after-milliseconds") ?? 0).minus(
+                entry.integer("last-ok-ping-reply") ?? 0
+            )
+            return margin.map { timeLeft >= $0 } ?? true
         case .failoverEnded(_, let master):
             guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
                 return false

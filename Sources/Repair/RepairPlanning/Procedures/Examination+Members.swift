@@ -191,7 +191,8 @@ extension Examination {
 
     /// Whether some keys have no master that serves them.
     package var hasOutage: Bool {
-        !Recovery(self).outages.isEmpty || clusterMembers.contains { $0.clusterInfo?.state == "fail" }
+        !Recovery(self).outages.isEmpty || !servers.contains { $0.info?["role"] == "master" }
+            || clusterMembers.contains { $0.clusterInfo?.state == "fail" }
     }
 
     /// The servers and Sentinels outside a cluster that run or whose files were found, except those declared lost.
@@ -199,6 +200,15 @@ extension Examination {
         guard isOutsideCluster else { return [] }
         let existing = sample.nodes.filter { $0.state == .answered || hosts.config(ofStopped: $0.name) != nil }
         return Set(existing.filter { lost?.contains($0.name) != true }.map(\.endpoint))
+    }
+
+    /// The servers that run as masters although the Sentinels have replaced them, and will soon demote them.
+    var replacedMasters: [NodeSample] {
+        guard sample.nodes.contains(where: \.isSentinel) else { return [] }
+        return servers.filter { server in
+            let copy = copies[server.name]
+            return copy.process?.isMaster == true && copy.master.flatMap { copies[$0].process }?.isMaster == true
+        }
     }
 
     /// Whether the servers are about to overwrite a dataset that must be backed up first.

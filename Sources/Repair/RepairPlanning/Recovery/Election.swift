@@ -16,10 +16,16 @@ struct Election {
     /// Sentinels that have not replaced a master this long after they marked it as down are stuck.
     private static let maxSentinelMilliseconds = 20_000
 
+    /// The time allowed for a start, until the server replies to pings.
+    static let startSeconds = 4
+
     let master: String
     let replica: String
     /// The estimated time that is left.
     let seconds: Int
+
+    /// Whether the old master can be started before the election begins; otherwise both might accept writes.
+    var leavesTimeToStart: Bool { seconds - Self.votingSeconds >= 2 * Self.startSeconds }
 
     /// Nil if no replica is eligible, too few voters are reachable, or the election is overdue.
     init?(replacing master: Member, among members: [Member], in examination: Examination) {

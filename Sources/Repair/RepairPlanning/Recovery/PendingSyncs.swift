@@ -19,7 +19,8 @@ struct PendingSyncs {
         guard examination.kind == .live, examination.diagnosis.cluster.service == nil else { return }
         lazy var gate = Gate(examination)
         let findings = examination.diagnosis.unmutedFindings
-        for replica in examination.servers where replica.info?["master_link_status"] == "down" {
+        let disconnected = examination.servers.filter { $0.info?["master_link_status"] == "down" }
+        for replica in disconnected + examination.replacedMasters {
             let copies = examination.copies
             let copy = copies[replica.name]
             guard let master = copy.master, !copy.isEmpty, copy.place == .memory else { continue }
@@ -27,15 +28,17 @@ struct PendingSyncs {
             guard let source = examination.member(election?.replica ?? master), source.name != replica.name else {
                 continue
             }
+            // Servers that replicate from each other serve no sync.
+            if copies.chain(from: source.name).contains(replica.name) { continue }
             // The gate refuses a backup of a replica that serves no keys.
             guard gate.evaluate(.saveCopy, on: replica.name).refusal == nil else { continue }
             let survival = copies.survival(of: copy, under: copies[source.name])
-            let isDue = election != nil || source.hasWaitingReplica
+            let isDue = election != nil || source.hasWaitingReplica || copy.process?.isMaster == true
             // A replica that has just been started gets a full sync as a matter of course.
             let isInDoubt = survival < .contained && isDue && copy.process?.hasNeverSynced == false
             guard survival == .lacking || isInDoubt,
                 let finding = findings.first(where: { $0.nodes.contains(replica.name) })
-                    ?? findings.first(where: { $0.nodes.contains(master) })
+                    ?? findings.first(where: { $0.nodes.contains(master) }) ?? findings.first
             else { continue }
             var step = RepairStep(finding, on: replica.name, title: Self.title, action: .saveCopy)
             step.guards = [copy.unchangedReplica].compactMap(\.self)

@@ -198,12 +198,11 @@ struct Recovery {
             // The election would discard the writes that a lagging replica lacks.
             let elected = copies[election.replica]
             let lagsBehindFiles = hasNewest && elected.containment(of: files) < .presumed
-            if isBlocked || !lagsBehindFiles { return .wait(election) }
+            if isBlocked || !lagsBehindFiles || !election.leavesTimeToStart { return .wait(election) }
         }
         if isBlocked { return .hold }
-        // The end of an AOF may be lost, and nothing shows that. So this does what an automatic failover would.
-        if files.place == .aof, let successor, !successor.isEmpty, successor.wasConnected(untilStopOf: files),
-            successor.containment(of: files) >= .presumed, case .promote = promotion(of: successor.node, over: master)
+        if let successor, successor.isPreferred(toAOFOf: files),
+            case .promote = promotion(of: successor.node, over: master)
         {
             return .promote(successor.node)
         }
@@ -229,6 +228,7 @@ struct Recovery {
         guard let id = master.line?.id else {
             let isPossible =
                 !start(master, asReplicaOf: replica).isEmpty
+                && (staysMaster || RoleSwap.isPossible(between: master.name, and: replica, in: examination))
                 && ReplicationRecovery(self).objection(toMonitoring: replica, replacing: master.name) == nil
             return isPossible ? .promote(replica) : .hold
         }

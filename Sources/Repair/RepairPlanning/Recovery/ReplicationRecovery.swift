@@ -1,4 +1,5 @@
 import ClusterModel
+import ConfigFiles
 import Derivations
 import Diagnosis
 import Examination
@@ -24,11 +25,18 @@ struct ReplicationRecovery {
     }
 
     func plan() -> RepairPlan {
+        // The running Sentinels would name the wrong master until they hear from these.
+        if case let informed = betterInformedSentinels, !informed.isEmpty {
+            var steps = informed.flatMap(recovery.start)
+            // A Sentinel publishes its configuration every two seconds.
+            if !steps.isEmpty { steps[steps.count - 1].settle = 4000 }
+            return RepairPlan(steps: steps)
+        }
         var plan = RepairPlan()
         var isComplete = true
         for (master, remedy) in recovery.outages {
             switch remedy {
-            case .startMaster: plan.steps += recovery.start(master.name)
+            case .startMaster: plan.steps += startAsMaster(master)
             case .promote(let replica) where examination.member(replica) == nil:
                 // Plan the rest next round, once the replica's passwords and its state in Sentinel are known.
                 plan.steps += recovery.start(replica)
@@ -57,6 +65,32 @@ struct ReplicationRecovery {
             plan.steps += recovery.remainingServers.flatMap { recovery.start($0.name) }
         }
         return plan
+    }
+
+    /// The stopped Sentinels whose config files record a failover that all running Sentinels have missed.
+    private var betterInformedSentinels: [String] {
+        recovery.absent.map(\.name).filter { node in
+            let saved = examination.hosts.config(ofStopped: node)?.monitoredLinks ?? []
+            return saved.contains { group, epoch, _ in
+                let entries = copies.sentinels.filter { $0.group == group }.compactMap(examination.entry)
+                return entries.compactMap { $0.integer("config-epoch") }.max().map { $0 < epoch } ?? false
+            }
+        }
+    }
+
+    /// Starts a master, unless a replica has been promoted since the scan or is about to be.
+    private func startAsMaster(_ master: Member) -> [RepairStep] {
+        var steps = recovery.start(master.name)
+        guard let index = steps.firstIndex(where: { $0.edit == nil }) else { return steps }
+        let sentinels = copies.sentinels.filter { $0.master == master.name }
+        let canElect = Election(replacing: master, among: recovery.members, in: examination) != nil
+        let margin = canElect ? Election.startSeconds * 1000 : nil
+        let announcements = sentinels.map { examination.announcement(of: [master.name], by: $0) }
+        steps[index].guards =
+            copies.attachedReplicas(of: master.name).compactMap(\.unchangedReplica) + announcements
+            + sentinels.map { Condition($0.node, kind: .postponesFailover(group: $0.group, milliseconds: margin)) }
+        steps[index].checks = announcements
+        return steps
     }
 
     /// Changes the config file of a stopped master, promotes a replica, and only then starts the former master.

@@ -1,4 +1,5 @@
 import ClusterModel
+import ConfigFiles
 import Derivations
 import Diagnosis
 import Examination
@@ -28,6 +29,15 @@ struct RoleSwap {
         self.master = master
         self.finding = finding
         self.examination = examination
+    }
+
+    /// Whether the servers have the commands for a swap, and a stopped master can be given the replica's password.
+    static func isPossible(between master: String, and replica: String, in examination: Examination) -> Bool {
+        let hosts = examination.hosts
+        guard examination.isOutsideCluster else { return true }
+        if hosts.renamedCommands(of: replica).contains(where: ["replicaof", "failover"].contains) { return false }
+        guard let running = examination.member(replica), running.authRequired == true else { return true }
+        return running.config != nil || hosts.config(ofStopped: master)?.hasMasterPassword == true
     }
 
     /// The steps that make a running master a replica of its own replica.
@@ -96,6 +106,7 @@ struct RoleSwap {
             follow.checkWithin = Self.syncMilliseconds
             steps.append(follow)
         }
+        guard replica.config != nil else { return steps }
         return steps + [step(on: replica.name, title: "persist the change", action: .rewriteConfig)]
     }
 

@@ -44,9 +44,14 @@ enum Startup {
             let objection =
                 Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
                 ?? Self.objection(toRoleOf: node, needsEdit: !edits.isEmpty, in: examination)
-            var steps = Self.steps(server, on: node)
-            if master == nil { steps[0].guards = Self.guardsOfMaster(node, in: examination) }
-            self = objection.map(Self.manual) ?? .ready(edits + steps)
+            let roleAdvice = edits.last?.edit.map {
+                examination.language.localized(
+                    "Before you start \(node), correct its role in \($0.file) (\($0.summary))."
+                )
+            }
+            self =
+                objection.map { .manual(examination.language.sentences([$0, roleAdvice ?? ""])) }
+                ?? .ready(edits + Self.steps(server, on: node))
         } else {
             self = Self.withoutCommand(node, in: examination)
         }
@@ -123,7 +128,8 @@ enum Startup {
             language.localized(
                 """
                 \(node) could start as a second master, because \(rival.node) may have replaced it. If so, first \
-                back up the data files of \(node), and add a replicaof line to \(config.file).
+                back up the data files of \(node), and add a replicaof line to \(config.file). Only one of the two \
+                servers may run as a master.
                 """
             )
         }
@@ -176,12 +182,6 @@ enum Startup {
         let label = Recovery.label
         let edit = FileStep(rule: label, finding: label, title: title, file: file, edit: change, risk: .safe)
         return Recovery.step(on: node, title: title, action: .onHost(.edit(edit, backup: nil)), risk: .safe)
-    }
-
-    /// The conditions that no replica has been promoted since the scan.
-    private static func guardsOfMaster(_ node: String, in examination: Examination) -> [Condition] {
-        guard examination.isOutsideCluster else { return [] }
-        return examination.copies.attachedReplicas(of: node).compactMap(\.unchangedReplica)
     }
 
     // MARK: - The command
