@@ -92,3 +92,35 @@ tests:
         - { client: x, node: "b:1", writes: 1, calls: 5, errors: 0, last_s: 3.0 }
         - { client: z, node: "b:1", writes: 1, calls: 5, errors: 5, last_s: 20.0 }
     expect: []
+  - name: the replica has restarted, and an earlier scan shows which server was the master
+    given:
+      node:
+        - { node: "h:1", uptime_seconds: 900, cluster_enabled: 0 }
+        - { node: "h:2", uptime_seconds: 60, cluster_enabled: 0 }
+      replication:
+        - { node: "h:1", role: master, replid: bb, replid2: aa }
+        - { node: "h:2", role: master, replid: cc, replid2: aa }
+      recorded_link: [{ node: "h:2", master: "h:1" }]
+    expect: [{ master: "h:1", other: "h:2" }]
+  - name: the recorded links of other servers, and masters in a cluster, do not matter
+    given:
+      node:
+        - { node: "c:1", uptime_seconds: 1, cluster_enabled: 1 }
+        - { node: "c:2", uptime_seconds: 2, cluster_enabled: 1 }
+        - { node: "h:1", uptime_seconds: 60, cluster_enabled: 0 }
+        - { node: "h:2", uptime_seconds: 900, cluster_enabled: 0 }
+      replication:
+        - { node: "c:1", role: master, replid: dd, replid2: ff }
+        - { node: "c:2", role: master, replid: ee, replid2: ff }
+        - { node: "h:1", role: master, replid: bb, replid2: aa }
+        - { node: "h:2", role: master, replid: cc, replid2: aa }
+      recorded_link: [{ node: "h:1", master: "h:8" }, { node: "h:9", master: "h:2" }]
+    expect: [{ master: "h:1", other: "h:2" }]
+  - name: a replica with writes of its own is no second master, and neither is a replaced master without any
+    given:
+      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
+      replication: [{ node: "h:1", role: slave }, { node: "h:3", role: master }]
+      copy:
+        - { node: "h:1", master: "h:2", in_master: lacking }
+        - { node: "h:3", master: "h:2", in_master: contained }
+    expect: []

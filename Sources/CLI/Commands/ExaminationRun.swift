@@ -194,10 +194,14 @@ struct ExaminationRun {
         }
         let needsShell = !arguments.hasRemoteShell && nodes.contains { !$0.endpoint.isOnlyLocal }
         let targets = nodes.filter(\.isSeed).map { ShellWord.quoted($0.name) }
-        let repair = arguments.command("fix", arguments: targets + (needsShell ? ["--ssh"] : []))
-        let start = Language.current.localized(
-            "If all servers are stopped, start them safely with rcdoctor fix (requires --ssh or --server-config)."
-        )
+        let configs = nodes.filter(\.isSeed).flatMap { ["--server-config", ShellWord.quoted("\($0.name)=FILE")] }
+        let repair = arguments.command("fix", arguments: targets + (needsShell ? ["--ssh"] : configs))
+        let start =
+            needsShell
+            ? Language.current.localized("If all servers are stopped, start them safely over SSH:")
+            : Language.current.localized(
+                "If all servers are stopped, start them safely. FILE is the server's config file:"
+            )
         let advice = nodes.allSatisfy { $0.state == .refused } ? "\n          \(start)\n            \(repair)" : ""
         throw CommandError(.unreachable, localized: "no target could be examined. \(message + advice)")
     }

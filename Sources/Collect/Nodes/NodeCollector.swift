@@ -251,7 +251,11 @@ struct NodeCollector {
             sample.authRequired = true
             return
         }
-        if let refusal = sample.refusals[.clusterNodes] ?? sample.refusals[.info] {
+        // A Sentinel rejects CLUSTER as an unknown command before it checks authentication (Redis 6.2.6 to 8.8.0).
+        let refusals = [sample.refusals[.clusterNodes], sample.refusals[.info]].compactMap(\.self)
+        if let refusal = refusals.first(where: { NodeState(refusal: RESPServerError(line: $0)) != nil })
+            ?? refusals.first
+        {
             sample.state = NodeState(refusal: RESPServerError(line: refusal)) ?? .closed
             sample.detail = refusal
             if sample.state == .noPassword { sample.authRequired = true }

@@ -41,18 +41,19 @@ package struct GroupHistory: Sendable {
 extension LiveSample {
     /// Whether no node has responded in cluster mode.
     package var isOutsideCluster: Bool { nodes.allSatisfy { $0.nodes == nil && $0.info?["cluster_enabled"] != "1" } }
+    private var downNodes: [NodeSample] { nodes.filter { $0.state.isSilent || $0.state == .unresponsive } }
     private var masterCount: Int { nodes.count { $0.info?["role"] == "master" } }
 
     /// Whether a server outside a cluster is down or disconnected, so that discovery may have missed members.
     var mayLackMembers: Bool {
         guard isOutsideCluster else { return false }
-        let isTargetDown = nodes.contains { $0.state.isSilent && ($0.isSeed || masterCount == 0) }
+        let isTargetDown = downNodes.contains { $0.isSeed || masterCount == 0 }
         return isTargetDown || nodes.contains { $0.info?["master_link_status"] == "down" }
     }
 
     /// Whether the replies alone don't show which server outside a cluster is meant to be the master.
     var hasUncertainRoles: Bool {
-        mayLackMembers || isOutsideCluster && (masterCount > 1 || nodes.contains(where: \.state.isSilent))
+        mayLackMembers || isOutsideCluster && (masterCount > 1 || !downNodes.isEmpty)
     }
 
     /// The name of the node that has this address; nil if the sample has no such node.

@@ -83,6 +83,8 @@ extension RealClusters {
                 #expect(!isRunning(group[0]), "\(fix.text)")
                 #expect(try group[1].info("role") == "slave")
                 #expect(fix.nextStep.contains("--node-password \(group.sentinels[0].name)=FILE"), "\(fix.text)")
+                let anonymous = try await group.shell("env -u REDISCLI_AUTH rcdoctor scan \(group.sentinels[0].name)")
+                #expect(anonymous.errors.contains("requires a password"), "\(anonymous.text)")
             }
         }
 
@@ -181,6 +183,22 @@ extension RealClusters {
                 let restore = try await group.shell(try restoreCommand(in: fix) + " --yes")
                 #expect(try group[0].keyCount() == 20, "\(restore.text)")
                 #expect(try group[0].ask("GET", "key0").string == "newer")
+            }
+        }
+
+        @Test("the advice to resume a hung replica warns if its master has restarted without data")
+        func hungReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
+                _ = try await group.doctorOnAll("scan")
+                group[2].freeze()
+                group[0].kill()
+                try await group[0].start()
+                try await wait(for: "the sync") {
+                    try group[1].keyCount() == 0 && group[1].info("master_link_status") == "up"
+                }
+                let scan = try await group.doctorOnAll("scan")
+                #expect(scan.nextStep.contains("\(group.names[2]) may still hold data"), "\(scan.text)")
             }
         }
 

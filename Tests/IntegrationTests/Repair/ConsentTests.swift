@@ -86,10 +86,9 @@ extension RealClusters {
                     "--confirm",
                     group.names[1]
                 )
-                #expect(
-                    fix.output.contains("32 keys that no master has") && !fix.output.contains("no problem"),
-                    "\(fix.text)"
-                )
+                // The flush may have been intended, so the backup is named, but restoring it is not the next step.
+                #expect(fix.output.contains("Backups:"), "\(fix.text)")
+                #expect(!fix.nextStep.contains("--restore"), "\(fix.text)")
                 let file = try #require(fix.output.firstMatch(of: /--restore (\S+)/)).1
                 try group[0].askAll(
                     stream + [

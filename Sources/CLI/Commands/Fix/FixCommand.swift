@@ -365,7 +365,7 @@ struct FixCommand: ReportCommand {
         // The restore may have been the next step of a repair that is not finished.
         if case let seeds = try connection.endpoints(targets), !seeds.isEmpty {
             let now = try await ExaminationRun(access: access, examinesHost: host).rescan(seeds)
-            if !now.needsUrgentBackup, let next = RepairPlanner.plan(now).next {
+            if !now.needsUrgentBackup, let next = RepairPlanner.plan(now).next, next.command != nil {
                 Output.result(next.text(ReportWriter(flags: flags).style, labels: now.diagnosis.labels))
             }
         }

@@ -42,7 +42,10 @@ extension Journal {
                 return state.remainingSteps.first == step ? journal : nil
             }
             let areRunning = copies[master].process != nil && copies[step.node].process != nil
-            return areRunning && copies[master].master == step.node ? journal : nil
+            // If the master has restarted as a replica after the FAILOVER, the group first needs a master again.
+            let number = state.plan.steps.lastIndex(of: step).map { $0 + 1 } ?? 0
+            let isPending = state.steps[number] != .unverified || copies[step.node].process?.isMaster == true
+            return areRunning && isPending && copies[master].master == step.node ? journal : nil
         }
         return nil
     }

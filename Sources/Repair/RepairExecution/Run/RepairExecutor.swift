@@ -160,7 +160,7 @@ package struct RepairExecutor: Sendable {
     private func hasRun(_ step: RepairStep, before: JournalState.Step?) async -> Bool {
         switch step.action {
         // These commands time out on the server, so they pass the gate and are sent again if they had no effect.
-        case .meet, .failover: break
+        case .meet, .failover, .switchOver: break
         default: if before == .unverified { return true }
         }
         // Checks can't show that a migration has ended, or that a file was rewritten.

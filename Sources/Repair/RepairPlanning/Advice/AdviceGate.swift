@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import Facts
 import HostAccess
 import Hosts
 import Localization
@@ -141,6 +142,7 @@ struct AdviceGate {
         guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
         let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedDatasets(near: $0) }
         return Set(near.map(\.node)).sorted().compactMap { node in
+            if let warning = warning(forHung: node) { return warning }
             let copy = gate.copies[node]
             guard let master = copy.master.map({ gate.copies[$0] }),
                 gate.copies.survival(of: copy, under: master) == .lacking
@@ -153,6 +155,24 @@ struct AdviceGate {
                 """
             )
         }
+    }
+
+    /// A hung replica has missed the loss of its master's data, and syncs as soon as it runs again.
+    private func warning(forHung replica: String) -> String? {
+        let examination = facts.examination
+        guard let master = gate.copies[replica].master,
+            examination.absentMembers.contains(where: { $0.node == replica && $0.reason == Absence.hung.rawValue }),
+            examination.diagnosis.findings.contains(where: {
+                $0.clientEffect == .keysMissing && $0.nodes.first == master
+            })
+        else { return nil }
+        return gate.language.localized(
+            """
+            \(replica) may still hold data that \(master) has lost, and a sync would overwrite that data. Before you \
+            resume the replica, deny PSYNC and SYNC to the replication user on the master (ACL SETUSER default -psync \
+            -sync). Afterwards, rcdoctor fix --apply backs up the replica.
+            """
+        )
     }
 
     /// The verdicts for the nodes of an action, or for each node that the operator may pick; nil stands for unchecked.

@@ -71,13 +71,14 @@ package struct Gate: Sendable {
             if containment == .lacking, other.lacksWrites(of: copy) { nodesWithUniqueWrites.insert(copy.node) }
             risk = max(risk, containment == .presumed ? .disruptive : .destructive)
             let (name, source) = (copy.node, other.node)
+            let wasFlushed = other.hasMoreFlushes(than: copy) && !nodesWithUniqueWrites.contains(name)
             let danger =
                 switch containment {
                 case .lacking where name == source:
                     language.localized("\(name) would start empty and overwrite its data file.")
-                case .lacking: language.localized("\(source) is missing some writes, which would be lost.")
-                case .presumed where other.hasMoreFlushes(than: copy):
+                case .lacking where wasFlushed, .presumed where wasFlushed:
                     language.localized("Keys may be lost, because \(source) has been flushed.")
+                case .lacking: language.localized("\(source) is missing some writes, which would be lost.")
                 case .presumed where copy.place == .aof || other.place == .aof:
                     language.localized("An AOF has no replication offset, so rcdoctor can't prove which is newer.")
                 case .presumed:
