@@ -116,7 +116,7 @@ tests:
         - { node: "h:2", role: master, replid: cc, replid2: aa }
       recorded_link: [{ node: "h:1", master: "h:8" }, { node: "h:9", master: "h:2" }]
     expect: [{ master: "h:1", other: "h:2" }]
-  - name: a replica with writes of its own is no second master, and neither is a replaced master without any
+  - name: a replica with writes of its own is not a second master, nor is a replaced master without any
     given:
       node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }]
       replication: [{ node: "h:1", role: slave }, { node: "h:3", role: master }]

@@ -196,6 +196,22 @@ extension RealClusters {
         }
 
         @Test(
+            "an unchanged server shows that a CONFIG SET left the protective settings alone",
+            .requires(.server(.redis72))
+        )
+        func unchangedPeer() async throws {
+            try await TestCluster.withDaemons(
+                nodes: 2,
+                executables: [ServerExecutable.redis72.path],
+                settings: { _ in ["requirepass \"\"", "masterauth \"\""] }
+            ) { group in
+                try group[1].execute("CONFIG", "SET", "slowlog-max-len", "256")
+                let answer = try await group.doctor("ok-to-stop", group[0].name, group[1].name, "--no-host")
+                #expect(answer.exit == 0, "\(answer.text)")
+            }
+        }
+
+        @Test(
             "an unsaved setting or user prevents a yes until the printed command has saved it",
             .requires(.server(.redis72)),
             arguments: [["CONFIG", "SET", "maxmemory", "1gb"], ["ACL", "SETUSER", "app", "on"]],

@@ -53,7 +53,7 @@ struct RestartCheck {
             if changes.mayIncludeRole, withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
             checkUsers(of: server, changes: changes)
             if !files.hasReadFile(of: server.name, for: .rewriteConfig) {
-                checkUnreadFile(of: server, hasUnsavedChanges: changes.hasNeverSavedSettings)
+                try checkUnreadFile(of: server, hasUnsavedChanges: changes.hasNeverSavedSettings)
             } else if files.mayHaveEditedConfig(server.name) || changes.mayIncludeSettings || changes.mayIncludeRole {
                 // Any other difference comes from the server's command line, which a restart repeats.
                 let unsaved = changes.mayIncludeSettings ? try checkProtectiveSettings(of: server.name) : []
@@ -86,7 +86,7 @@ struct RestartCheck {
         }
     }
 
-    private mutating func checkUnreadFile(of server: NodeSample, hasUnsavedChanges: Bool) {
+    private mutating func checkUnreadFile(of server: NodeSample, hasUnsavedChanges: Bool) throws {
         let node = server.name
         // A start script may pass any setting.
         let getsPassword = examination.hosts.containers[node].map {
@@ -98,7 +98,7 @@ struct RestartCheck {
                     "rcdoctor could not read the config file of \(node). Check access to the host, or add --sudo."
                 )
             )
-        } else if hasUnsavedChanges, examination.hosts.containers[node] == nil {
+        } else if hasUnsavedChanges, examination.hosts.containers[node] == nil, try !matchesUnchangedPeer(server) {
             let text = language.localized(
                 "\(node) has run CONFIG SET, but no CONFIG REWRITE, so a restart may revert settings such as maxmemory."
             )
@@ -114,6 +114,17 @@ struct RestartCheck {
                     "The config file of \(node) was not checked for unsaved settings. Add --ssh to check it."
                 )
             )
+        }
+    }
+
+    /// Whether a server that has run no CONFIG SET has the same protective settings, which then come from the files.
+    private func matchesUnchangedPeer(_ server: NodeSample) throws -> Bool {
+        guard let config = server.config else { return false }
+        return try examination.servers.contains { peer in
+            guard Self.protectiveSettings.allSatisfy({ peer.config?[$0]?.text == config[$0]?.text }) else {
+                return false
+            }
+            return try !RuntimeChanges(of: peer.name, in: examination.store).mayIncludeSettings
         }
     }
 
