@@ -110,7 +110,8 @@ extension RealClusters {
                 _ = try await hosts.scan()
                 try await hosts.inject("host-bus-port-taken", on: 3)
                 let fixed = try await hosts.doctor(["fix", hosts.node(1), "--apply", "--yes"] + hosts.ssh)
-                #expect(fixed.exit == 1 && fixed.output.contains("Stop that program"), "\(fixed.text)")
+                #expect(fixed.exit == 1, "\(fixed.text)")
+                #expect(fixed.output.contains("Stop the process that uses the port"), "\(fixed.text)")
                 #expect(fixed.output.contains("ps -fp "), "\(fixed.text)")
             }
         }
