@@ -191,8 +191,11 @@ struct AdviceGate {
                 : nodes.map { evaluate(action, on: $0) ?? gate.evaluateNewMaster(of: $0) }
         case (.server, .start):
             return named.map { node in
-                Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
+                var verdict =
+                    Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
                     .map { gate.evaluate(.onHost(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
+                verdict.refusal = verdict.refusal ?? Startup.roleAdvice(for: node, in: facts.examination)
+                return verdict
             }
         case (.server, .stop), (.server, .restart): return nodes.map(evaluateRestart)
         case (.kubectl, _):

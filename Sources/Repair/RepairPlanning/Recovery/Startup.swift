@@ -44,11 +44,7 @@ enum Startup {
             let objection =
                 Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
                 ?? Self.objection(toRoleOf: node, needsEdit: !edits.isEmpty, in: examination)
-            let roleAdvice = edits.last?.edit.map {
-                examination.language.localized(
-                    "Before you start \(node), correct its role in \($0.file) (\($0.summary))."
-                )
-            }
+            let roleAdvice = Self.roleAdvice(for: node, in: examination)
             self =
                 objection.map { .manual(examination.language.sentences([$0, roleAdvice ?? ""])) }
                 ?? .ready(edits + Self.steps(server, on: node))
@@ -171,6 +167,13 @@ enum Startup {
         let title = "make the server start as a replica of \(master), so that it accepts no writes"
         let change = FileStep.Edit.startAsReplica(host: address.host, port: address.port)
         return edits + [edit(config.file, on: node, change: change, title: title)]
+    }
+
+    /// What a person must edit before starting a server; nil if its config file has the right role.
+    static func roleAdvice(for node: String, in examination: Examination) -> String? {
+        roleEdits(of: node, following: examination.copies[node].master, in: examination).last?.edit.map {
+            examination.language.localized("Before you start \(node), correct its role in \($0.file) (\($0.summary)).")
+        }
     }
 
     /// The step that removes `replicaof` from a config file.
