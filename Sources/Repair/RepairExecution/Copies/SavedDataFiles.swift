@@ -36,8 +36,10 @@ extension BackupFile {
 ///
 /// A temporary server on that host loads the files, because an AOF consists of commands, which must not run elsewhere.
 private struct SavedDataFiles: Sendable {
-    /// Continues a SCAN for about 4 MB. The reply is a line with the next cursor and the number of keys, followed by
-    /// one RESTORE command for each key. The arguments are the cursor, and the current Unix time in milliseconds.
+    /// Continues a SCAN for about 4 MB.
+    ///
+    /// The arguments are the cursor, and the current Unix time in milliseconds. The reply is a line with the next cursor
+    /// and the number of keys, followed by one RESTORE command for each key.
     private static let exportScript = #"""
         local cursor, commands, bytes = ARGV[1], {}, 0
         local function bulk(text) return '$' .. #text .. '\r\n' .. text .. '\r\n' end
