@@ -8,19 +8,20 @@ topics: [NOPERM, EXECABORT, ERR, "{user}"]
 sql: |
   WITH asked AS (
     SELECT c.node AS node FROM collection AS c
-    JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1
+    JOIN node AS n ON n.node = c.node AND n.state = 'answered' AND n.known_nodes > 1 AND n.role IS NOT 'sentinel'
     WHERE c.collector = 'ACL LIST' AND c.status = 'ok'
   ),
   -- 0 stands for "this node has no such user".
   held AS (
     SELECT a.node AS node, w.user AS user, COALESCE(u.rules_no, 0) AS rules_no, u.passwords AS passwords,
-      u.password_no AS password_no, u.is_on || u.commands || u.keys || u.channels AS permissions
+      u.password_no AS password_no, u.is_on || u.commands || u.keys || COALESCE(u.databases, '') AS access,
+      u.is_on || u.commands || u.keys || u.channels || COALESCE(u.databases, '') AS permissions
     FROM asked AS a CROSS JOIN (SELECT DISTINCT u.user AS user FROM acl_user AS u WHERE u.origin = 'live') AS w
     LEFT JOIN acl_user AS u ON u.node = a.node AND u.user = w.user AND u.origin = 'live'
   ),
   counted AS (
     SELECT h.user AS user, h.rules_no AS rules_no, COUNT(*) AS nodes, MIN(h.node) AS example,
-      h.passwords AS passwords, h.permissions AS permissions, h.password_no AS password_no,
+      h.passwords AS passwords, h.permissions AS permissions, h.password_no AS password_no, h.access AS access,
       -- Nodes that lack a user don't outvote two that have it.
       ROW_NUMBER() OVER (PARTITION BY h.user
         ORDER BY h.rules_no <> 0 AND COUNT(*) > 1 DESC, COUNT(*) DESC, h.rules_no DESC) AS place
@@ -34,8 +35,8 @@ sql: |
         WHEN h.permissions = c.permissions AND h.passwords * c.passwords > 0 AND h.passwords <> c.passwords
         THEN 'rotating' ELSE 'different' END AS how
     FROM held AS h JOIN counted AS c ON c.user = h.user AND c.place = 1
-    -- The default user's password is requirepass, which has findings of its own.
-    WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND COALESCE(h.passwords, 0) <= 1)
+    -- Other rules report the password of the default user.
+    WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND COALESCE(h.passwords, 0) <= 1 AND h.access IS c.access)
   )
   SELECT d.node AS node, d.user AS user, d.nodes AS nodes, d.example AS example, d.how AS how,
     (SELECT COUNT(*) FROM asked) AS asked, IIF(d.how = 'rotating', 'warning', NULL) AS severity,
@@ -61,6 +62,7 @@ explain: |
   masters or even the node's own replicas. An application that authenticates to every node then works on most slots and
   fails on some, or works until a failover. The rules are compared as the server stores them, including passwords.
   rcdoctor represents each password by a number and does not store the password itself.
+  Since Valkey 9.1, the rules include the databases that a user may select, such as db=2.
   To check manually: run ACL LIST on each node and compare the sorted output.
 breaks: [commands]
 explains: [auth/acl-not-persisted, auth/logins-refused]
@@ -207,3 +209,18 @@ tests:
         - { node: "h:1", user: a, origin: live, rules_no: 1, passwords: 1, password_no: 1 }
         - { node: "h:2", user: a, origin: live, rules_no: 2, passwords: 1, password_no: 2 }
     expect: [{ case: password, node: "h:1" }]
+  - name: the default user has other databases on one server, and a Sentinel has its own users
+    given:
+      collection:
+        - { node: a, collector: ACL LIST, status: ok }
+        - { node: b, collector: ACL LIST, status: ok }
+        - { node: s, collector: ACL LIST, status: ok }
+      node:
+        - { node: a, state: answered, known_nodes: 2 }
+        - { node: b, state: answered, known_nodes: 2 }
+        - { node: s, state: answered, known_nodes: 2, role: sentinel }
+      acl_user:
+        - { node: a, user: default, origin: live, rules_no: 1, is_on: 1, commands: +@all, keys: "~*", databases: db=1 }
+        - { node: b, user: default, origin: live, rules_no: 2, is_on: 1, commands: +@all, keys: "~*" }
+        - { node: s, user: peer, origin: live, rules_no: 3 }
+    expect: [{ node: a, user: default, how: different }]

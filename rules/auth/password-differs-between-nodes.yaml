@@ -5,18 +5,9 @@ applies: ">=3.0"
 proved_by_files: true
 key: [node]
 subjects: [node]
-optional: [acl_user]
+optional: [acl_password]
 sql: |
-  WITH reference AS (
-    SELECT p.is_set AS is_set, p.value_no AS value_no
-    FROM member AS m
-    JOIN secret AS p ON p.origin IS NULL AND p.node = m.node AND p.name = 'requirepass'
-    WHERE m.role = 'master' AND m.slot_count > 0
-    GROUP BY p.is_set, p.value_no
-    ORDER BY COUNT(*) DESC, p.is_set DESC, p.value_no
-    LIMIT 1
-  ),
-  required AS (
+  WITH required AS (
     SELECT MAX(n.auth_required) AS by_some, MIN(n.auth_required) AS by_all
     FROM node AS n
     -- Sentinels have passwords of their own.
@@ -30,22 +21,22 @@ sql: |
     IIF(n.origin = 'predicted' AND n.cluster_enabled = 0
       AND NOT EXISTS (SELECT 1 FROM sentinel_monitor AS s WHERE s.master IN (m.node, m.master)),
       'warning', NULL) AS severity,
-    CASE WHEN n.state = 'no_password' OR p.is_set > r.is_set THEN 'only_here'
+    CASE WHEN 'no_password' IN (n.state, a.result) THEN 'only_here'
+      -- The node's file defines the default user, and that user lacks the password in requirepass.
       WHEN EXISTS (
-        SELECT 1 FROM secret AS w JOIN acl_user AS u ON u.node = w.node
-        WHERE w.node = m.node AND w.origin IS NOT NULL AND w.name = 'requirepass' AND w.value_no = r.value_no
-          AND u.origin <> 'live' AND u.user = 'default' AND u.password_no = p.value_no
+        SELECT 1 FROM secret AS w JOIN acl_password AS p ON p.node = w.node AND p.origin = w.origin
+        WHERE w.node = m.node AND w.name = 'requirepass' AND p.user = 'default'
+        GROUP BY w.origin HAVING MAX(p.value_no = w.value_no) = 0
       ) THEN 'user_line' END AS "case"
   FROM member AS m
   JOIN node AS n ON n.node = m.node
   CROSS JOIN required AS o
-  LEFT JOIN secret AS p ON p.origin IS NULL AND p.node = m.node AND p.name = 'requirepass'
-  LEFT JOIN reference AS r ON 1 = 1
-  WHERE (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0
-      OR p.value_no <> r.value_no OR p.is_set > r.is_set)
-    -- Groups that share nothing but their Sentinels need not be alike.
-    AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
-      WHERE g.cluster_enabled = 0) < 2
+  LEFT JOIN authentication AS a ON a.target = m.node AND a.purpose = 'client' AND a.variant = 'running'
+  WHERE a.result IN ('no_password', 'wrong_password')
+    -- The node has rejected this scan. Groups that share only their Sentinels may have different passwords.
+    OR (n.state = 'wrong_password' AND o.by_some = 1 OR n.state = 'no_password' AND o.by_all = 0)
+      AND (SELECT COUNT(*) FROM node AS g JOIN member AS t ON t.node = g.node AND t.role = 'master'
+        WHERE g.cluster_enabled = 0) < 2
 message: "{node:node} does not accept the same password as the other nodes"
 impact: >-
   Clients fail when they are redirected to or from this node. Replication between this node and the others will fail at
@@ -57,6 +48,9 @@ explain: |
   The cluster bus uses no password, so the node stays in the cluster and appears healthy in CLUSTER NODES. Other tools
   report the node as down or its slots as not covered. That diagnosis is wrong, and reassigning the slots to other
   masters loses the node's data.
+  Only the hashes in ACL LIST show which passwords a node accepts. CONFIG GET requirepass keeps the old value after ACL
+  SETUSER has replaced the password, and a "user default" line overrides requirepass at startup (Redis 7.2.11 and 8.8.0,
+  Valkey 9.1.0).
   To check manually: redis-cli with the usual password gets PONG on the other nodes. This node replies with WRONGPASS,
   "invalid password" or NOAUTH.
 breaks: [saved_passwords, replication_login]
@@ -69,7 +63,7 @@ falsepositives:
   - "All nodes have the same password, or none has one."
   - "No password was given to rcdoctor and every node requires one, so the passwords cannot be compared."
   - "The node has no password at all while the others have one (see password-not-on-every-node)."
-  - "If the default user's password was set with ACL, requirepass is empty but the node still requires a password."
+  - "The values of requirepass differ, but ACL LIST shows a password that all nodes accept."
 references:
   - "redis/redis-doc docs/management/security"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/security/"
@@ -113,141 +107,95 @@ cases:
     message: "{node:node} has a different password than the other nodes"
     cause: "a \"user default\" line overrides its requirepass"
 tests:
-  - name: one of three masters was changed, and answers because rcdoctor knows its password
+  - name: one node has another password, and one requires a password that the others lack
     given:
-      member:
-        - { node: "h:1", role: master, slot_count: 5461 }
-        - { node: "h:2", role: master, slot_count: 5461 }
-        - { node: "h:3", role: master, slot_count: 5462 }
+      authentication:
+        - { origin: clients, target: a, purpose: client, variant: running, result: no_password_wanted }
+        - { origin: clients, target: b, purpose: client, variant: running, result: wrong_password }
+        - { origin: clients, target: c, purpose: client, variant: running, result: no_password }
+      member: [{ node: a }, { node: b }, { node: c }]
+      node: [{ node: a }, { node: b }, { node: c }]
+    expect: [{ node: b, how: other_password, case: null }, { node: c, case: only_here }]
+  - name: other purposes and variants
+    given:
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: running, result: wrong_password }
+        - { origin: clients, target: b, purpose: client, variant: saved, result: wrong_password }
+      member: [{ node: a }, { node: b }, { node: c }]
+      node: [{ node: a }, { node: b }, { node: c }]
+    expect: []
+  - name: in files, only a replica that nothing promotes is a warning
+    given:
+      authentication:
+        - { origin: clients, target: a, purpose: client, variant: running, result: wrong_password }
+        - { origin: clients, target: b, purpose: client, variant: running, result: wrong_password }
+        - { origin: clients, target: c, purpose: client, variant: running, result: wrong_password }
+        - { origin: clients, target: d, purpose: client, variant: running, result: wrong_password }
+      member: [{ node: a, master: m }, { node: b }, { node: c }, { node: d, master: monitored }]
       node:
-        - { node: "h:1", state: answered, auth_required: 1 }
-        - { node: "h:2", state: answered, auth_required: 1 }
-        - { node: "h:3", state: answered, auth_required: 1 }
+        - { node: a, origin: predicted, cluster_enabled: 0 }
+        - { node: b, origin: predicted, cluster_enabled: 1 }
+        - { node: c, origin: observed, cluster_enabled: 0 }
+        - { node: d, origin: predicted, cluster_enabled: 0 }
+      sentinel_monitor: [{ node: s, master: monitored }]
+    expect:
+      - { node: a, severity: warning }
+      - { node: b, severity: null }
+      - { node: c, severity: null }
+      - { node: d, severity: null }
+  - name: a user line overrides requirepass on one node, and repeats it on another
+    given:
+      authentication:
+        - { origin: clients, target: a, purpose: client, variant: running, result: wrong_password }
+        - { origin: clients, target: b, purpose: client, variant: running, result: wrong_password }
+      member: [{ node: a }, { node: b }, { node: c }]
+      node: [{ node: a }, { node: b }, { node: c }]
       secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:3", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:3", how: other_password, role: master }]
-  - name: masters are open, a replica has a password
+        - { node: a, origin: /r.conf, name: requirepass, value_no: 1 }
+        - { node: a, origin: /r.conf, name: masterauth, value_no: 2 }
+        - { node: b, origin: /r.conf, name: requirepass, value_no: 1 }
+      acl_password:
+        - { node: a, origin: /r.conf, user: default, value_no: 2 }
+        - { node: a, origin: /r.conf, user: app, value_no: 1 }
+        - { node: a, origin: live, user: default, value_no: 1 }
+        - { node: b, origin: /r.conf, user: default, value_no: 1 }
+    expect: [{ node: a, case: user_line }, { node: b, case: null }]
+  - name: one node rejects the password that another one has accepted
     given:
-      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:4", role: replica, slot_count: 0 }]
-      node: [{ node: "h:1", state: answered, auth_required: 0 }, { node: "h:4", state: answered, auth_required: 1 }]
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 0 }
-        - { node: "h:4", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:4", how: other_password, case: only_here }]
-  - name: one node refuses the password that another one took
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
-      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: answered, auth_required: 1 }]
-      secret: [{ node: "h:2", name: requirepass, is_set: 1, value_no: 1 }]
-    expect: [{ node: "h:1", how: refused }]
-  - name: no password was given, one node requires one and another does not
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
-      node: [{ node: "h:1", state: no_password, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 0 }]
-    expect: [{ node: "h:1", how: refused }]
-  - name: in a tie the open master is password-not-on-every-node
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
-      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 0 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1 }
-    expect: []
-  - name: a tie between two passwords is decided for the lower number
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
-      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:1", how: other_password }]
-  - name: replicas and empty masters have no vote, other secrets do not count, foreign nodes are left alone
-    given:
-      member:
-        - { node: "h:1", role: master, slot_count: 16384 }
-        - { node: "h:2", role: master, slot_count: 0 }
-        - { node: "h:3", role: master, slot_count: 0 }
-        - { node: "h:4", role: replica, slot_count: 3 }
-        - { node: "h:5", role: replica, slot_count: 3 }
+      member: [{ node: a, role: master }, { node: b, role: master }]
       node:
-        - { node: "h:1", state: answered }
-        - { node: "h:2", state: answered }
-        - { node: "h:3", state: answered }
-        - { node: "h:4", state: answered }
-        - { node: "h:5", state: answered }
-        - { node: "h:9", state: answered }
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:1", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:1", name: tls-key-file-pass, is_set: 1, value_no: 1 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:3", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:4", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:5", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9", name: requirepass, is_set: 1, value_no: 9 }
-    expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }, { node: "h:5" }]
-  - name: every node requires a password and rcdoctor has none
+        - { node: a, state: wrong_password, cluster_enabled: 1 }
+        - { node: b, state: answered, auth_required: 1, cluster_enabled: 1 }
+    expect: [{ node: a, how: refused }]
+  - name: no password was given, and only a replica requires one
     given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
+      member: [{ node: a, role: replica }, { node: b, role: master }]
       node:
-        - { node: "h:1", state: no_password, auth_required: 1 }
-        - { node: "h:2", state: no_password, auth_required: 1 }
-    expect: []
-  - name: every node refuses the password, which is then simply mistyped
+        - { node: a, state: no_password, auth_required: 1, cluster_enabled: 0 }
+        - { node: b, state: answered, auth_required: 0, cluster_enabled: 0 }
+    expect: [{ node: a, how: refused, case: only_here }]
+  - name: every node requires a password, and none was given
     given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
-      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: wrong_password, auth_required: 1 }]
+      member: [{ node: a, role: master }, { node: b, role: master }]
+      node: [{ node: a, state: no_password, auth_required: 1 }, { node: b, state: no_password, auth_required: 1 }]
     expect: []
-  - name: a wrong password where the others are open is a wrong user of rcdoctor, not a difference of passwords
+  - name: only a Sentinel accepts the given password
     given:
-      member: [{ node: "h:1", role: master, slot_count: 9000 }, { node: "h:2", role: master, slot_count: 7384 }]
-      node: [{ node: "h:1", state: wrong_password }, { node: "h:2", state: answered, auth_required: 0 }]
+      member: [{ node: a, role: master }, { node: b, role: master }]
+      node:
+        - { node: a, state: wrong_password, auth_required: 1 }
+        - { node: b, state: wrong_password, auth_required: 1 }
+        - { node: s, state: answered, auth_required: 1 }
     expect: []
-  - name: the password of one node comes from ACL
+  - name: a rejected password where the other nodes are open means a wrong user
     given:
-      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:4", role: replica, slot_count: 0 }]
-      node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:4", state: answered, auth_required: 1 }]
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:4", name: requirepass, is_set: 0 }
+      member: [{ node: a, role: master }, { node: b, role: master }]
+      node: [{ node: a, state: wrong_password }, { node: b, state: answered, auth_required: 0 }]
     expect: []
   - name: two groups of servers outside of clusters
     given:
-      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "i:1", role: master, slot_count: 16384 }]
-      node: [{ node: "h:1", cluster_enabled: 0 }, { node: "i:1", cluster_enabled: 0 }]
-      secret: [{ node: "h:1", name: requirepass, value_no: 1 }, { node: "i:1", name: requirepass, value_no: 2 }]
-    expect: []
-  - name: its file has the right requirepass, and a user line with the old password
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica }]
-      node: [{ node: "h:1", state: answered }, { node: "h:2", state: answered }]
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 1, origin: /2.conf }
-      acl_user: [{ node: "h:2", origin: /2.conf, user: default, password_no: 2 }]
-    expect: [{ node: "h:2", case: user_line }]
-  - name: files of a replica that nothing promotes, of a cluster node, and a running replica
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 1 }, { node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
+      member: [{ node: a, role: master }, { node: b, role: master }]
       node:
-        - { node: "h:2", origin: predicted, cluster_enabled: 0 }
-        - { node: "h:3", origin: predicted, cluster_enabled: 1 }
-        - { node: "h:4", origin: observed, cluster_enabled: 0 }
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:3", name: requirepass, is_set: 1, value_no: 3 }
-        - { node: "h:4", name: requirepass, is_set: 1, value_no: 4 }
-    expect: [{ node: "h:2", severity: warning }, { node: "h:3", severity: null }, { node: "h:4", severity: null }]
-  - name: files of a pair, beside the Sentinel of another master
-    given:
-      member: [{ node: "h:1", role: master, slot_count: 16384 }, { node: "h:2", role: replica, master: "h:1" }]
-      node: [{ node: "h:2", cluster_enabled: 0, origin: predicted }]
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:2", name: requirepass, is_set: 1, value_no: 2 }
-      sentinel_monitor: [{ node: "s:1", master: "h:9" }]
-    expect: [{ node: "h:2", severity: warning }]
+        - { node: a, state: wrong_password, cluster_enabled: 0 }
+        - { node: b, state: answered, auth_required: 1, cluster_enabled: 0 }
+    expect: []

@@ -18,16 +18,13 @@ sql: |
   FROM config_file AS f
   JOIN secret AS has ON has.origin = f.file AND has.is_set = 1
   JOIN secret AS lacks ON lacks.origin = f.file AND lacks.is_set = 0
-  -- CONFIG REWRITE writes the default user down as well, with the hash of requirepass.
-  LEFT JOIN acl_user AS u ON u.origin = f.file AND u.user = 'default' AND u.passwords > 0 AND lacks.name = 'requirepass'
+  JOIN authentication AS a ON a.origin = f.node AND a.relation = 'identical'
   WHERE (f.cluster_enabled = 1 OR EXISTS (SELECT 1 FROM replica AS r WHERE r.deployment IS f.deployment))
-    AND (has.name = 'requirepass' AND lacks.name = 'masterauth'
-      OR has.name = 'masterauth' AND lacks.name = 'requirepass')
-    AND u.user IS NULL
-    AND f.file NOT IN (
-      SELECT c.origin FROM config AS c
-      WHERE c.name IN ('masteruser', 'aclfile') AND c.value <> '' AND c.origin IS NOT NULL
+    AND (a.result, has.name, lacks.name) IN (
+      VALUES ('no_password', 'requirepass', 'masterauth'), ('no_password_wanted', 'masterauth', 'requirepass')
     )
+    -- A replication user does not have the password in requirepass.
+    AND a.user = 'default'
 message: "{file} sets {present} but not {absent}"
 impact: >-
   Replication stops silently when a replica's masterauth does not match its master's requirepass, and the replica's data
@@ -44,8 +41,8 @@ symptom_of: [saved_passwords]
 evidence: [{ source: "{place}", text: "{present} <set>" }, { source: "{file}", text: "no {absent}" }]
 falsepositives:
   - >-
-    Users come from an aclfile, the default user has its password in a user line, or the replica authenticates as a
-    masteruser. In that case, nothing is reported.
+    Nothing is reported if an ACL user accepts the masterauth, or if a certificate may authenticate the replica
+    (tls-auth-clients-user; Redis 8.6, Valkey 9).
   - "The file could not be read completely: the other password may be in the missing part."
 references: ["redis/redis#4667", "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
@@ -61,73 +58,64 @@ fix:
       - text: Before requirepass takes effect, give the password to all clients, and set it as masterauth on all nodes.
         if: absent = requirepass
 tests:
-  - name: requirepass alone
+  - name: requirepass alone, and masterauth alone
     given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
+      authentication:
+        - { origin: a, target: a, purpose: replication, variant: saved, result: no_password,
+            relation: identical, user: default }
+        - { origin: b, target: b, purpose: replication, variant: saved, result: no_password_wanted,
+            relation: identical, user: default }
+      config_file: [{ node: a, file: /a, cluster_enabled: 1 }, { node: b, file: /b, cluster_enabled: 1 }]
       secret:
-        - { node: "h:1", origin: /c/1.conf, file: /c/1.conf, line: 7, name: requirepass, is_set: 1 }
-        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 0 }
-    expect: [{ file: /c/1.conf, present: requirepass, absent: masterauth, place: "/c/1.conf:7" }]
-  - name: masterauth alone
+        - { origin: /a, name: requirepass, is_set: 1 }
+        - { origin: /a, name: masterauth, is_set: 0 }
+        - { origin: /b, name: requirepass, is_set: 0 }
+        - { origin: /b, name: masterauth, is_set: 1 }
+    expect: [{ file: /a, present: requirepass, absent: masterauth }, { file: /b, absent: requirepass }]
+  - name: a certificate may authenticate the node, or the node has a replication user
     given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
+      authentication:
+        - { origin: a, target: a, purpose: replication, variant: saved, result: unknown,
+            relation: identical, user: default }
+        - { origin: a, target: b, purpose: replication, variant: running, result: no_password,
+            relation: failover, user: default }
+        - { origin: b, target: b, purpose: replication, variant: saved, result: no_password,
+            relation: identical, user: repl }
+        - { origin: c, target: c, purpose: replication, variant: saved, result: no_password,
+            relation: identical, user: default }
+      config_file: [{ node: a, file: /a, cluster_enabled: 1 }, { node: b, file: /b, cluster_enabled: 1 }]
       secret:
-        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
-        - { node: "h:1", origin: /c/1.conf, file: /c/auth.conf, line: 1, name: masterauth, is_set: 1 }
-    expect: [{ present: masterauth, absent: requirepass, place: "/c/auth.conf:1" }]
-  - name: both are set
-    given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
-      secret:
-        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 1 }
-        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
+        - { origin: /a, name: requirepass, is_set: 1 }
+        - { origin: /a, name: masterauth, is_set: 0 }
+        - { origin: /b, name: requirepass, is_set: 1 }
+        - { origin: /b, name: masterauth, is_set: 0 }
     expect: []
-  - name: users come from an aclfile
+  - name: a user line overrides requirepass, so that neither setting or both are in the file
     given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
-      config: [{ node: "h:1", name: aclfile, value: users.acl, origin: /c/1.conf }]
+      authentication:
+        - { origin: a, target: a, purpose: replication, variant: saved, result: no_password,
+            relation: identical, user: default }
+        - { origin: b, target: b, purpose: replication, variant: saved, result: no_password_wanted,
+            relation: identical, user: default }
+      config_file: [{ node: a, file: /a, cluster_enabled: 1 }, { node: b, file: /b, cluster_enabled: 1 }]
       secret:
-        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
-        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
+        - { origin: /a, name: requirepass, is_set: 0 }
+        - { origin: /a, name: masterauth, is_set: 0 }
+        - { origin: /b, name: requirepass, is_set: 1 }
+        - { origin: /b, name: masterauth, is_set: 1 }
     expect: []
-  - name: the other password may be in an include that could not be read
-    given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1, complete: 0 }]
-      secret: [{ node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 1 }]
-    expect: []
-  - name: CONFIG REWRITE has written the default user to the file
-    given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
-      acl_user: [{ node: "h:1", origin: /c/1.conf, user: default, passwords: 1 }]
-      secret:
-        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 1 }
-        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 0 }
-    expect: [{ present: requirepass, absent: masterauth }]
-  - name: the default user of the file has a password of its own
-    given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
-      secret:
-        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
-        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
-        - { node: "h:1", origin: /c/1.conf, name: user, is_set: 1 }
-      acl_user: [{ node: "h:1", origin: /c/1.conf, user: default, passwords: 1 }]
-    expect: []
-  - name: users without a password, users of a running node, an empty aclfile and other directives change nothing
-    given:
-      config_file: [{ node: "h:1", file: /c/1.conf, cluster_enabled: 1 }]
-      config:
-        - { node: "h:1", name: aclfile, value: "", origin: /c/1.conf }
-        - { node: "h:1", name: dir, value: /data, origin: /c/1.conf }
-        - { node: "h:1", name: aclfile, value: users.acl }
-      secret:
-        - { node: "h:1", origin: /c/1.conf, name: requirepass, is_set: 0 }
-        - { node: "h:1", origin: /c/1.conf, name: masterauth, is_set: 1 }
-        - { node: "h:1", origin: /c/1.conf, name: user, is_set: 0 }
-        - { node: "h:1", name: user, is_set: 1 }
-    expect: [{ file: /c/1.conf, present: masterauth, absent: requirepass }]
   - name: a standalone server, and a replica in another deployment
     given:
-      config_file: [{ file: /1, deployment: one }, { file: /2, deployment: two }]
-      config: [{ origin: /2, name: replicaof, value: h 9 }]
-      secret: [{ origin: /1, name: requirepass, is_set: 1 }, { origin: /1, name: masterauth, is_set: 0 }]
-    expect: []
+      authentication:
+        - { origin: a, target: a, purpose: replication, variant: saved, result: no_password,
+            relation: identical, user: default }
+        - { origin: b, target: b, purpose: replication, variant: saved, result: no_password,
+            relation: identical, user: default }
+      config_file: [{ node: a, file: /a }, { node: b, file: /b, deployment: two }]
+      config: [{ origin: /b, name: replicaof }, { origin: /a, name: port }, { origin: live, name: replicaof }]
+      secret:
+        - { origin: /a, name: requirepass, is_set: 1 }
+        - { origin: /a, name: masterauth, is_set: 0 }
+        - { origin: /b, name: requirepass, is_set: 1 }
+        - { origin: /b, name: masterauth, is_set: 0 }
+    expect: [{ file: /b, assumption: null }]

@@ -9,37 +9,26 @@ sql: |
     FROM config_file AS f
     WHERE f.cluster_enabled = 1 AND f.complete = 1
       AND NOT EXISTS (SELECT 1 FROM runs_from AS r WHERE r.origin = f.file)
-      -- Users of an aclfile, or one that replicas authenticate as, have passwords of their own.
-      AND NOT EXISTS (
-        SELECT 1 FROM config AS c
-        WHERE c.name IN ('masteruser', 'aclfile') AND c.node = f.node AND c.origin = f.file AND c.value <> ''
-      )
   ),
-  password AS MATERIALIZED (
-    SELECT s.node AS node, s.file AS file, p.name AS name, p.value_no AS number, o.value_no AS own,
-      COALESCE(p.file || ':' || p.line, s.file) AS place,
-      IIF(p.name = 'masterauth', 'requirepass', 'masterauth') AS counterpart, s.part AS part
-    FROM stopped AS s
-    JOIN secret AS p ON p.origin = s.file AND p.node = s.node AND p.name IN ('masterauth', 'requirepass')
-      AND p.is_set = 1
-    LEFT JOIN secret AS o ON o.origin = s.file AND o.node = s.node
-      AND o.name = IIF(p.name = 'masterauth', 'requirepass', 'masterauth')
+  refusal AS MATERIALIZED (
+    SELECT a.origin AS origin, a.target AS target
+    FROM authentication AS a JOIN stopped AS o ON o.node = a.origin JOIN stopped AS t ON t.node = a.target
+    WHERE a.purpose = 'replication' AND a.variant = 'saved' AND a.result = 'wrong_password' AND a.user = 'default'
+      AND a.origin <> a.target
   ),
-  tally AS MATERIALIZED (SELECT part, name, number, COUNT(*) AS files FROM password GROUP BY part, name, number),
-  -- How many other files have the counterpart with another value.
-  mismatch AS MATERIALIZED (
-    SELECT p.*, (SELECT SUM(t.files) FROM tally AS t
-      WHERE t.part IS p.part AND t.name = p.counterpart AND t.number <> p.number)
-      - COALESCE(p.own <> p.number, 0) AS targets
-    FROM password AS p
+  mismatch AS (
+    SELECT r.origin AS node, 'masterauth' AS name, COUNT(*) AS targets, MIN(r.target) AS target
+    FROM refusal AS r GROUP BY r.origin
+    UNION ALL SELECT r.target, 'requirepass', COUNT(*), MIN(r.origin) FROM refusal AS r GROUP BY r.target
   )
-  SELECT m.node AS node, m.file AS file, MAX(m.targets) AS targets, m.place AS place, m.name AS name,
-    (SELECT MIN(o.node) FROM password AS o
-      WHERE o.part IS m.part AND o.name = m.counterpart AND o.number <> m.number AND o.file <> m.file) AS target
+  SELECT s.node AS node, s.file AS file, MAX(m.targets) AS targets, m.name AS name, m.target AS target,
+    COALESCE(p.file || ':' || p.line, s.file) AS place
   FROM mismatch AS m
-  -- One wrong password does not fit all the others; theirs fit one another, and are right.
-  WHERE m.targets * 2 > (SELECT COUNT(*) - 1 FROM stopped AS s WHERE s.part IS m.part)
-  GROUP BY m.file
+  JOIN stopped AS s ON s.node = m.node
+  LEFT JOIN secret AS p ON p.origin = s.file AND p.name = m.name
+  -- The wrong password is the one that fails with most other nodes. The table lists up to 16 such nodes.
+  WHERE m.targets * 2 > MIN(30, (SELECT COUNT(*) - 1 FROM stopped AS o WHERE o.part IS s.part))
+  GROUP BY s.file
 message: The {name} of {node:node} does not match the password configured for {targets:plural(other node)} (see {place})
 impact: "The nodes can't replicate from each other with these files. Replicas stay empty or stale, and failover does not
   work."
@@ -47,7 +36,8 @@ explain: |
   masterauth is the password that a node sends to its master, and requirepass is the password that the master requires.
   In a cluster any node may become the replica of another, so all files need the same two lines. The cluster bus uses no
   password: CLUSTER NODES and cluster_state look healthy, and only the log repeats "Unable to AUTH to MASTER". The
-  passwords themselves are compared and never stored.
+  passwords themselves are compared and never stored. A "user default" line or an aclfile overrides requirepass, which
+  CONFIG REWRITE saves even if ACL SETUSER has removed that password (Redis 7.2.11 and 8.8.0, Valkey 9.1.0).
 symptom_of: [saved_passwords]
 explains: [config/masterauth-missing-in-file]
 evidence: [{ source: "{place}", text: "{name} <set>, different from the other nodes" }]
@@ -59,54 +49,56 @@ fix:
         config: masterauth {SHARED_PASSWORD}
       - config: requirepass {SHARED_PASSWORD}
 tests:
-  - name: one of three has another masterauth
+  - name: one of three has another masterauth, beside another deployment
     given:
+      authentication:
+        - { origin: c, target: a, purpose: replication, variant: saved, result: wrong_password, user: default }
+        - { origin: c, target: b, purpose: replication, variant: saved, result: wrong_password, user: default }
       config_file:
-        - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }
-        - { node: "h:2", file: /2.conf, cluster_enabled: 1, complete: 1 }
-        - { node: "h:3", file: /3.conf, cluster_enabled: 1, complete: 1 }
+        - { node: a, file: /a, cluster_enabled: 1, complete: 1 }
+        - { node: b, file: /b, cluster_enabled: 1, complete: 1 }
+        - { node: c, file: /c, cluster_enabled: 1, complete: 1 }
+        - { node: x, file: /x, cluster_enabled: 1, complete: 1, deployment: other }
+        - { node: y, file: /y, cluster_enabled: 1, complete: 1, deployment: other }
+      runs_from: [{ node: z, origin: /z }]
       secret:
-        - { node: "h:1", origin: /1.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:1", origin: /1.conf, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:2", origin: /2.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:2", origin: /2.conf, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:3", origin: /3.conf, file: /3.conf, line: 5, name: masterauth, is_set: 1, value_no: 2 }
-        - { node: "h:3", origin: /3.conf, name: requirepass, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:3", targets: 2, place: "/3.conf:5" }]
-  - name: one of three has another requirepass
+        - { origin: /a, file: /a, line: 1, name: masterauth }
+        - { origin: /c, file: /c, line: 4, name: requirepass }
+        - { origin: /c, file: /c, line: 5, name: masterauth }
+    expect: [{ node: c, targets: 2, target: a, name: masterauth, place: "/c:5" }]
+  - name: one of three requires another password
     given:
+      authentication:
+        - { origin: a, target: c, purpose: replication, variant: saved, result: wrong_password, user: default }
+        - { origin: b, target: c, purpose: replication, variant: saved, result: wrong_password, user: default }
       config_file:
-        - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }
-        - { node: "h:2", file: /2.conf, cluster_enabled: 1, complete: 1 }
-        - { node: "h:3", file: /3.conf, cluster_enabled: 1, complete: 1 }
-      secret:
-        - { node: "h:1", origin: /1.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:2", origin: /2.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:3", origin: /3.conf, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:3", origin: /3.conf, file: /3.conf, line: 6, name: requirepass, is_set: 1, value_no: 2 }
-    expect: [{ node: "h:3", targets: 2, place: "/3.conf:6", name: requirepass }]
-  - name: replicas authenticate as a user
+        - { node: a, file: /a, cluster_enabled: 1, complete: 1 }
+        - { node: b, file: /b, cluster_enabled: 1, complete: 1 }
+        - { node: c, file: /c, cluster_enabled: 1, complete: 1 }
+    expect: [{ node: c, targets: 2, name: requirepass }]
+  - name: other results, users, purposes and variants
     given:
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: saved, result: accepted, user: default }
+        - { origin: a, target: a, purpose: replication, variant: saved, result: wrong_password, user: default }
+        - { origin: a, target: b, purpose: replication, variant: saved, result: wrong_password, user: repl }
+        - { origin: a, target: b, purpose: migration, variant: saved, result: wrong_password, user: default }
+        - { origin: a, target: b, purpose: replication, variant: running, result: wrong_password, user: default }
       config_file:
-        - { node: "h:1", file: /1.conf, cluster_enabled: 1, complete: 1 }
-        - { node: "h:2", file: /2.conf, cluster_enabled: 1, complete: 1 }
-      config:
-        - { node: "h:1", name: masteruser, value: repl, origin: /1.conf }
-        - { node: "h:2", name: masteruser, value: repl, origin: /2.conf }
-      secret:
-        - { node: "h:1", origin: /1.conf, name: masterauth, is_set: 1, value_no: 2 }
-        - { node: "h:2", origin: /2.conf, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: a, file: /a, cluster_enabled: 1, complete: 1 }
+        - { node: b, file: /b, cluster_enabled: 1, complete: 1 }
     expect: []
-  - name: two deployments, one of which has a wrong password
+  - name: the other file is in use, incomplete, or not of a cluster node
     given:
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: saved, result: wrong_password, user: default }
+        - { origin: a, target: c, purpose: replication, variant: saved, result: wrong_password, user: default }
+        - { origin: a, target: d, purpose: replication, variant: saved, result: wrong_password, user: default }
+        - { origin: b, target: a, purpose: replication, variant: saved, result: wrong_password, user: default }
       config_file:
-        - { node: "a:1", file: /a1, cluster_enabled: 1, complete: 1, deployment: a }
-        - { node: "a:2", file: /a2, cluster_enabled: 1, complete: 1, deployment: a }
-        - { node: "b:1", file: /b1, cluster_enabled: 1, complete: 1, deployment: b }
-        - { node: "b:2", file: /b2, cluster_enabled: 1, complete: 1, deployment: b }
-      secret:
-        - { node: "a:1", origin: /a1, name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "a:2", origin: /a2, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "b:1", origin: /b1, name: masterauth, is_set: 1, value_no: 2 }
-        - { node: "b:2", origin: /b2, name: requirepass, is_set: 1, value_no: 3 }
-    expect: [{ node: "b:1", target: "b:2", targets: 1 }, { node: "b:2", target: "b:1", targets: 1 }]
+        - { node: a, file: /a, cluster_enabled: 1, complete: 1 }
+        - { node: b, file: /b, cluster_enabled: 1, complete: 1 }
+        - { node: c, file: /c, cluster_enabled: 1, complete: 0 }
+        - { node: d, file: /d, cluster_enabled: 0, complete: 1 }
+      runs_from: [{ node: b, origin: /b }]
+    expect: []

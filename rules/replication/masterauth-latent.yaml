@@ -6,45 +6,23 @@ applies: ">=3.0"
 proved_by_files: true
 key: [node]
 subjects: [node, target]
-optional: [password_check]
 sql: |
-  WITH target AS MATERIALIZED (
-    SELECT m.node AS node, COALESCE(n.auth_required, p.is_set) AS required, p.value_no AS value_no
-    FROM member AS m
-    JOIN secret AS p ON p.origin IS NULL AND p.node = m.node AND p.name = 'requirepass'
-    LEFT JOIN node AS n ON n.node = m.node
-  ),
-  sender AS MATERIALIZED (
-    SELECT m.node AS node, a.is_set AS sends, a.value_no AS value_no, l.master AS lost_master
-    FROM member AS m
-    JOIN secret AS a ON a.origin IS NULL AND a.node = m.node AND a.name = 'masterauth'
-    LEFT JOIN replica_link AS l ON l.node = m.node AND l.status = 'down'
-    LEFT JOIN config AS c ON c.origin = 'live' AND c.node = m.node AND c.name = 'masteruser' AND c.value <> ''
-    WHERE c.node IS NULL
-  ),
-  password AS MATERIALIZED (SELECT DISTINCT t.required AS required, t.value_no AS value_no FROM target AS t),
-  checked AS MATERIALIZED (
-    SELECT k.node AS node, k.value_no AS value_no, k.accepted AS accepted
-    FROM password_check AS k WHERE k.user = 'default'
-  ),
-  -- The order is forced: the few distinct passwords first, single nodes only for one that does not match.
-  refusal AS MATERIALIZED (
-    SELECT s.sends AS sends, s.value_no AS value_no, t.node AS target
-    FROM (SELECT DISTINCT o.sends AS sends, o.value_no AS value_no FROM sender AS o) AS s
-    CROSS JOIN password AS p ON p.required <> s.sends OR p.value_no <> s.value_no
-    CROSS JOIN target AS t ON t.required IS p.required AND t.value_no IS p.value_no
-    -- The hashes in ACL LIST count for more than requirepass.
-    EXCEPT SELECT 1, k.value_no, k.node FROM checked AS k
-    UNION SELECT 1, k.value_no, k.node FROM checked AS k JOIN target AS t ON t.node = k.node WHERE k.accepted = 0
-  )
-  SELECT s.node AS node, COUNT(*) AS targets, MIN(r.target) AS target
-  FROM sender AS s
-  JOIN refusal AS r ON r.sends = s.sends AND r.value_no IS s.value_no
-    AND r.target <> s.node AND r.target IS NOT s.lost_master
-  GROUP BY s.node
+  SELECT a.origin AS node, COUNT(*) AS targets, MIN(a.target) AS target, a.user AS user, a.result AS result
+  FROM authentication AS a
+  LEFT JOIN replica_link AS l ON l.node = a.origin AND l.master = a.target AND l.status = 'down'
+  WHERE a.purpose = 'replication' AND a.variant = 'running' AND l.node IS NULL
+    AND a.result IN ('no_password', 'no_password_wanted', 'wrong_password')
+    -- Each shard may have its own password for a replication user.
+    AND (a.relation <> 'other_shard' OR a.user = 'default')
+  GROUP BY a.origin
 message: >-
   {node:node} would fail to replicate from {target:node}, because its masterauth does not match that node's password
 impact: "Nothing is failing yet. The node will stop replicating after the next failover or restart."
+words:
+  result:
+    no_password: requires a password
+    no_password_wanted: has no password, so AUTH fails
+    wrong_password: does not have that password
 explain: |
   masterauth is the password that a node sends when it connects to its master. An established replication link is not
   affected by password changes. A wrong or missing masterauth therefore goes unnoticed until a link breaks, a replica
@@ -52,16 +30,17 @@ explain: |
   old master that rejoins after a failover becomes a replica of the node that replaced it. Each node needs a masterauth
   that works on every other node. A node without a password rejects AUTH, so masterauth breaks replication if the other
   nodes have no requirepass.
-  To check manually: compare CONFIG GET masterauth on each node with CONFIG GET requirepass on all others.
+  An open link survives every change of its user except ACL DELUSER. CONFIG GET requirepass does not show what a node
+  accepts: it keeps the old value after ACL SETUSER has replaced the password (Redis 7.2.11 and 8.8.0, Valkey 9.1.0).
+  To check manually: run AUTH with the masteruser and masterauth of each node on all other nodes.
 symptom_of: [saved_passwords]
 explains: [auth/password-not-persisted]
 evidence:
   - { node: node, config: masterauth }
-  - { node: target, config: requirepass }
+  - { source: "{target:node}", text: "user {user} {result}" }
 falsepositives:
-  - "A node with a masteruser authenticates as that ACL user, so requirepass does not apply."
+  - "With tls-auth-clients-user (Redis 8.6, Valkey 9), a certificate can authenticate a node that has no masterauth."
   - "The link to the current master is already down. See masterauth-missing and masterauth-wrong."
-  - "The default user's password was set with ACL SETUSER, so requirepass is empty although a password is required."
 references:
   - "bitnami/bitnami-docker-redis-sentinel#24"
   - "https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"
@@ -75,109 +54,40 @@ fix:
         set: masterauth {MASTER_PASSWORD}
       - text: Make sure that all nodes have the same requirepass. If no node requires a password, remove masterauth.
 tests:
-  - name: masters got a password, nobody has a masterauth, the links are still up
+  - name: a missing, an unwanted and a wrong password
     given:
-      member: [{ node: "h:9001", role: master }, { node: "h:9002", role: master }, { node: "h:9004", role: replica }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: up }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: masterauth, is_set: 0 }
-        - { node: "h:9004", name: requirepass, is_set: 0 }
-        - { node: "h:9004", name: masterauth, is_set: 0 }
-    expect:
-      - { node: "h:9001", targets: 1, target: "h:9002" }
-      - { node: "h:9002", targets: 1, target: "h:9001" }
-      - { node: "h:9004", targets: 2, target: "h:9001" }
-  - name: one node was given another password
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: running, result: no_password,
+            relation: failover, user: default }
+        - { origin: a, target: c, purpose: replication, variant: running, result: no_password,
+            relation: other_shard, user: default }
+        - { origin: b, target: a, purpose: replication, variant: running, result: no_password_wanted,
+            relation: failover, user: default }
+        - { origin: c, target: a, purpose: replication, variant: running, result: wrong_password,
+            relation: current, user: repl }
+    expect: [{ node: a, targets: 2, target: b }, { node: b, target: a }, { node: c, user: repl }]
+  - name: a link that is already down is left to another rule
     given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9001", targets: 1, target: "h:9002" }]
-  - name: a masterauth is refused by a node without a password
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: running, result: no_password,
+            relation: failover, user: default }
+        - { origin: a, target: c, purpose: replication, variant: running, result: no_password,
+            relation: failover, user: default }
+        - { origin: c, target: b, purpose: replication, variant: running, result: no_password,
+            relation: failover, user: default }
+      replica_link: [{ node: a, master: b, status: down }, { node: c, master: b, status: up }]
+    expect: [{ node: a, targets: 1, target: c }, { node: c, target: b }]
+  - name: other results, purposes and variants, and the replication user of another shard
     given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9002", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
-    expect: [{ node: "h:9002", targets: 1, target: "h:9001" }]
-  - name: the link to its only other node is down already
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9004" }]
-      replica_link:
-        - { node: "h:9004", master: "h:9001", status: down }
-        - { node: "h:9001", master: "h:9004", status: up }
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 0 }
-        - { node: "h:9004", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9004", name: masterauth, is_set: 0 }
-    expect: [{ node: "h:9001", targets: 1, target: "h:9004" }]
-  - name: all passwords are equal
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      node:
-        - { node: "h:9001", auth_required: 1 }
-        - { node: "h:9002", auth_required: 1 }
-        - { node: "h:9003", auth_required: 0 }
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: tls-key-file-pass, is_set: 1, value_no: 8 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9009", name: requirepass, is_set: 1, value_no: 9 }
-        - { node: "h:9009", name: masterauth, is_set: 1, value_no: 9 }
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: running, result: accepted,
+            relation: failover, user: default }
+        - { origin: a, target: c, purpose: replication, variant: running, result: unknown,
+            relation: failover, user: default }
+        - { origin: s, target: b, purpose: sentinel_server, variant: running, result: no_password,
+            relation: failover, user: default }
+        - { origin: a, target: b, purpose: replication, variant: saved, result: no_password,
+            relation: failover, user: default }
+        - { origin: d, target: b, purpose: replication, variant: running, result: wrong_password,
+            relation: other_shard, user: repl }
     expect: []
-  - name: a node whose own password differs from its masterauth need not authenticate to itself
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
-    expect: []
-  - name: the passwords come from ACL, requirepass is empty everywhere
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      node: [{ node: "h:9001", auth_required: 1 }, { node: "h:9002", auth_required: 1 }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 0 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: requirepass, is_set: 0 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 1 }
-    expect: []
-  - name: the nodes authenticate as a user of their own
-    given:
-      member: [{ node: "h:9001" }, { node: "h:9002" }]
-      secret:
-        - { node: "h:9001", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9001", name: masterauth, is_set: 1, value_no: 2 }
-        - { node: "h:9002", name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "h:9002", name: masterauth, is_set: 1, value_no: 2 }
-      config:
-        - { node: "h:9001", name: masteruser, value: repl, origin: live }
-        - { node: "h:9002", name: masteruser, value: repl, origin: live }
-    expect: []
-  - name: ACL SETUSER has replaced the requirepass, and one node still sends it
-    given:
-      member: [{ node: a }, { node: b }]
-      secret:
-        - { node: a, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: b, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: a, name: masterauth, is_set: 1, value_no: 2 }
-        - { node: b, name: masterauth, is_set: 1, value_no: 1 }
-      password_check:
-        - { node: a, user: default, value_no: 1, accepted: 0 }
-        - { node: b, user: default, value_no: 2, accepted: 1 }
-        - { node: b, user: other, value_no: 2, accepted: 0 }
-        - { node: no-member, user: default, value_no: 2, accepted: 0 }
-    expect: [{ node: b, target: a }]

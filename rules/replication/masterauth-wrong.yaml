@@ -45,7 +45,6 @@ evidence:
   - { node: master, config: requirepass }
   - { node: master, info: errorstat_WRONGPASS }
 falsepositives:
-  - "A replica with a masteruser authenticates as that user, so comparing its password with requirepass proves nothing."
   - "The link is down for another reason, and the master accepted the password in a test."
   - "The link is still up (see masterauth-latent)."
 references:

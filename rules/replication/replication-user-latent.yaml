@@ -6,27 +6,31 @@ applies: ">=6.0"
 key: [node]
 subjects: [node, target]
 sql: |
-  SELECT t.node AS node, MIN(t.target) AS target, COUNT(*) AS targets, t.user AS user, MIN(t.result) AS result
-  FROM takeover_login AS t
-  LEFT JOIN replica_link AS l ON l.node = t.node AND l.master = t.target AND l.status = 'down'
-  WHERE t.user IS NOT NULL AND t.result IN ('unknown_user', 'no_permission') AND l.node IS NULL
-  GROUP BY t.node
-message: "{node:node} would fail to replicate from {target:node}, where the replication user \"{user}\" {result}"
+  SELECT a.origin AS node, MIN(a.target) AS target, COUNT(*) AS targets, a.user AS account, a.result AS result,
+    -- A repair must not enable a default user that was restricted on purpose.
+    NULLIF(a.user, 'default') AS user
+  FROM authentication AS a
+  LEFT JOIN replica_link AS l ON l.node = a.origin AND l.master = a.target AND l.status = 'down'
+  WHERE a.purpose = 'replication' AND a.variant = 'running' AND a.relation <> 'other_shard' AND l.node IS NULL
+    AND a.result IN ('unknown_user', 'user_off', 'no_permission')
+  GROUP BY a.origin
+message: "{node:node} would fail to replicate from {target:node}, where the replication user \"{account}\" {result}"
 impact: "Nothing is failing yet. The node will stop replicating after the next failover or reconnect."
 words:
   result:
     unknown_user: does not exist
+    user_off: is disabled
     no_permission: lacks replication permissions
 explain: |
   masteruser is used only when a replication link is established, so a missing user goes unnoticed until then. Any node
   of a shard may become the master after a failover. The user must therefore be enabled on every node, with permission
-  to run psync, replconf and ping.
+  to run psync and replconf.
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
   To check manually: run ACL GETUSER on each node of the shard.
 explains: [auth/acl-not-persisted]
 evidence:
   - { node: node, config: masteruser }
-  - { source: "{target:node} ACL LIST", text: "{user}: {result}" }
+  - { source: "{target:node} ACL LIST", text: "{account}: {result}" }
 falsepositives:
   - "The link to that node is already down (see replication-user-noperm)."
   - "Nothing is reported if the users of a node could not be read."
@@ -39,7 +43,7 @@ fix:
     procedure: grant-replication
   - advice:
       - text: Allow the user to replicate on every node of the shard.
-        if: result = no_permission
+        if: [user, not result = unknown_user]
         on: node.shard
         run: ACL SETUSER {user} on +psync +sync +replconf +ping
       - on: node.shard
@@ -50,18 +54,41 @@ fix:
         run: ACL SETUSER {user} on >{MASTER_PASSWORD} +psync +sync +replconf +ping
       - on: node.shard
         run: ACL SAVE
+      - text: >-
+          If the default user is restricted on purpose, set masteruser and masterauth to a dedicated replication user on
+          every node of the shard.
+        if: not user
 tests:
-  - name: the replica itself lacks the user
+  - name: a missing, a disabled and a restricted user
     given:
-      takeover_login:
-        - { node: "h:9001", target: "h:9004", result: unknown_user, user: repl, now: 0 }
-        - { node: "h:9004", target: "h:9001", result: works, user: repl, now: 1 }
-    expect: [{ node: "h:9001", target: "h:9004", targets: 1, user: repl }]
-  - name: the link is down already
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: running, result: unknown_user,
+            relation: failover, user: repl }
+        - { origin: b, target: a, purpose: replication, variant: running, result: user_off,
+            relation: failover, user: default }
+        - { origin: c, target: a, purpose: replication, variant: running, result: no_permission,
+            relation: failover, user: repl }
+    expect: [{ node: a, target: b, user: repl }, { node: b, account: default, user: null }, { node: c }]
+  - name: a link that is already down is left to another rule
     given:
-      takeover_login: [{ node: "h:9004", target: "h:9001", result: no_permission, user: repl, now: 1 }]
-      replica_link: [{ node: "h:9004", master: "h:9001", status: down }]
-    expect: []
-  - name: nothing is known of the users
-    given: { takeover_login: [{ node: "h:9001", target: "h:9004", result: unknown, user: repl, now: 0 }] }
+      authentication:
+        - { origin: a, target: b, purpose: replication, variant: running, result: user_off,
+            relation: failover, user: repl }
+        - { origin: a, target: c, purpose: replication, variant: running, result: user_off,
+            relation: failover, user: repl }
+        - { origin: c, target: b, purpose: replication, variant: running, result: user_off,
+            relation: failover, user: repl }
+      replica_link: [{ node: a, master: b, status: down }, { node: c, master: b, status: up }]
+    expect: [{ node: a, targets: 1, target: c }, { node: c, target: b }]
+  - name: other results, purposes, variants and shards
+    given:
+      authentication:
+        - { origin: a, target: c, purpose: replication, variant: running, result: unknown,
+            relation: failover, user: repl }
+        - { origin: s, target: b, purpose: sentinel_server, variant: running, result: user_off,
+            relation: failover, user: repl }
+        - { origin: a, target: b, purpose: replication, variant: saved, result: user_off,
+            relation: failover, user: repl }
+        - { origin: d, target: b, purpose: replication, variant: running, result: unknown_user,
+            relation: other_shard, user: repl }
     expect: []

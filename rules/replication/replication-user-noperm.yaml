@@ -9,11 +9,12 @@ subjects: { replica: from, master: to }
 optional: [server_log]
 sql: |
   SELECT c.origin AS replica, c.target AS master, c.purpose AS purpose, c.layer AS layer, c.result AS result,
-    c.since_seconds AS since_seconds, c.source AS source, c.text AS text, u.value AS user,
-    COALESCE(u.value, 'default') AS account, COALESCE(NULLIF(u.value, 'default'), 'replicator') AS wanted,
+    c.since_seconds AS since_seconds, c.source AS source, c.text AS text, NULLIF(a.user, 'default') AS user,
+    COALESCE(a.user, 'default') AS account, COALESCE(NULLIF(a.user, 'default'), 'replicator') AS wanted,
     (SELECT 'logged' FROM server_log AS l WHERE l.file = c.source) AS "case"
   FROM broken_connection AS c
-  LEFT JOIN config AS u ON u.name = 'masteruser' AND u.node = c.origin AND u.origin = 'live' AND u.value <> ''
+  LEFT JOIN authentication AS a ON a.origin = c.origin AND a.target = c.target AND a.purpose = c.purpose
+    AND a.variant = 'running'
   WHERE c.purpose = 'replication' AND c.result IN ('unknown_user', 'user_off', 'no_permission')
 message: "{replica:node} cannot sync: the user \"{account}\" {result} on the master {master:node}"
 impact: "Replication has stopped. The replica's data becomes stale, so promoting it is not safe."
@@ -24,7 +25,7 @@ words:
     no_permission: lacks replication permissions
 explain: |
   A replica authenticates as the ACL user in its masteruser, or as default if that is empty. The user must exist and be
-  enabled on the master, and be allowed to run psync, replconf and ping. If you disable the default user, give the
+  enabled on the master, and be allowed to run psync and replconf. If you disable the default user, give the
   replicas another user. The master rejects a missing or disabled user with WRONGPASS, as if the password were wrong,
   and a forbidden command with NOPERM. ACL LOG on the master distinguishes these cases.
   With dual-channel replication (Valkey 9.1.0), a full sync also needs the sync command.
@@ -118,18 +119,22 @@ tests:
     given:
       broken_connection: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login,
           result: unknown_user }]
-      config: [{ node: "h:9004", name: masteruser, value: repl, origin: live }]
+      authentication: [{ origin: "h:9004", target: "h:9001", purpose: replication, variant: running, user: repl }]
     expect: [{ replica: "h:9004", master: "h:9001", user: repl, account: repl, result: unknown_user }]
   - name: a command is missing
     given:
       broken_connection:
         - { origin: "h:9004", target: "h:9001", purpose: replication, layer: permissions, result: no_permission }
-      config: [{ node: "h:9004", name: masteruser, value: repl, origin: live }]
+      authentication: [{ origin: "h:9004", target: "h:9001", purpose: replication, variant: running, user: repl }]
     expect: [{ user: repl, result: no_permission }]
   - name: the default user is off, and the replica has no other
     given:
       broken_connection: [{ origin: "h:9004", target: "h:9001", purpose: replication, layer: login, result: user_off }]
-      config: [{ node: "h:9004", name: masteruser, value: "", origin: live }]
+      authentication:
+        - { origin: "h:9005", target: "h:9001", purpose: replication, variant: running, user: repl }
+        - { origin: "h:9004", target: "h:9005", purpose: replication, variant: running, user: repl }
+        - { origin: "h:9004", target: "h:9001", purpose: migration, variant: running, user: repl }
+        - { origin: "h:9004", target: "h:9001", purpose: replication, variant: saved, user: repl }
     expect: [{ user: ~, account: default, result: user_off }]
   - name: the password is wrong, which is masterauth-wrong
     given:

@@ -168,11 +168,16 @@ masterauth-latent:
   title: 节点将无法认证到新的主节点
   message: "{node:node} 的 masterauth 与 {target:node} 的密码不匹配，将无法从该节点复制"
   impact: 现在还没有失败；下次故障转移或重启之后，这个节点的副本就不再跟随主节点。
+  words:
+    result:
+      no_password: 需要密码
+      no_password_wanted: 没有密码，因此 AUTH 会失败
+      wrong_password: 没有这个密码
   explain: "masterauth 是节点连接主节点时发送的密码，只在建立连接的那一刻使用：已经建立的复制连接不受之后修改密码的影\
     响。所以 masterauth 错误或缺失时，问题会一直潜伏，直到连接断开、从节点重启，或者故障转移后换了主节点。集群中任何节\
     点都可能成为从节点，主节点也不例外：故障转移后恢复的旧主节点会跟随取代它的节点。因此，每个节点的 masterauth 都必须\
     能认证到其他所有节点。没有密码的节点会拒绝 AUTH，所以在其他节点没有设置 requirepass 时，设置 masterauth 反而有害。\
-    手动查看：把每个节点的 CONFIG GET masterauth 与其他所有节点的 CONFIG GET requirepass 对比。"
+    手动查看：用每个节点的 masteruser 和 masterauth 在其他所有节点上执行 AUTH。"
   fix:
     - 让所有节点使用相同的密码：先设置 masterauth，再设置 requirepass，然后写入配置文件
     - 把 masterauth 设为其他节点要求的密码 MASTER_PASSWORD。
@@ -520,11 +525,12 @@ replication-link-down:
       以安全停止。"
 replication-user-latent:
   title: 节点将无法用它的复制用户认证到新的主节点
-  message: "{node:node} 会以用户 {user} 向 {target:node} 认证，而在那里{result}"
+  message: "{node:node} 会以用户 {account} 向 {target:node} 认证，而在那里{result}"
   impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随。
   words:
     result:
       unknown_user: 没有这个用户
+      user_off: 它已被禁用
       no_permission: 它无权复制
   explain: "只有在建立复制连接时才用到 masteruser，所以用户缺失的问题会一直潜伏到那时。分片中任何节点都可能成为其他节点的主节点，因此每个节点上都必须有这个用户，处于启用状态，并拥有 psync、\
     replconf 和 ping 的权限。手动查看：在分片的每个节点上执行 ACL GETUSER。"
@@ -532,6 +538,7 @@ replication-user-latent:
     - 让该用户在每个节点上都能复制
     - 在分片的每个节点上授予该用户复制权限。
     - 在分片的每个节点上创建该用户。MASTER_PASSWORD 是 masterauth 中的密码。
+    - 如果 default 用户是有意受限的，请在分片的每个节点上把 masteruser 和 masterauth 设为专用的复制用户。
 replication-user-noperm:
   title: 从节点认证所用的用户不存在、被停用或无权复制
   message: "{replica:node} 以用户 {account} 向 {master:node} 认证，而该用户在那里{result}"

@@ -1,4 +1,5 @@
 import ClusterModel
+import Deployments
 import Facts
 import Nodes
 import Platform
@@ -8,6 +9,8 @@ struct ACLFileSample: Sendable {
     let node: String
     let file: String
     private var users: [ACLFile.User] = []
+    /// False if a rule depends on a value that is known only at startup.
+    private(set) var isKnown = true
     private(set) var problem: ConfigProblemFact?
     private(set) var failure: FileError?
 
@@ -15,7 +18,9 @@ struct ACLFileSample: Sendable {
         self.node = node
         self.file = file
         do throws(FileError) {
-            let content = ACLFile(String(decoding: try files.read(file), as: UTF8.self))
+            let text = String(decoding: try files.read(file), as: UTF8.self)
+            let content = ACLFile(text)
+            isKnown = text.isKnown
             users = content.users
             func note(_ line: Int, kind: String, text: String) -> ConfigProblemFact {
                 ConfigProblemFact(node: node, origin: file, file: file, line: line, kind: kind, text: text)
@@ -41,7 +46,9 @@ struct ACLFileSample: Sendable {
     init(_ config: ConfigSample) {
         node = config.node
         file = config.file
-        users = config.lines.lines.filter { $0.directive.name == "user" }.compactMap { line in
+        let lines = config.lines.lines.filter { $0.directive.name == "user" }
+        isKnown = lines.allSatisfy { $0.directive.value.secret?.reveal().isKnown != false }
+        users = lines.compactMap { line in
             line.directive.value.secret.flatMap { ACLRules("user " + $0.reveal()) }
                 .map { ACLFile.User(line: line.number, rules: $0) }
         }
@@ -54,6 +61,13 @@ struct ACLFileSample: Sendable {
             var fact = ACLUserFact(user.rules, node: node, origin: file, numbers: &numbers, ruleOrdinals: &ruleOrdinals)
             fact.line = user.line
             return fact
+        }
+    }
+
+    func passwordFacts(_ numbers: inout SecretOrdinals) -> [ACLPasswordFact] {
+        rules.flatMap { rules in
+            guard isKnown else { return [ACLPasswordFact(node: node, origin: file, user: rules.user)] }
+            return ACLPasswordFact.all(of: rules, node: node, origin: file, numbers: &numbers)
         }
     }
 

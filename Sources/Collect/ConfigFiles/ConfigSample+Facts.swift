@@ -135,7 +135,7 @@ extension ConfigSample {
                 node: node,
                 name: name,
                 isSet: !secret.isEmpty,
-                valueNumber: secret.reveal().isKnown ? numbers.ordinal(of: secret) : nil,
+                valueNumber: secret.reveal().isKnown ? numbers.ordinal(ofPassword: secret) : nil,
                 origin: file,
                 file: line.file,
                 line: line.number

@@ -52,7 +52,11 @@ package struct FileSample: Sendable {
         try writer.add(logs.flatMap(\.events))
         try writer.add(logs.flatMap(\.entries))
         try writer.add(logs.flatMap(\.warnings))
-        for file in aclFiles { try writer.add(file.facts(&numbers, ruleOrdinals: &ruleOrdinals)) }
+        for file in aclFiles {
+            try writer.add(file.facts(&numbers, ruleOrdinals: &ruleOrdinals))
+            try writer.add(file.passwordFacts(&numbers))
+        }
+        for config in configs { try writer.add(config.sentinel?.credentialFacts(of: config, numbers: &numbers) ?? []) }
         try writer.add(dataFiles.flatMap(\.facts))
         try writer.add(runsFrom)
         try writer.add(inputs)

@@ -11,7 +11,7 @@ import ServerConnection
 /// such as the state of a link or the number of its replicas, stays unknown.
 package struct OfflineCluster {
     package private(set) var nodes: [NodeSample] = []
-    /// Predicted results of authentication and address probes.
+    /// Predicted results of replication and address probes.
     package private(set) var probes: [ProbeFact] = []
 
     /// A server and the contents of its files.
@@ -61,11 +61,10 @@ package struct OfflineCluster {
                 )
             )
         }
-        let passwords = ["requirepass", "masterauth"].flatMap { name in servers.compactMap { $0.config.secret(name) } }
         if isCluster {
             let agreement = ConvergedState(Self.assigningNewIDs(to: Self.related(servers)))
             for (server, view) in zip(agreement.servers, agreement.views) {
-                add(server, view: view, passwords: passwords, planned: servers.count)
+                add(server, view: view, planned: servers.count)
             }
             probes += agreement.clones
             for (name, address) in agreement.formerAddresses { note(name, isExpectedAt: address, result: .refused) }
@@ -73,10 +72,10 @@ package struct OfflineCluster {
         } else {
             servers = Self.largestGroup(of: servers)
             for server in servers {
-                add(server, view: nil, passwords: passwords, master: Self.master(of: server, among: servers))
+                add(server, view: nil, master: Self.master(of: server, among: servers))
             }
         }
-        predictAuthentication(servers)
+        predictReplication(servers)
     }
 
     private static func view(_ config: ConfigSample) -> [ClusterNode] {
@@ -162,33 +161,14 @@ extension OfflineCluster {
         return users + [ACLRules("user default on \(login) ~* &* +@all")].compactMap(\.self)
     }
 
-    /// The effective requirepass: an aclfile has only the hash, but some node has the password as its masterauth.
-    private static func requirepass(_ server: Server, passwords: [Secret]) -> Secret {
-        guard let user = server.user("default"), !user.nopass else { return Secret("") }
-        return passwords.first(where: user.accepts) ?? user.passwordSet ?? Secret("")
-    }
-
-    /// Predicts whether each node can authenticate as a replica to the other nodes in its shard.
-    private mutating func predictAuthentication(_ servers: [Server]) {
+    /// Predicts what would keep each node from connecting as a replica to the other nodes in its shard.
+    private mutating func predictReplication(_ servers: [Server]) {
         let shards = Dictionary(grouping: nodes) { $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0) }
         for shard in shards.values {
             let names = Set(shard.map(\.name))
             let group = servers.filter { names.contains($0.name) }
             for replica in group {
                 for master in group where master.name != replica.name {
-                    if master.hasKnownCredentials, replica.hasKnownCredentials {
-                        let result = Self.login(replica, master: master)
-                        probes.append(
-                            ProbeFact(
-                                kind: .replicationLogin,
-                                origin: replica.name,
-                                node: master.name,
-                                target: master.name,
-                                ok: result == .accepted,
-                                result: result
-                            )
-                        )
-                    }
                     if let (result, why) = Self.obstacle(replica, master: master) {
                         probes.append(
                             ProbeFact(
@@ -239,16 +219,6 @@ extension OfflineCluster {
         }
         return nil
     }
-
-    private static func login(_ replica: Server, master: Server) -> ProbeResult {
-        let name = replica.config.text("masteruser")
-        let user = master.user(name ?? "default")
-        guard let password = replica.config.secret("masterauth") else {
-            return master.user("default")?.nopass == true ? .accepted : .passwordNeeded
-        }
-        if name == nil, user?.nopass == true { return .noPasswordWanted }
-        return user.map { $0.isOn && $0.accepts(password) } == true ? .accepted : .wrongPassword
-    }
 }
 
 // MARK: - Predicted node samples
@@ -257,12 +227,11 @@ extension OfflineCluster {
     private mutating func add(
         _ server: Server,
         view: ClusterNodes?,
-        passwords: [Secret],
         master: Endpoint? = nil,
         planned: Int = 1
     ) {
         var node = NodeSample(endpoint: server.endpoint, seed: false, state: .answered)
-        node.config = Self.settings(server, requirepass: Self.requirepass(server, passwords: passwords))
+        node.config = Self.settings(server)
         node.settingLocation = { [config = server.config] name in
             let line = config.last(name)
             return (line?.file ?? config.file, line?.number)
@@ -281,14 +250,12 @@ extension OfflineCluster {
     }
 
     /// As CONFIG GET would return them; unset ones get their default if it is the same in all versions.
-    private static func settings(_ server: Server, requirepass: Secret) -> ConfigReply {
+    private static func settings(_ server: Server) -> ConfigReply {
         let config = server.config
         let lines = Dictionary(grouping: config.lines.lines) { ConfigName.canonical($0.directive.name) }
         var pairs: [(name: String, value: String)] = []
         if server.hasKnownCredentials {
-            pairs = [
-                ("requirepass", requirepass.reveal()), ("masterauth", config.secret("masterauth")?.reveal() ?? ""),
-            ]
+            pairs = ["requirepass", "masterauth"].map { ($0, config.secret($0)?.reveal() ?? "") }
         }
         // Without the directive a server listens everywhere.
         if config.isComplete, lines["bind"] == nil, !config.lines.unresolvedSettings.contains("bind") {

@@ -2,6 +2,7 @@ import ClusterModel
 import Deployments
 package import Facts
 import Glibc
+import Nodes
 
 /// The `sentinel` lines of a config file, validated as a Sentinel would.
 ///
@@ -80,6 +81,25 @@ struct SentinelFile: Sendable {
         }
     }
 
+    /// The credentials for each monitored group and for the other Sentinels; none if a line could not be read.
+    func credentialFacts(of config: ConfigSample, numbers: inout SecretOrdinals) -> [SentinelCredentialFact] {
+        guard isComplete else { return [] }
+        func fact(group: String?, user: String?, password: Secret?) -> SentinelCredentialFact? {
+            guard group?.isKnown != false, user?.isKnown != false else { return nil }
+            return SentinelCredentialFact(
+                node: config.node,
+                origin: config.file,
+                name: group,
+                user: user?.isEmpty == false ? user : nil,
+                isSet: password?.isEmpty == false,
+                valueNo: password.flatMap { $0.reveal().isKnown ? numbers.ordinal(ofPassword: $0) : nil }
+            )
+        }
+        let peers = fact(group: nil, user: settings["sentinel-user"]?.reveal(), password: settings["sentinel-pass"])
+        let groups = monitors.map { fact(group: $0.name, user: $0.user, password: $0.password) }
+        return (groups + [peers]).compactMap(\.self)
+    }
+
     /// Returns why a Sentinel refuses the line.
     private mutating func consume(_ arguments: [String], line: ConfigLines.Line) -> String? {
         let name = arguments[0].lowercased()
@@ -97,7 +117,7 @@ struct SentinelFile: Sendable {
         }
         if name == "monitor" { return monitor(arguments, line: line) }
         guard option.isOfMaster else {
-            settings[name] = Secret(arguments[1])
+            settings[name] = Secret(arguments[1...].joined(separator: " "))
             guard arguments[1].isKnown else { return nil }
             if name == "myid", arguments[1].utf8.count != 40 { return "sentinel myid must be 40 characters long" }
             let isSwitch = name.hasSuffix("-hostnames") || name == "deny-scripts-reconfig"

@@ -117,6 +117,13 @@ package struct SentinelEntry: Sendable {
         (fields["flags"] ?? "").split(separator: ",").contains { $0 == flag }
     }
 
+    /// Whether the last reply to a PING was an error; nil if the entry lacks the times.
+    var repliesWithError: Bool? {
+        guard let reply = integer("last-ping-reply"), let validReply = integer("last-ok-ping-reply") else { return nil }
+        // The Sentinel reads its clock once for each of the two ages, which are in milliseconds.
+        return validReply.minus(reply) > 50
+    }
+
     package var endpoint: Endpoint? {
         guard let host = fields["ip"], !host.isEmpty, let port = integer("port") else { return nil }
         return Endpoint(host: host, port: port)

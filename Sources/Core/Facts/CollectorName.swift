@@ -62,9 +62,7 @@ package enum CollectorName: String, Sendable, CaseIterable {
     package static let hostCollectors: [CollectorName] = [.host, .tools]
 }
 
-extension CollectorName: FactConvertible {
-    package var factValue: FactValue { .text(rawValue) }
-}
+extension CollectorName: FactConvertible {}
 
 /// A collector's outcome on a node.
 package enum CollectionStatus: String, Sendable {
@@ -75,6 +73,4 @@ package enum CollectionStatus: String, Sendable {
     case notAsked = "not_asked"
 }
 
-extension CollectionStatus: FactConvertible {
-    package var factValue: FactValue { .text(rawValue) }
-}
+extension CollectionStatus: FactConvertible {}

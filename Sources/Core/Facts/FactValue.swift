@@ -36,6 +36,10 @@ package protocol FactConvertible {
     var factValue: FactValue { get }
 }
 
+extension FactConvertible where Self: RawRepresentable<String> {
+    package var factValue: FactValue { .text(rawValue) }
+}
+
 extension String: FactConvertible {
     package var factValue: FactValue { .text(self) }
 }

@@ -33,7 +33,7 @@ package enum Derivations {
         PartitionDerivation.self, TakeoverDerivation.self, ConfigDriftDerivation.self, OutputLimitDerivation.self,
         SavePointDerivation.self, SlotGapDerivation.self, OpenSlotDerivation.self, StrayKeysDerivation.self,
         AddressClaimDerivation.self, SlotConflictDerivation.self, SlotDisownedDerivation.self,
-        TakeoverLoginDerivation.self, ConfigDifferenceDerivation.self, ACLDifferenceDerivation.self,
+        ConfigDifferenceDerivation.self, AuthenticationDerivation.self, ACLDifferenceDerivation.self,
         PlacementDerivation.self, ConnectionAttemptDerivation.self, BrokenConnectionDerivation.self,
         AnomalyDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self, TimelineDerivation.self,
         SequenceDerivation.self,

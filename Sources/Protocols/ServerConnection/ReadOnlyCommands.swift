@@ -20,6 +20,7 @@ package enum ReadOnlyCommands {
         switch (name, subcommand) {
         case ("ACL", "LOG"): return command.argv.count == 2 || command.keyword(at: 2) != "RESET"
         case ("CLUSTER", "MIGRATION"): return command.keyword(at: 2) == "STATUS"
+        case ("SENTINEL", "CONFIG"): return command.keyword(at: 2) == "GET"
         default: return true
         }
     }
@@ -58,8 +59,8 @@ package enum ReadOnlyCommands {
         "OBJECT": ["ENCODING", "FREQ", "HELP", "IDLETIME", "REFCOUNT"],
         "PUBSUB": ["CHANNELS", "HELP", "NUMPAT", "NUMSUB", "SHARDCHANNELS", "SHARDNUMSUB"],
         "SENTINEL": [
-            "CKQUORUM", "GET-MASTER-ADDR-BY-NAME", "HELP", "MASTER", "MASTERS", "MYID", "PENDING-SCRIPTS", "REPLICAS",
-            "SENTINELS", "SLAVES",
+            "CKQUORUM", "CONFIG", "GET-MASTER-ADDR-BY-NAME", "HELP", "MASTER", "MASTERS", "MYID", "PENDING-SCRIPTS",
+            "REPLICAS", "SENTINELS", "SLAVES",
         ],
         "SCRIPT": ["EXISTS"],
         "SLOWLOG": ["GET", "HELP", "LEN"],

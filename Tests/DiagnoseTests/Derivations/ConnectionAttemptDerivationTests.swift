@@ -8,6 +8,7 @@ import Testing
     private func cause(_ fill: (FactStore) throws -> Void) throws -> BrokenConnectionFact? {
         let store = try FactStore()
         try fill(store)
+        try store.add(store.read(AuthenticationDerivation.derive))
         try store.add(store.read(ConnectionAttemptDerivation.derive))
         return try store.read(BrokenConnectionDerivation.derive).first { $0.purpose == .replication }
     }

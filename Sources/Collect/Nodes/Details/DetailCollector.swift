@@ -16,7 +16,7 @@ struct DetailCollector {
     func run(_ sample: inout NodeSample, over connection: ServerConnection, until deadline: ContinuousClock.Instant)
         async
     {
-        guard sample.state == .answered, !sample.isSentinel,
+        guard sample.state == .answered,
             let version = sample.info.flatMap({ ServerVersion(info: $0) })
         else { return }
         var details = DetailFacts()
@@ -80,6 +80,10 @@ struct DetailCollector {
     }
 
     private func shouldSend(_ query: DetailQuery, version: ServerVersion, sample: NodeSample) -> Bool {
+        // Sentinels have had ACLs since 6.2.
+        guard query.applies(toSentinel: sample.isSentinel), !sample.isSentinel || version.number >= 60_200 else {
+            return false
+        }
         guard query.isSupported(by: version), sample.nodes != nil || !query.isAboutCluster else { return false }
         switch query {
         case .clientList: return sample.info?.integer("connected_clients") ?? 0 <= DetailQuery.clientLimit

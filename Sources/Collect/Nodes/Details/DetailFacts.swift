@@ -40,6 +40,8 @@ package struct DetailFacts: Sendable {
     var slowEntries: [SlowEntryFact] = []
     var latencyEvents: [LatencyEventFact] = []
     var users: [ACLRules] = []
+    /// `sentinel-user` and `sentinel-pass` of a Sentinel; each is empty if it is not set.
+    var peerCredentials: (user: String, password: Secret)?
     var aclLog: [ACLLogFact] = []
     var modules: [ModuleFact] = []
     var libraries: [Library] = []

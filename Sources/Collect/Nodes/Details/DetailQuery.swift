@@ -4,7 +4,7 @@ import RESP
 
 /// The second batch of queries, sent after authentication if the node's version supports them.
 package enum DetailQuery: CaseIterable {
-    case whoAmI, aclList, aclLog
+    case whoAmI, aclList, aclLog, peerCredentials
     case clientList, slowlog, largeRequests, latencyLatest
     case moduleList, functionList, commandCount, neededCommands, commandStats
     /// Follows `commandStats`, which is needed to read it.
@@ -25,6 +25,7 @@ package enum DetailQuery: CaseIterable {
         case .whoAmI: RESPCommand("ACL", "WHOAMI")
         case .aclList: RESPCommand("ACL", "LIST")
         case .aclLog: RESPCommand("ACL", "LOG", "128")
+        case .peerCredentials: RESPCommand("SENTINEL", "CONFIG", "GET", "sentinel-*")
         case .clientList: RESPCommand("CLIENT", "LIST")
         case .slowlog: RESPCommand("SLOWLOG", "GET", .number(Self.slowLimit))
         case .largeRequests: RESPCommand("COMMANDLOG", "GET", .number(Self.slowLimit), "large-request")
@@ -50,7 +51,7 @@ package enum DetailQuery: CaseIterable {
     /// The collector that the reply is recorded under; nil if the reply only adds to another collector's table.
     var collector: CollectorName? {
         switch self {
-        case .whoAmI, .commandCount, .neededCommands, .commandStats, .myShardID: nil
+        case .whoAmI, .commandCount, .neededCommands, .commandStats, .myShardID, .peerCredentials: nil
         case .aclList: .aclUsers
         case .aclLog: .aclLog
         case .clientList: .clientList
@@ -68,6 +69,15 @@ package enum DetailQuery: CaseIterable {
         }
     }
 
+    /// Whether the query is meant for a Sentinel, or else for a server.
+    func applies(toSentinel isSentinel: Bool) -> Bool {
+        switch self {
+        case .aclList, .aclLog: true
+        case .peerCredentials: isSentinel
+        default: !isSentinel
+        }
+    }
+
     var isAboutCluster: Bool {
         collector.map(CollectorName.ofClusters.contains) ?? [.myShardID, .busySlots].contains(self)
     }
@@ -81,6 +91,7 @@ package enum DetailQuery: CaseIterable {
             (20_800, 0)
         case .moduleList: (40_000, 0)
         case .whoAmI, .aclList, .aclLog: (60_000, 0)
+        case .peerCredentials: (60_200, 0)
         case .functionList, .busLinks, .clusterShards: (70_000, 0)
         case .myShardID: (70_200, 0)
         case .slotStats, .busySlots: (80_200, 80_000)

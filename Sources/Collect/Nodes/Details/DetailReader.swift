@@ -28,6 +28,11 @@ struct DetailReader {
             }
         case .commandStats: details.commandStats = InfoText(reply.string ?? "", sharing: lines).entries
         case .aclList: details.users = items(reply).compactMap(\.string).compactMap { ACLRules($0) }
+        case .peerCredentials:
+            guard let user = reply["sentinel-user"]?.string, let password = reply["sentinel-pass"]?.string else {
+                break
+            }
+            details.peerCredentials = (user, Secret(password))
         case .aclLog:
             details.aclLog = items(reply).map(refusal)
             let names = items(reply).count { reply in

@@ -17,9 +17,7 @@ struct AuthenticationProbe {
     static func needed(in sample: LiveSample) -> [AuthenticationProbe] {
         sample.nodes.compactMap { node in
             guard let info = node.info, let link = ReplicationInfo(info), link.linkStatus == .down,
-                let config = node.config, let masterID = node.nodes?.myself?.masterID,
-                let master = sample.nodes.first(where: { $0.id == masterID || $0.listens(at: link) })
-                    ?? sample.node(seenAs: masterID, by: node),
+                let config = node.config, let master = master(of: node, link: link, in: sample),
                 // An unresponsive master would only cost another timeout.
                 master.isResponsive
             else { return nil }
@@ -27,6 +25,15 @@ struct AuthenticationProbe {
             let password = config["masterauth"]?.secret.flatMap { $0.isEmpty ? nil : $0 }
             return AuthenticationProbe(replica: node.name, master: master, username: user, password: password)
         }
+    }
+
+    /// Outside of a cluster, only a master whose users could not be listed needs the probe.
+    private static func master(of replica: NodeSample, link: ReplicationInfo, in sample: LiveSample) -> NodeSample? {
+        guard let masterID = replica.nodes?.myself?.masterID else {
+            return sample.nodes.first { $0.listens(at: link) && $0.details?.refusals[.aclList] != nil }
+        }
+        return sample.nodes.first { $0.id == masterID || $0.listens(at: link) }
+            ?? sample.node(seenAs: masterID, by: replica)
     }
 
     func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {

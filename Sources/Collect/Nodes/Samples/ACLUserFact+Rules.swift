@@ -1,5 +1,5 @@
 package import ClusterModel
-import Facts
+package import Facts
 
 extension ACLUserFact {
     /// Creates the fact of an ACL user, replacing secrets with ordinals.
@@ -13,6 +13,7 @@ extension ACLUserFact {
         ruleOrdinals: inout SecretOrdinals
     ) {
         let missing = rules.missingForSentinels
+        let dependsOnDefaultChannels = rules.keepsDefaultChannels && !rules.allowsSentinelChannel
         self.init(
             node: node,
             origin: origin,
@@ -24,13 +25,22 @@ extension ACLUserFact {
             commands: rules.commands.joined(separator: " "),
             keys: rules.keys.joined(separator: " "),
             channels: rules.channels.joined(separator: " "),
+            databases: rules.databaseRule,
             selectors: rules.selectors.count,
             rulesNo: ruleOrdinals.ordinal(of: rules.canonicalForm) ?? 0,
             canReplicate: rules.canReplicate,
-            canSync: rules.allows("sync"),
             missingForSentinels: missing.isEmpty ? nil : missing.joined(separator: " "),
-            hearsSentinels: rules.allowsSentinelChannel,
+            hearsSentinels: dependsOnDefaultChannels ? nil : rules.allowsSentinelChannel,
             dangerous: rules.allowsDangerous
         )
+    }
+}
+
+extension ACLPasswordFact {
+    /// Returns one fact for each password of the user, in the order of their ordinals.
+    package static func all(of rules: ACLRules, node: String, origin: String, numbers: inout SecretOrdinals) -> [Self] {
+        rules.hashes.compactMap { numbers.ordinal(of: $0) }.sorted().map {
+            ACLPasswordFact(node: node, origin: origin, user: rules.user, valueNo: $0)
+        }
     }
 }

@@ -30,7 +30,6 @@ extension LiveSample {
                 try node.writeDetails(to: writer, numbers: &numbers)
                 try writer.add(node.silences(names))
             }
-            try writer.add(passwordChecks(&numbers.passwords))
             try writer.add(aclLog)
             try writeViews(to: writer)
             try writer.add(aliases.map { AliasFact(address: $0.address.description, node: $0.node) })
@@ -49,30 +48,6 @@ extension LiveSample {
         try writer.add(nodeViews)
         try writer.add(disagreements)
         try writer.add(table.unaware)
-    }
-
-    /// Bounds the table if each node has a password of its own.
-    private static let maxCheckedPasswords = 16
-
-    private func passwordChecks(_ numbers: inout SecretOrdinals) -> [PasswordCheckFact] {
-        var logins: [(user: String, password: Secret)] = []
-        for config in nodes.compactMap(\.config) where logins.count < Self.maxCheckedPasswords {
-            guard let password = config["masterauth"]?.secret, !password.isEmpty else { continue }
-            let user = config["masteruser"]?.text.flatMap { $0.isEmpty ? nil : $0 } ?? "default"
-            if !logins.contains(where: { $0 == (user, password) }) { logins.append((user, password)) }
-        }
-        return logins.flatMap { user, password in
-            let number = numbers.ordinal(of: password)
-            return nodes.compactMap { node -> PasswordCheckFact? in
-                guard node.origin == .observed, let rules = node.rules(of: user), !rules.nopass else { return nil }
-                return PasswordCheckFact(
-                    node: node.name,
-                    user: user,
-                    valueNumber: number,
-                    accepted: rules.accepts(password)
-                )
-            }
-        }
     }
 
     /// ACL LOG of all nodes, without the passwords that were sent as user names, as `redis://PASSWORD@HOST` does.

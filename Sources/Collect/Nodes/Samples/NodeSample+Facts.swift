@@ -112,7 +112,7 @@ extension NodeSample {
                 node: name,
                 name: setting,
                 isSet: !secret.isEmpty,
-                valueNumber: numbers.ordinal(of: secret),
+                valueNumber: numbers.ordinal(ofPassword: secret),
                 file: place?.file,
                 line: place?.line
             )
@@ -201,7 +201,8 @@ extension NodeSample {
                 node: name,
                 validUntil: end.formatted(.iso8601),
                 daysLeft: Int((end.timeIntervalSince(now) / 86_400).rounded(.down)),
-                clientAuth: certificate.allowsClientAuthentication
+                clientAuth: certificate.allowsClientAuthentication,
+                commonName: certificate.commonName
             )
         }
     }
@@ -291,7 +292,8 @@ extension NodeSample {
                     peer: names.name(of: advertised, by: self),
                     peerID: line.text("runid"),
                     down: line.hasFlag("s_down"),
-                    helloAgeMilliseconds: line.integer("last-hello-message")
+                    helloAgeMilliseconds: line.integer("last-hello-message"),
+                    repliesWithError: line.repliesWithError
                 )
             }
         }
@@ -318,6 +320,19 @@ extension NodeSample {
                 )
             }
         )
+        for user in details.users {
+            try writer.add(ACLPasswordFact.all(of: user, node: name, origin: "live", numbers: &numbers.passwords))
+        }
+        if let (user, password) = details.peerCredentials {
+            let credential = SentinelCredentialFact(
+                node: name,
+                origin: "live",
+                user: user.isEmpty ? nil : user,
+                isSet: !password.isEmpty,
+                valueNo: numbers.passwords.ordinal(ofPassword: password)
+            )
+            try writer.add([credential])
+        }
         try writer.add(details.modules)
         try writer.add(details.missingCommands)
         try writer.add(
@@ -346,7 +361,7 @@ extension NodeSample {
     }
 
     private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
-        guard let details else { return (.notAsked, nil) }
+        guard let details, query.applies(toSentinel: isSentinel) else { return (.notAsked, nil) }
         if details.unansweredQueries.contains(query) { return (.notAsked, "the node stopped responding") }
         guard details.sentQueries.contains(query) else {
             switch query {
@@ -360,7 +375,8 @@ extension NodeSample {
             }
         }
         guard let refusal = details.refusals[query] else { return (.ok, nil) }
-        return (CollectionStatus(refusal: refusal), refusal)
+        // A Sentinel's users are usually limited to SENTINEL commands, and a scan is complete without its ACL.
+        return (isSentinel ? .unsupported : CollectionStatus(refusal: refusal), refusal)
     }
 }
 

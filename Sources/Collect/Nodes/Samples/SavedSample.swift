@@ -84,12 +84,20 @@ package struct SavedSample {
         return settings
     }
 
-    /// Names of the users that a node has; what they may do is not needed here.
+    /// The users of each node, with their state and the placeholders of their passwords, but without permissions.
     private func users() throws -> [String: [ACLRules]] {
-        let rows = try Row.fetchAll(db, sql: "SELECT node, user FROM acl_user WHERE origin = 'live'")
-        return Dictionary(grouping: rows) { $0[0] as String }.mapValues { rows in
-            rows.compactMap { ACLRules("user \($0[1] as String)") }
+        var passwords: [[String]: [String]] = [:]
+        let sql = "SELECT node, user, '>password ' || value_no FROM acl_password WHERE origin = 'live' AND value_no"
+        for row in try Row.fetchAll(db, sql: sql) { passwords[[row[0], row[1]], default: []].append(row[2]) }
+        var users: [String: [ACLRules]] = [:]
+        for row in try Row.fetchAll(db, sql: "SELECT node, user, is_on, nopass FROM acl_user WHERE origin = 'live'") {
+            let node: String = row["node"]
+            let user: String = row["user"]
+            let state = row["is_on"] as Bool? == false ? "off" : "on"
+            let access = row["nopass"] as Bool? == true ? ["nopass"] : passwords[[node, user]] ?? []
+            users[node, default: []].append(ACLRules(user: user, rules: [state] + access))
         }
+        return users
     }
 
     /// Gives each node its view of the others: the consensus, except where it disagrees or lacks a node.

@@ -13,4 +13,9 @@ package struct SecretOrdinals {
         numbers[secret] = numbers.count + 1
         return numbers.count
     }
+
+    /// Returns the ordinal of a password's hash, so that a setting can be compared with the passwords of ACL users.
+    package mutating func ordinal(ofPassword password: Secret) -> Int? {
+        password.isEmpty ? nil : ordinal(of: ACLRules.hash(of: password))
+    }
 }

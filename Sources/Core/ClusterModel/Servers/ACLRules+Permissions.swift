@@ -1,20 +1,12 @@
 import Glibc
 
 extension ACLRules {
-    /// The commands that every replica sends to its master.
-    package static let replicationCommands = ["psync", "replconf", "ping"]
-
-    /// Whether its command rules allow the ``replicationCommands``.
-    package var canReplicate: Bool { Self.replicationCommands.allSatisfy(allows) }
-
-    /// The commands that Sentinels need; if one is denied, they mark the server down or can't promote it.
-    private static let neededBySentinels = [
-        "ping", "info", "publish", "subscribe", "multi", "exec", "slaveof", "config|rewrite", "client|kill",
-    ]
+    /// Whether the user has the permissions that every replica needs.
+    package var canReplicate: Bool { RequiredPermissions.replication().missing(from: self).isEmpty }
 
     /// Rules that the user lacks for Sentinel, in ACL SETUSER syntax: `+slaveof +exec`.
     package var missingForSentinels: [String] {
-        Self.neededBySentinels.filter { !allows($0) }.map { "+\($0)" }
+        RequiredPermissions.monitoring(by: nil).missing(from: self).filter { $0.hasPrefix("+") }
     }
 
     /// Whether the user may use the channel on which Sentinels find each other (6.2 on).
@@ -71,6 +63,8 @@ extension ACLRules {
             let name = rule.dropFirst()
             // `+config|get` is about one subcommand and leaves the others as they are.
             guard name.hasPrefix("@") else { return name == command || name == container }
+            // The table of categories comes from servers, which lack the SENTINEL command.
+            if container == "sentinel" { return ["@all", "@admin", "@dangerous", "@slow"].contains(name) }
             return name == "@all" || ServerCommand.categories[String(name)]?.contains(command[...]) == true
         }?.hasPrefix("+") ?? false
     }

@@ -11,6 +11,10 @@ package struct ACLRules: Sendable, Hashable {
     package private(set) var keys: [String] = []
     package private(set) var channels: [String] = []
     package private(set) var selectors: [String] = []
+    /// The databases that the user may select (Valkey 9.1); nil for all of them.
+    package private(set) var databases: Set<Int>?
+    /// Whether no `resetchannels` removes the channels that `acl-pubsub-default` grants to a new user.
+    package private(set) var keepsDefaultChannels = true
     /// The hashes of its passwords, as ``hash(of:)`` gives them.
     package private(set) var hashes: Set<Secret> = []
 
@@ -20,6 +24,12 @@ package struct ACLRules: Sendable, Hashable {
         guard tokens.count >= 2, tokens.removeFirst().lowercased() == "user" else { return nil }
         user = tokens.removeFirst()
         for word in tokens { apply(word) }
+    }
+
+    /// Creates a new user and applies the arguments of ACL SETUSER to that user.
+    package init(user: String, rules: [String] = []) {
+        self.user = user
+        for rule in rules { apply(rule) }
     }
 
     package var passwordCount: Int { hashes.count }
@@ -37,12 +47,18 @@ package struct ACLRules: Sendable, Hashable {
     /// A password as servers keep it: `#` and its SHA-256 in hexadecimal.
     package static func hash(of password: Secret) -> Secret { Secret("#" + SHA256.hex(password.reveal().utf8)) }
 
+    /// The restriction to ``databases`` as a rule of ACL SETUSER, such as `db=0,2`; nil if there is none.
+    package var databaseRule: String? {
+        guard let databases else { return nil }
+        return databases.isEmpty ? "resetdbs" : "db=" + databases.sorted().map(String.init).joined(separator: ",")
+    }
+
     /// All of its rules, passwords included, in an order that does not depend on the server's.
     package var canonicalForm: Secret {
         let parts = [
             user, isOn ? "on" : "off", nopass ? "nopass" : "", hashText,
             comparableCommands.joined(separator: " "), keys.sorted().joined(separator: " "),
-            channels.sorted().joined(separator: " "), selectors.joined(separator: " "),
+            channels.sorted().joined(separator: " "), selectors.joined(separator: " "), databaseRule ?? "",
         ]
         return Secret(parts.joined(separator: "\n"))
     }
@@ -64,29 +80,45 @@ package struct ACLRules: Sendable, Hashable {
     }
 
     private mutating func apply(_ word: String) {
-        switch word {
+        switch word.lowercased() {
         case "on": isOn = true
         case "off": isOn = false
-        case "nopass": nopass = true
-        case "resetpass": (nopass, hashes) = (false, [])
+        case "nopass":
+            nopass = true
+            hashes = []
+        case "resetpass":
+            nopass = false
+            hashes = []
         case "allkeys": keys.append("~*")
         case "allchannels": channels.append("&*")
         case "allcommands": commands = ["+@all"]
         case "nocommands": commands = ["-@all"]
-        case "reset": (isOn, nopass, hashes, commands, keys, channels) = (false, false, [], [], [], [])
+        case "reset": self = ACLRules(user: user)
         case "resetkeys": keys = []
-        case "resetchannels": channels = []
+        case "resetchannels":
+            channels = []
+            keepsDefaultChannels = false
         case "clearselectors": selectors = []
+        case "alldbs": databases = nil
+        case "resetdbs": databases = []
+        case let rule where rule.hasPrefix("db="):
+            databases = Set(rule.dropFirst(3).split(separator: ",").compactMap { Int($0) })
         default: applyPrefixed(word)
         }
     }
 
     private mutating func applyPrefixed(_ word: String) {
+        let argument = String(decoding: word.utf8.dropFirst(), as: UTF8.self)
         switch word.first {
-        case "#": hashes.insert(Secret(word.lowercased()))
+        case "#":
+            hashes.insert(Secret(word.lowercased()))
+            nopass = false
         // A file written manually has the password itself where the server has its hash.
-        case ">": hashes.insert(Secret("#" + SHA256.hex(word.utf8.dropFirst())))
-        case "<", "!": break
+        case ">":
+            hashes.insert(Self.hash(of: Secret(argument)))
+            nopass = false
+        case "!": hashes.remove(Secret("#" + argument.lowercased()))
+        case "<": hashes.remove(Self.hash(of: Secret(argument)))
         case "+", "-": commands.append(word.lowercased())
         case "~", "%": keys.append(word)
         case "&": channels.append(word)

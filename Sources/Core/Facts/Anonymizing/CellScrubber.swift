@@ -57,6 +57,7 @@ struct CellScrubber {
         case "origin", "source":
             return text.hasPrefix("/") || Endpoint(text) != nil ? scrubber.addresses(text) : scrubber.text(text)
         case "user": return table == "host_process" ? text : scrubber.user(text)
+        case "common_name": return scrubber.user(text)
         case "name": return ["client", "function_library"].contains(table) ? scrubber.name(text) : text
         // The kernel log names a disk without /dev.
         case "device" where text.wholeMatch(of: /\/dev\/[a-z0-9-]+/) != nil: return text

@@ -148,13 +148,12 @@ extension ConnectionAttemptSource {
         ConnectionAttemptSource(
             sql: """
                 SELECT r.node AS origin, r.master AS target, 'replication' AS purpose, 1 AS probed, 0 AS age_seconds,
-                    CASE coalesce(nullif(l.result, 'unknown'), p.result)
-                        WHEN 'works' THEN 'ok' WHEN 'accepted' THEN 'ok' WHEN 'password_needed' THEN 'no_password'
-                        ELSE coalesce(nullif(l.result, 'unknown'), p.result) END AS result, 'login' AS layer,
+                    CASE l.result WHEN 'accepted' THEN 'ok' ELSE l.result END AS result, 'login' AS layer,
                     'AUTH to ' || r.master || ' with the credentials of ' || r.node AS source,
                     coalesce(p.detail, replace(l.result, '_', ' ')) AS text
                 FROM replica_link AS r
-                LEFT JOIN takeover_login AS l ON l.node = r.node AND l.target = r.master
+                JOIN authentication AS l ON l.origin = r.node AND l.target = r.master AND l.purpose = 'replication'
+                    AND l.variant = 'running'
                 LEFT JOIN probe AS p ON p.kind = 'replication-login' AND p.origin = r.node AND p.node = r.master
                 """
         ),
@@ -185,9 +184,9 @@ extension ConnectionAttemptSource {
                     p.node || ' ROLE' AS source, p.result AS text
                 FROM probe AS p JOIN replica_link AS l ON l.node = p.node
                 LEFT JOIN probe AS t ON t.kind = 'replication-login' AND t.origin = p.node
-                LEFT JOIN takeover_login AS c ON c.node = p.node AND c.target = l.master AND c.result <> 'unknown'
-                WHERE p.kind = 'replication-state' AND coalesce(t.result, 'accepted') = 'accepted'
-                    AND coalesce(c.result, 'works') = 'works'
+                LEFT JOIN authentication AS a ON a.origin = p.node AND a.target = l.master AND a.purpose = 'replication'
+                    AND a.variant = 'running' AND a.result NOT IN ('accepted', 'unknown')
+                WHERE p.kind = 'replication-state' AND t.result IS NOT 'error' AND a.origin IS NULL
                 """
         ),
         // The latest error in the replica's log.

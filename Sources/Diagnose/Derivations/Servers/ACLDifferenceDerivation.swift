@@ -11,6 +11,7 @@ package enum ACLDifferenceDerivation: Derivation {
             """
             SELECT u.*, coalesce(n.version_num, 0) >= 70200 AS keeps_rules
             FROM acl_user AS u JOIN node AS n ON n.node = u.node AND n.state = 'answered'
+                AND n.role IS NOT 'sentinel'
             WHERE u.node IN (SELECT node FROM acl_user WHERE origin = 'live')
             ORDER BY u.node, u.user
             """
@@ -18,6 +19,30 @@ package enum ACLDifferenceDerivation: Derivation {
         let silent = try filesWithoutUsers(db)
         return Dictionary(grouping: rows) { $0["node"] as String }.sorted { $0.key < $1.key }
             .flatMap { node, users in differences(node, rows: users, silent: silent[node]) }
+            + (try unsavedDefaultPasswords(db))
+    }
+
+    /// Passwords of a default user that no file defines, unless a difference of requirepass accounts for them.
+    private static func unsavedDefaultPasswords(_ db: Database) throws -> [ACLDifferenceFact] {
+        let sql = """
+            SELECT r.node, coalesce(min(u.origin), r.origin) AS file
+            FROM runs_from AS r JOIN node AS n ON n.node = r.node AND n.role IS NOT 'sentinel'
+            LEFT JOIN acl_user AS u ON u.node = r.node AND u.origin <> 'live'
+            WHERE r.origin IS NOT NULL AND r.node NOT IN (SELECT node FROM config_difference WHERE name = 'requirepass')
+            GROUP BY r.node HAVING total(u.user = 'default') = 0
+            """
+        let nodes = try db.rows(sql)
+        guard !nodes.isEmpty else { return [] }
+        let credentials = try CredentialReader(db)
+        let user = AccessControl.defaultUser
+        return nodes.compactMap { row in
+            let node: String = row["node"]
+            guard let running = credentials.running[node]?.access.users[user]?.passwords,
+                let saved = credentials.saved[node]?.access.users[user]?.passwords,
+                running != saved, !running.union(saved).contains(.incomparable)
+            else { return nil }
+            return ACLDifferenceFact(node: node, user: user, aspect: "password", file: row["file"])
+        }
     }
 
     /// Config files of nodes that have no aclfile: users not listed there are in memory only.
@@ -82,6 +107,7 @@ package enum ACLDifferenceDerivation: Derivation {
         }
         compare("keys") { sorted($0.text("keys")) }
         compare("channels") { sorted($0.text("channels")) }
+        compare("databases") { $0.text("databases") ?? "alldbs" }
         compare("selectors") { "\(($0["selectors"] as Int?) ?? 0)" }
         if running["keeps_rules"] == 1 {
             compare("commands") { rules($0.text("commands")) }

@@ -33,10 +33,15 @@ extension GeneratedStore {
         SELECT node, master, NOT odd, CASE WHEN odd THEN 'too-old' END, 1, 160, 0, 499, 251, 0 FROM g WHERE role = 'replica'
         """,
         """
-        INSERT INTO takeover_login (node, target, result, user, now)
-        SELECT m.node, r.node, 'accepted', 'default', 0 FROM g AS r JOIN g AS m ON m.i = r.master_i WHERE r.role = 'replica'
-        UNION ALL SELECT r.node, m.node, 'accepted', 'default', 1 FROM g AS r JOIN g AS m ON m.i = r.master_i
-        WHERE r.role = 'replica'
+        INSERT INTO authentication (origin, target, purpose, variant, relation, user, result, failing)
+        SELECT l.origin, l.target, l.purpose, v.variant, l.relation, 'default',
+            CASE WHEN l.odd THEN 'wrong_password' ELSE 'accepted' END, 0
+        FROM (
+            SELECT node AS origin, master AS target, 'replication' AS purpose, 'current' AS relation, odd
+            FROM g WHERE role = 'replica'
+            UNION ALL SELECT master, node, 'replication', 'failover', odd FROM g WHERE role = 'replica'
+            UNION ALL SELECT 'clients', node, 'client', 'current', odd FROM g
+        ) AS l, (SELECT 'running' AS variant UNION SELECT 'saved') AS v
         """,
         """
         INSERT INTO blind_spot (observer, node, health, connected, mutual)

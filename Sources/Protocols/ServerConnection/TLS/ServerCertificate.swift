@@ -5,6 +5,7 @@ package struct ServerCertificate: Sendable {
     /// When the certificate expires, as Unix time in seconds.
     package let expiry: Int
     package let hosts: CertificateHosts
+    package let commonName: String?
     /// False if the certificate has an extended key usage without clientAuth (RFC 5280, 4.2.1.12).
     package let allowsClientAuthentication: Bool
 
@@ -20,6 +21,7 @@ package struct ServerCertificate: Sendable {
     init(_ certificate: NIOSSLCertificate) {
         expiry = Int(certificate.notValidAfter)
         hosts = CertificateHosts(certificate)
+        commonName = certificate.subjectName.first { $0.type == .commonName }?.value
         let usage = certificate._extensions.first { $0.objectIdentifier == NIOSSLObjectIdentifier("2.5.29.37") }
         allowsClientAuthentication = usage.map { Array($0.data).contains(Self.clientAuth) } ?? true
     }

@@ -107,8 +107,8 @@ package struct Gate: Sendable {
     /// See `Examination.lost`.
     package private(set) var lost: Set<String>?
     private var isRecovery: Bool { lost != nil }
-    /// The replication credentials at the time of the scan; nil in a cluster.
-    private var logins: ReplicationLogins?
+    /// The credentials at the time of the scan; nil in a cluster.
+    private var authentication: AuthenticationModel?
     /// The nodes on which earlier actions have changed the outgoing or the accepted credentials.
     private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
     /// The local ends of tunnels, which servers can't use to reach each other.
@@ -127,7 +127,7 @@ package struct Gate: Sendable {
         copies = examination.copies
         language = examination.language
         lost = examination.lost
-        if examination.namesWithClusterView.isEmpty { logins = examination.logins }
+        if examination.namesWithClusterView.isEmpty { authentication = examination.authentication }
         let nodes = examination.sample.nodes
         // Where all servers are on one host, a tunnel may have the port of the server behind it.
         tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.internalEndpoints))
@@ -227,6 +227,7 @@ package struct Gate: Sendable {
             }
             evaluateTakeover(candidate, isCoordinated: isConnected(candidate), into: &verdict)
             verdict.pause = nil
+            verdict.refusal = verdict.refusal ?? deniedPromotion(of: candidate, by: node)
         case .promote:
             verdict.risk = .disruptive
             verdict.refusal = evictionAsMaster(node)
@@ -501,15 +502,17 @@ package struct Gate: Sendable {
     /// If the old master can't authenticate to its successor, FAILOVER waits forever, and neither server accepts
     /// writes.
     private func refusedLogin(of node: String, at master: String) -> String? {
-        guard logins?.isRefused(node, by: master) == true, !newLogins.sent.contains(node),
-            !newLogins.accepted.contains(master)
+        guard !newLogins.sent.contains(node), !newLogins.accepted.contains(master) else { return nil }
+        return authentication?.check(.replication, from: node, to: master).refusal(in: language)
+    }
+
+    /// A Sentinel can promote a replica over an open connection with an outdated password, but not without permissions.
+    private func deniedPromotion(of replica: String, by sentinel: String) -> String? {
+        guard !newLogins.accepted.contains(replica),
+            let answer = authentication?.check(.sentinelServer, from: sentinel, to: replica),
+            answer.result == .noPermission
         else { return nil }
-        return language.localized(
-            """
-            As a replica, \(node) would fail to authenticate to \(master). Correct masteruser and masterauth, or the \
-            ACL user.
-            """
-        )
+        return answer.refusal(in: language)
     }
 
     /// Records that the old master and the other replicas will sync from `node`, including those that are down now.

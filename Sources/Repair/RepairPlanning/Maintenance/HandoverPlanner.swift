@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import Facts
 import HostAccess
 import Hosts
 import Localization
@@ -15,7 +16,6 @@ struct HandoverPlanner {
 
     let state: ServiceState
     private let gate: Gate
-    private let logins: ReplicationLogins?
     private let rule: String
     private let finding: String
 
@@ -29,7 +29,7 @@ struct HandoverPlanner {
         } catch {
             throw PlanningError(description: "the scan results can't be read: \(error)")
         }
-        (gate, logins) = (Gate(examination), examination.logins)
+        gate = Gate(examination)
         (self.rule, self.finding) = (rule, finding)
     }
 
@@ -128,13 +128,8 @@ struct HandoverPlanner {
         }
         let connected = replicas(of: master).filter { state.links[$0] != nil }
         for node in [master.name] + connected where node != replica {
-            if logins?.isRefused(node, by: replica) == true {
-                return language.localized(
-                    """
-                    As a replica, \(node) would fail to authenticate to \(replica). Correct its masteruser and \
-                    masterauth.
-                    """
-                )
+            if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal(in: language) {
+                return refusal
             }
             if gate.formatIncompatibility(from: replica, at: node) != nil {
                 return language.localized("\(node) can't read the RDB format of \(replica). Use rcdoctor upgrade.")
@@ -262,6 +257,10 @@ struct HandoverPlanner {
             )
             if let problem { obstacles.append(language.sentences([problem, consequence])) }
         }
+        // A failover closes the connections of all Sentinels to the servers whose role changes.
+        let servers = [master.name] + rewritten
+        let links = state.authentication.links.filter { $0.purpose == .sentinelServer && servers.contains($0.target) }
+        obstacles += links.compactMap { state.authentication.check($0).refusal(in: language) }.prefix(1)
         obstacles += rewritten.compactMap { obstacle(toRewritingFileOf: $0, files: files) }
         try PlanningError.requireNone(of: obstacles)
         var editedFiles: [String: String] = [:]

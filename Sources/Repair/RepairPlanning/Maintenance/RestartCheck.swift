@@ -29,13 +29,15 @@ struct RestartCheck {
 
     private(set) var reasons: [String] = []
     private(set) var notes: [String] = []
+    /// Whether the running credentials are among the reasons, which a repair may correct.
+    private(set) var hasRefusedLink = false
 
     private let examination: Examination
     private let files: ConfigEdits
     private var language: Language { examination.language }
 
     /// - Throws: a database error if the facts can't be read.
-    init(_ nodes: [String], in examination: Examination) throws {
+    init(_ nodes: [String], in examination: Examination, authentication: AuthenticationModel) throws {
         func select(_ sql: String) throws -> [String] {
             try examination.store.read { try String.fetchAll($0, sql: sql) }
         }
@@ -49,7 +51,7 @@ struct RestartCheck {
         reasons = findings.map(\.sentence)
         let withoutRole = try select(Self.withoutRole)
         for server in running where !server.isSentinel {
-            let changes = try RuntimeChanges(of: server.name, in: examination.store)
+            let changes = try examination.store.read { try RuntimeChanges(of: server.name, in: $0) }
             if changes.mayIncludeRole, withoutRole.contains(server.name) { checkUnsavedRole(of: server) }
             checkUsers(of: server, changes: changes)
             if !files.hasReadFile(of: server.name, for: .rewriteConfig) {
@@ -60,10 +62,29 @@ struct RestartCheck {
                 compareFile(of: server.name, except: unsaved)
             }
         }
+        checkLinks(of: Set(running.map(\.name)), with: authentication)
         guard !reasons.isEmpty else { return }
         notes.append(
             language.localized("If the nodes will stay stopped, or the changes are intended, add --no-restart-check.")
         )
+    }
+
+    /// A restart closes the connections from and to these nodes, and each one has to authenticate again.
+    private mutating func checkLinks(of nodes: Set<String>, with authentication: AuthenticationModel) {
+        var reported: Set<AuthenticationPurpose> = []
+        for link in authentication.links where !nodes.isDisjoint(with: [link.origin, link.target]) {
+            let running = authentication.check(link)
+            let restarted = authentication.check(link, restarted: nodes)
+            // Files that could not be read are not assumed to correct a fault.
+            let answer = restarted.result == .unknown ? running : restarted
+            guard let refusal = answer.refusal(in: language), reported.insert(link.purpose).inserted else { continue }
+            let lead =
+                running.result.isRefusal
+                ? language.localized("A restart closes the open connections.")
+                : language.localized("A restart loads the saved credentials.")
+            reasons.append(language.sentences([lead, refusal]))
+            if running.result.isRefusal { hasRefusedLink = true }
+        }
     }
 
     private mutating func checkUnsavedRole(of server: NodeSample) {
@@ -124,7 +145,7 @@ struct RestartCheck {
             guard Self.protectiveSettings.allSatisfy({ peer.config?[$0]?.text == config[$0]?.text }) else {
                 return false
             }
-            return try !RuntimeChanges(of: peer.name, in: examination.store).mayIncludeSettings
+            return try !examination.store.read { try RuntimeChanges(of: peer.name, in: $0) }.mayIncludeSettings
         }
     }
 
@@ -157,7 +178,7 @@ struct RestartCheck {
         let node = server.name
         let save = server.saveUsersAction
         guard files.hasReadFile(of: node, for: save) else {
-            guard changes.hasNeverSavedUsers(by: save) else { return }
+            guard changes.hasNeverSavedUsers(hasACLFile: save == .saveUsers) else { return }
             let text = language.localized(
                 "The ACL users of \(node) were changed at runtime and never saved, so a restart may lock clients out."
             )

@@ -23,6 +23,7 @@ struct ServiceState {
 
     let examination: Examination
     let copies: Copies
+    let authentication: AuthenticationModel
     /// The masters that own slots, or all masters outside of a cluster.
     let masters: [String]
     /// By the address of the replica.
@@ -42,6 +43,7 @@ struct ServiceState {
         func rows(_ sql: String) throws -> [Row] { try examination.store.read { try Row.fetchAll($0, sql: sql) } }
         self.examination = examination
         copies = examination.copies
+        authentication = try examination.store.read { try AuthenticationModel($0) }
         let owners = try rows(
             "SELECT node, slot_count, fail_votes + pfail_votes AS votes FROM member WHERE slot_count > 0 ORDER BY node"
         )
@@ -59,14 +61,14 @@ struct ServiceState {
         hasSentinelClients = try !rows("SELECT 1 FROM client WHERE sentinel IS NOT NULL LIMIT 1").isEmpty
     }
 
-    /// Versions phrase the same permissions differently, so only passwords are compared between two versions.
+    /// Versions phrase the same permissions differently, so between versions only passwords and databases are compared.
     private static let userDifferences = """
         SELECT r.node, u.user FROM member AS r
         JOIN node AS own ON own.node = r.node JOIN node AS master ON master.node = r.master
         JOIN acl_user AS u ON u.node = r.master AND u.origin = 'live' AND u.is_on
         LEFT JOIN acl_user AS copy ON copy.node = r.node AND copy.origin = 'live' AND copy.user = u.user
         WHERE r.node IN (SELECT node FROM acl_user WHERE origin = 'live')
-          AND (copy.is_on IS NOT 1 OR copy.password_no IS NOT u.password_no
+          AND (copy.is_on IS NOT 1 OR copy.password_no IS NOT u.password_no OR copy.databases IS NOT u.databases
             OR own.version = master.version AND copy.rules_no <> u.rules_no)
         """
 

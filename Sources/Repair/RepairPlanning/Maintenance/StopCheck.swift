@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
+import Facts
 import Localization
 import Nodes
 import RuleFormat
@@ -28,21 +29,23 @@ package struct StopCheck {
         self.selection = selection
         state = try ServiceState(examination)
         reasons = state.obstacles
+        var hasRefusedLink = false
         if reasons.isEmpty {
             for node in selection.nodes where !state.masters.contains(node) { checkData(of: node) }
             for master in state.masters.compactMap(examination.member) { checkReplicas(of: master) }
             for group in Set(state.copies.sentinels.map(\.group)).sorted() { checkQuorum(of: group) }
             if willRestart {
-                let restart = try RestartCheck(selection.nodes, in: examination)
+                let restart = try RestartCheck(selection.nodes, in: examination, authentication: state.authentication)
                 reasons += restart.reasons
                 notes += restart.notes
+                hasRefusedLink = restart.hasRefusedLink
             }
             checkMasters()
         }
         let needsRepair = examination.diagnosis.unmutedFindings.contains {
             $0.severity >= .error || reasons.contains($0.sentence)
         }
-        if !isSafe, next == nil, needsRepair { next = RepairPlanner.plan(examination).next }
+        if !isSafe, next == nil, needsRepair || hasRefusedLink { next = RepairPlanner.plan(examination).next }
     }
 
     /// Refusing to stop any master with slots also preserves the majority of masters.
@@ -135,7 +138,10 @@ package struct StopCheck {
             let peers = view.sentinels.filter { !$0.hasFlag("s_down") }.compactMap(\.endpoint).map {
                 state.copies.node(at: $0.advertised(by: sentinel.endpoint).description)
             }
-            let votes = remains(sentinel.name) ? Set(peers + [sentinel.name]).count(where: remains) : 0
+            let voters = peers.filter {
+                state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0).result != .noPermission
+            }
+            let votes = remains(sentinel.name) ? Set(voters + [sentinel.name]).count(where: remains) : 0
             return (votes, max(view.line.integer("quorum") ?? 0, (view.sentinels.count + 1) / 2 + 1))
         }
         guard let best = counts.max(by: { $0.votes - $0.needed < $1.votes - $1.needed }) else { return }

@@ -218,8 +218,8 @@ package struct RepairPlanner: Sendable {
         if alignsPasswords { return }
         var refused: [String: (replica: NodeSample, master: NodeSample)] = [:]
         let links = plan.steps.compactMap { step in examination.newLink(after: step).map { (step, $0) } }
-        guard !links.isEmpty, let logins = examination.logins else { return }
-        for (step, link) in links where logins.isRefused(link.replica.name, by: link.master.name) {
+        guard !links.isEmpty, let authentication = examination.authentication else { return }
+        for (step, link) in links where authentication.isRefused(link.replica.name, by: link.master.name) {
             for finding in step.findings { refused[finding] = link }
         }
         for finding in examination.diagnosis.findings where finding.severity < .error {
@@ -551,9 +551,9 @@ extension Examination {
     }
 
     /// Nil, with a warning, if the facts can't be read.
-    var logins: ReplicationLogins? {
-        withWarningOnFailure("the passwords of replicas can't be checked") {
-            try store.read { try ReplicationLogins($0) }
+    var authentication: AuthenticationModel? {
+        withWarningOnFailure("the credentials of the nodes can't be checked") {
+            try store.read { try AuthenticationModel($0) }
         }
     }
 }

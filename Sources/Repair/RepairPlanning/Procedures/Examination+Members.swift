@@ -221,7 +221,9 @@ extension Examination {
 
     /// Whether a replica is expected to sync without a further repair.
     package var awaitsSync: Bool {
-        unsyncedReplicas.contains { logins?.isRefused($0.name, by: copies[$0.name].master ?? "") != true }
+        let replicas = unsyncedReplicas
+        let authentication = replicas.isEmpty ? nil : authentication
+        return replicas.contains { authentication?.isRefused($0.name, by: copies[$0.name].master ?? "") != true }
     }
 
     /// How long nodes may keep refusing clients after all masters are reachable again; nil if no node is in that state.

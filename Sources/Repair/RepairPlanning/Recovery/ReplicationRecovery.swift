@@ -318,7 +318,7 @@ struct ReplicationRecovery {
             var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
             // A wrong password may have disconnected the replica, and must not stop the recovery.
             if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
-                examination.logins?.isRefused(node.name, by: master.name) == true
+                examination.authentication?.isRefused(node.name, by: master.name) == true
             {
                 let word: CommandWord =
                     password.isEmpty ? .text("") : .secret(node: master.name, name: "requirepass", shown: "masterauth")

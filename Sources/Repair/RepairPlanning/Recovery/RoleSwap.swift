@@ -119,7 +119,7 @@ struct RoleSwap {
     private func credentialChanges(of node: String, for source: String) -> [Action] {
         let isStopped = examination.member(node) == nil
         // A master often has no credentials of its own, so it gets those that its replica would accept from itself.
-        if isStopped, examination.logins?.isRefused(source, by: source) == false,
+        if isStopped, examination.authentication?.isRefused(source, by: source) == false,
             examination.vault[source, "masterauth"]?.isEmpty == false
         {
             let user = replica.replicationUser.map { Action.set("masteruser", .text($0)) }
@@ -134,7 +134,7 @@ struct RoleSwap {
 
     /// Each server must authenticate to the other, and granting access is the operator's choice.
     private func requiringAccess(_ steps: [RepairStep], grantsAt index: Int) -> ProcedureResult {
-        let logins = examination.logins
+        let logins = examination.authentication
         let language = finding.rule.language
         let refused = [(replica.name, master), (master, replica.name)].filter { logins?.isRefused($0, by: $1) == true }
         let users = Set(refused.compactMap { examination.member($0.0)?.replicationUser }).sorted()

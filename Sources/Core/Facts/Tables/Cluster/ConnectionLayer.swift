@@ -98,14 +98,8 @@ package enum ConnectionResult: String, Sendable, CaseIterable {
     }
 }
 
-extension ConnectionPurpose: FactConvertible {
-    package var factValue: FactValue { .text(rawValue) }
-}
+extension ConnectionPurpose: FactConvertible {}
 
-extension ConnectionLayer: FactConvertible {
-    package var factValue: FactValue { .text(rawValue) }
-}
+extension ConnectionLayer: FactConvertible {}
 
-extension ConnectionResult: FactConvertible {
-    package var factValue: FactValue { .text(rawValue) }
-}
+extension ConnectionResult: FactConvertible {}

@@ -8,6 +8,4 @@ package enum Origin: String, Sendable {
     case pasted
 }
 
-extension Origin: FactConvertible {
-    package var factValue: FactValue { .text(rawValue) }
-}
+extension Origin: FactConvertible {}

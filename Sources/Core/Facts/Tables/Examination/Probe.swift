@@ -10,8 +10,6 @@ package enum ProbeKind: String, Sendable, FactConvertible {
     case path, pause
     case peerClientPort = "peer-client-port"
     case peerBusPort = "peer-bus-port"
-
-    package var factValue: FactValue { .text(rawValue) }
 }
 
 /// The outcome of a probe; ``ProbeFact/result`` says which kinds have which.
@@ -38,6 +36,4 @@ package enum ProbeResult: String, Sendable, FactConvertible {
 
     /// Whether it is concluded from a reply that did not come in time.
     package var isTimeout: Bool { [.timedOut, .lossy, .silent, .largeLost, .write].contains(self) }
-
-    package var factValue: FactValue { .text(rawValue) }
 }

@@ -14,4 +14,6 @@ package struct SentinelPeerFact: Fact {
     package var down: Bool
     /// Time since its last hello, milliseconds.
     package var helloAgeMilliseconds: Int?  // hello_age_ms
+    /// 1 if its last reply to a PING was an error.
+    package var repliesWithError: Bool?
 }

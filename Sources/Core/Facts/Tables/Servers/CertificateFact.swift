@@ -10,4 +10,6 @@ package struct CertificateFact: Fact {
     package var daysLeft: Int
     /// 0 if its extended key usage lacks clientAuth, so that other nodes reject it as a client certificate.
     package var clientAuth: Bool?
+    /// The common name of the subject, which tls-auth-clients-user CN takes as the name of an ACL user.
+    package var commonName: String?
 }

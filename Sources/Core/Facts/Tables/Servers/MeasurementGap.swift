@@ -3,6 +3,4 @@ package enum MeasurementGap: String, Sendable, FactConvertible {
     case skipped, reset, refused
     case noAnswer = "no_answer"
     case tooManyClients = "too_many_clients"
-
-    package var factValue: FactValue { .text(rawValue) }
 }

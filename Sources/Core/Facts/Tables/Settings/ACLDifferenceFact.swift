@@ -6,7 +6,7 @@ package struct ACLDifferenceFact: Fact {
     package var node: String
     /// Name of the user.
     package var user: String
-    /// What differs: only-running, only-written, state, password, keys, channels, commands or selectors.
+    /// What differs: only-running, only-written, state, password, keys, channels, databases, commands or selectors.
     package var aspect: String
     /// Runtime value; NULL for passwords and where there is none.
     package var running: String?

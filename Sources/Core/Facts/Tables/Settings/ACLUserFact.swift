@@ -28,17 +28,19 @@ package struct ACLUserFact: Fact {
     package var keys: String?
     /// Its channel patterns.
     package var channels: String?
+    /// Its database rule, such as db=0,2 (Valkey 9.1+); NULL if all databases are allowed.
+    package var databases: String?
     /// Number of additional selectors (7.0+).
     package var selectors: Int?
     /// Number that identifies its full rule set within this run, passwords included: equal numbers are equal users.
     package var rulesNo: Int
-    /// 1 if its command rules allow psync, replconf and ping, which a replica needs.
+    /// 1 if its command rules allow what every replica needs; see the table authentication for a specific replica.
     package var canReplicate: Bool?
-    /// 1 if it may run SYNC, which dual-channel replication needs in addition.
-    package var canSync: Bool?
     /// Rules that it lacks for use by Sentinels, in ACL SETUSER syntax; NULL if none.
     package var missingForSentinels: String?
     /// 1 if its channel patterns cover the channel on which Sentinels find each other (6.2+).
+    ///
+    /// NULL if that depends on acl-pubsub-default.
     package var hearsSentinels: Bool?
     /// 1 if its command rules allow a command of the category dangerous.
     package var dangerous: Bool?

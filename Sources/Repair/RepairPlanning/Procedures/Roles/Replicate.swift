@@ -41,7 +41,7 @@ struct Replicate {
             Condition($0, kind: .listsAsReplica(replica: id, master: masterID))
         }
         // If the master rejects the replica's password, the next round repairs that.
-        if examination.logins?.isRefused(node.name, by: master.name) != true {
+        if examination.authentication?.isRefused(node.name, by: master.name) != true {
             step.checks.append(Condition(node.name, kind: .linkUp))
         }
         step.checkWithin = 60_000

@@ -46,7 +46,7 @@ struct AlignPasswords: Procedure {
 
     /// Gives each replica whose link is down the password that its own master requires.
     private func adoptMasterPasswords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
-        let logins = examination.logins
+        let logins = examination.authentication
         return examination.servers.flatMap { replica -> [RepairStep] in
             guard replica.info?["master_link_status"] == "down",
                 let master = examination.member(examination.copies[replica.name].master),

@@ -38,7 +38,7 @@ struct GrantReplication: Procedure {
         for node in nodes {
             let rules = node.rules(of: user)
             let usesDualChannel = node.config?["dual-channel-replication-enabled"]?.text == "yes"
-            let commands = ACLRules.replicationCommands + (usesDualChannel ? ["sync"] : [])
+            let commands = RequiredPermissions.replication(usesDualChannel: usesDualChannel).commands
             if let rules, rules.isOn, commands.allSatisfy(rules.allows) { continue }
             var step = RepairStep(
                 finding,

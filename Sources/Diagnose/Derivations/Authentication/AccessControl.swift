@@ -1,0 +1,93 @@
+import ClusterModel
+import Facts
+
+/// The users of a server, and how the server decides about a new connection.
+///
+/// Sources: `authCommand` and `ACLCheckUserCredentials` in `acl.c`, and `authRequired` in `networking.c`.
+struct AccessControl: Sendable, Hashable {
+    struct User: Sendable, Hashable {
+        var isOn = true
+        /// The accepted passwords; only `unset` for a user with `nopass`.
+        var passwords: Set<PasswordValue>
+        /// The rules of ACL SETUSER for commands, keys and channels; nil if they are not known.
+        var permissions: String?
+        var hasSelectors = false
+
+        var acceptsAnyPassword: Bool { passwords == [.unset] }
+
+        /// The default user of a server that has no ACL rules for that user.
+        static func unrestricted(requirepass: PasswordValue) -> User {
+            User(passwords: [requirepass], permissions: "+@all ~* &*")
+        }
+    }
+
+    /// The field of a client's certificate that `tls-auth-clients-user` takes as the name of its user.
+    enum CertificateField: Sendable {
+        case commonName, other
+    }
+
+    /// The outcome of a step of a new connection.
+    struct Answer: Hashable {
+        var result: AuthenticationResult
+        var user: String?
+        var missing: [String] = []
+    }
+
+    static let defaultUser = "default"
+
+    var users: [String: User] = [:]
+    /// Whether a user that is not listed is known not to exist.
+    var hasAllUsers = false
+    var certificateField: CertificateField?
+    var usesDualChannel = false
+
+    /// The user of a connection that has sent no AUTH.
+    ///
+    /// With `tls-auth-clients-user`, a certificate that names an enabled user authenticates the connection as that user
+    /// (Redis 8.6, Valkey 9).
+    func admit(_ certificate: ClientCertificate) -> Answer {
+        if let certificateField, certificate != .absent {
+            guard certificateField == .commonName, case .commonName(let name) = certificate, hasAllUsers else {
+                return Answer(result: .unknown)
+            }
+            if users[name]?.isOn == true { return Answer(result: .accepted, user: name) }
+        }
+        let name = Self.defaultUser
+        guard let user = users[name], user.passwords != [.unknown] else { return Answer(result: .unknown, user: name) }
+        guard user.isOn else { return Answer(result: .userOff, user: name) }
+        return Answer(result: user.acceptsAnyPassword ? .accepted : .noPassword, user: name)
+    }
+
+    /// The reply to AUTH, which is the same error for a wrong password, an unknown user and a disabled user.
+    func authenticate(_ sent: SentCredentials) -> Answer {
+        guard let name = sent.userName else { return Answer(result: .unknown) }
+        guard let user = users[name] else { return Answer(result: hasAllUsers ? .unknownUser : .unknown, user: name) }
+        guard user.isOn else { return Answer(result: .userOff, user: name) }
+        if user.acceptsAnyPassword {
+            // Only the form of AUTH with a user name succeeds for a user with nopass.
+            return Answer(result: sent.user == .unset ? .noPasswordWanted : .accepted, user: name)
+        }
+        guard case .number = sent.password else {
+            return Answer(result: user.passwords.isEmpty ? .wrongPassword : .unknown, user: name)
+        }
+        if user.passwords.contains(sent.password) { return Answer(result: .accepted, user: name) }
+        let isCertain = user.passwords.isDisjoint(with: [.incomparable, .unknown])
+        return Answer(result: isCertain ? .wrongPassword : .unknown, user: name)
+    }
+
+    /// Adds the check of permissions to the outcome of authentication.
+    ///
+    /// A user that lacks a permission fails with any password, so the password need not be known.
+    func authorize(_ authentication: Answer, for required: RequiredPermissions) -> Answer {
+        guard !authentication.result.isRefusal, let name = authentication.user else { return authentication }
+        guard let user = users[name], let permissions = user.permissions else {
+            return Answer(result: .unknown, user: name)
+        }
+        let rules = ACLRules(user: name, rules: permissions.split(separator: " ").map(String.init))
+        let missing = required.missing(from: rules)
+        if missing.isEmpty { return authentication }
+        // A selector may grant what the other rules don't.
+        if user.hasSelectors { return Answer(result: .unknown, user: name) }
+        return Answer(result: .noPermission, user: name, missing: missing)
+    }
+}

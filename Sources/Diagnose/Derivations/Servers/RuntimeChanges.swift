@@ -1,0 +1,34 @@
+package import GRDB
+
+/// What a server's command counters reveal about changes since its start.
+///
+/// If a file differs from a server that was never changed, the difference is an edit or a command-line option.
+package struct RuntimeChanges {
+    private static let userCommands = ["acl|setuser", "acl|deluser"]
+
+    /// The commands that have succeeded at least once; servers count subcommands from 7.0 on.
+    private let commands: Set<String>
+
+    /// - Throws: a database error if the facts can't be read.
+    package init(of node: String, in db: Database) throws {
+        let sql = "SELECT command FROM command_stat WHERE node = ? AND calls > coalesce(failed, 0)"
+        commands = try String.fetchSet(db, sql: sql, arguments: [node])
+    }
+
+    package var mayIncludeSettings: Bool { isIncomplete || hasRun(["config", "config|set"]) }
+    package var mayIncludeUsers: Bool { isIncomplete || hasRun(["acl"] + Self.userCommands) }
+    /// Whether the accepted passwords may differ from those at the start.
+    var mayIncludePasswords: Bool { mayIncludeSettings || mayIncludeUsers || hasRun(["acl|load"]) }
+    package var mayIncludeRole: Bool { hasRun(["config|resetstat", "replicaof", "slaveof", "failover"]) }
+
+    package var hasNeverSavedSettings: Bool { hasRun(["config|set"]) && !hasRun(["config|rewrite"]) }
+
+    /// - Parameter hasACLFile: whether ACL SAVE saves the users of this server, instead of CONFIG REWRITE.
+    package func hasNeverSavedUsers(hasACLFile: Bool) -> Bool {
+        hasRun(Self.userCommands) && !hasRun([hasACLFile ? "acl|save" : "config|rewrite"])
+    }
+
+    private var isIncomplete: Bool { commands.isEmpty || hasRun(["config|resetstat"]) }
+
+    private func hasRun(_ names: [String]) -> Bool { !commands.isDisjoint(with: names) }
+}
