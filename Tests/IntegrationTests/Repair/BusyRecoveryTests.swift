@@ -36,6 +36,24 @@ extension RealClusters {
             }
         }
 
+        @Test("after a rotation with ACL SETUSER, a recovery does not use the retired password in requirepass")
+        func retiredPassword() async throws {
+            try await TestCluster.withDaemons(nodes: 3) { group in
+                try group[0].writeKeys(count: 20, prefix: "key", replicas: 2)
+                for server in group.members {
+                    try server.execute("ACL", "SETUSER", "default", ">rotated-pass", "<\(TestCluster.daemonPassword)")
+                }
+                group[0].kill()
+                let fix = try await group.shell(
+                    "REDISCLI_AUTH=rotated-pass rcdoctor fix \(group.names[1]) \(group.names[2]) "
+                        + "--gone \(group.names[0]) --promote \(group.names[1]) --apply --yes"
+                )
+                #expect(try group[1].info("role", password: "rotated-pass") == "master", "\(fix.text)")
+                #expect(try group.linkStatus(of: group[2], password: "rotated-pass") == "up", "\(fix.text)")
+                #expect(try !group.journals().contains("rotated-pass"))
+            }
+        }
+
         @Test("after a kill before the hand-back, the next step resumes the repair")
         func interrupted() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

@@ -129,6 +129,8 @@ package struct Alias: Sendable, Hashable {
 package struct SecretVault: Sendable {
     /// The name of a password from `--replication-password`, which is stored under its user instead of a node.
     package static let newPassword = "new password"
+    /// The name under which every node has the password ``given``.
+    package static let givenPassword = "given password"
 
     private var secrets: [String: [String: Secret]] = [:]
     /// The password that the operator or a Secret gives to all nodes, and so the one that all should have.
@@ -143,7 +145,7 @@ package struct SecretVault: Sendable {
 
     /// The password called `name` (requirepass, masterauth) of a node; nil if it could not be read.
     package subscript(node: String, name: String) -> Secret? {
-        get { secrets[node]?[name] }
+        get { name == Self.givenPassword ? given : secrets[node]?[name] }
         set { secrets[node, default: [:]][name] = newValue }
     }
 }

@@ -109,6 +109,14 @@ package struct NodeSample: Sendable {
     /// The permissions of an ACL user on this node.
     package func rules(of user: String) -> ACLRules? { details?.users.first { $0.user == user } }
 
+    /// Whether it is known which passwords its users accept; an older snapshot has only the names of the users.
+    package var hasPasswordHashes: Bool { details?.users.contains { $0.nopass || $0.passwordCount > 0 } ?? false }
+
+    /// Whether the server has ACLs (6.0 and later), but rejected ACL LIST.
+    package var hidesUsers: Bool {
+        details?.refusals[.aclList] != nil && info.flatMap { ServerVersion(info: $0) }?.number ?? 0 >= 60_000
+    }
+
     /// Whether an ACL user of this node has a password; nil if the users could not be listed.
     package func hasUser(withPassword password: Secret) -> Bool? {
         guard let users = details?.users, !users.isEmpty else { return nil }

@@ -20,6 +20,12 @@ enum FileEditor {
             guard let secret = ConfigFile(bytes: source).value(of: from)?.secret, !secret.isEmpty else {
                 throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
             }
+            if from == "requirepass", defaultUser(in: source)?.accepts(secret) == false {
+                throw JournalError(
+                    "the 'user default' line in \(place) overrides requirepass with another password. Set \(name) in "
+                        + "\(step.file) to that password manually."
+                )
+            }
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
             return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
         case .startAsReplica(let host, let port):
@@ -38,6 +44,11 @@ enum FileEditor {
         guard let master else { return Data(rest.bytes) }
         // At the end, the line overrides included files.
         return Data(rest.setting("replicaof", to: [master.host, String(master.port)]).bytes)
+    }
+
+    private static func defaultUser(in config: Data) -> ACLRules? {
+        let lines = String(decoding: config, as: UTF8.self).split(whereSeparator: \.isNewline)
+        return lines.compactMap { ACLRules(String($0)) }.last { $0.user == "default" }
     }
 
     /// Comments out the unrestricted default user that CONFIG REWRITE writes, because it overrides requirepass.

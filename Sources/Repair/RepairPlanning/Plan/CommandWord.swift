@@ -25,6 +25,12 @@ package enum CommandWord: Sendable, Hashable, Codable {
         }
     }
 
+    /// Returns the same word, with another label if it refers to a password.
+    package func shown(as label: String) -> CommandWord {
+        guard case .secret(let node, let name, _) = self else { return self }
+        return .secret(node: node, name: name, shown: label)
+    }
+
     /// The argument to send; nil if the password is unknown, or if the value must first be read from a node.
     package func argument(_ vault: SecretVault) -> RESPCommand.Argument? {
         switch self {
@@ -33,6 +39,17 @@ package enum CommandWord: Sendable, Hashable, Codable {
             vault[node, name].map { .secret($0.reveal(), named: shown) }
         case .marked(let sign, let node, let name, let shown):
             vault[node, name].map { .secret(sign + $0.reveal(), named: "\(sign)\(shown)") }
+        case .aclRules, .libraryCode: nil
+        }
+    }
+}
+
+extension SecretVault {
+    /// The password that a word stands for; nil if that password is unknown.
+    subscript(word: CommandWord) -> Secret? {
+        switch word {
+        case .text(let text): Secret(text)
+        case .secret(let node, let name, _), .marked(_, let node, let name, _): self[node, name]
         case .aclRules, .libraryCode: nil
         }
     }

@@ -228,8 +228,8 @@ package struct RepairPlanner: Sendable {
             let (replica, master) = (link.replica.name, link.master.name)
             let message = examination.language.localized(
                 """
-                As a replica, \(replica) would fail to authenticate to \(master). Set the same requirepass and \
-                masterauth on all nodes, then run rcdoctor fix again.
+                As a replica, \(replica) would fail to authenticate to \(master). Set masterauth to a password \
+                that all nodes accept, then run rcdoctor fix again.
                 """
             )
             plan.advise(finding, message: message)

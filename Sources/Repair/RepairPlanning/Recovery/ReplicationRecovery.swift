@@ -147,7 +147,7 @@ struct ReplicationRecovery {
         let hasScripts = sentinels.compactMap(examination.entry).contains {
             $0.text("notification-script") ?? $0.text("client-reconfig-script") != nil
         }
-        guard hasScripts || replica.authRequired == true && examination.vault[name, "requirepass"]?.isEmpty != false
+        guard hasScripts || examination.requiresPassword(replica) && examination.acceptedPassword(at: [replica]) == nil
         else { return nil }
         let address = examination.replicationAddress(of: replica, for: sentinel.node)
         return language.localized(
@@ -263,8 +263,7 @@ struct ReplicationRecovery {
             var actions: [Action] = [
                 .sentinelRemove(group: group), .sentinelMonitor(group: group, address, quorum: quorum),
             ]
-            if examination.vault[master.name, "requirepass"]?.isEmpty == false {
-                let password = CommandWord.secret(node: master.name, name: "requirepass", shown: "requirepass")
+            if let password = examination.acceptedPassword(at: [master]), password != .text("") {
                 // Before 7.0, a Sentinel authenticates only when it connects.
                 actions += [.sentinelSet(group: group, name: "auth-pass", password), .sentinelReset(group: group)]
             }
@@ -317,12 +316,10 @@ struct ReplicationRecovery {
             let address = examination.replicationAddress(of: master, for: node.name)
             var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
             // A wrong password may have disconnected the replica, and must not stop the recovery.
-            if node.replicationUser == nil, let password = examination.vault[master.name, "requirepass"],
+            if node.replicationUser == nil, let password = examination.acceptedPassword(at: [master]),
                 examination.authentication?.isRefused(node.name, by: master.name) == true
             {
-                let word: CommandWord =
-                    password.isEmpty ? .text("") : .secret(node: master.name, name: "requirepass", shown: "masterauth")
-                step.first = [.set("masterauth", word)]
+                step.first = [.set("masterauth", password.shown(as: "masterauth"))]
                 step.title += ", with its password as masterauth"
             }
             step.checks = [Condition(node.name, kind: .linkUp)]

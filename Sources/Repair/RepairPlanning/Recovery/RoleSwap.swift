@@ -126,10 +126,15 @@ struct RoleSwap {
             let password = CommandWord.secret(node: source, name: "masterauth", shown: "masterauth")
             return [user, .set("masterauth", password)].compactMap(\.self)
         }
-        guard isStopped || replica.replicationUser == nil, let password = examination.vault[source, "requirepass"]
+        guard isStopped || replica.replicationUser == nil, let server = examination.member(source),
+            let password = examination.acceptedPassword(at: [server])
         else { return [] }
-        if password.isEmpty { return [.set("masterauth", .text(""))] }
-        return [.set("masterauth", .secret(node: source, name: "requirepass", shown: "masterauth"))]
+        let sendsNoPassword =
+            isStopped
+            ? examination.hosts.config(ofStopped: node)?.hasMasterPassword == false
+            : examination.vault[node, "masterauth"]?.isEmpty == true
+        if password == .text(""), sendsNoPassword { return [] }
+        return [.set("masterauth", password.shown(as: "masterauth"))]
     }
 
     /// Each server must authenticate to the other, and granting access is the operator's choice.

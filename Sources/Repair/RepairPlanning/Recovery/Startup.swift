@@ -212,7 +212,7 @@ enum Startup {
         let peers =
             isSentinel
             ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)
-            : examination.servers.map { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
+            : examination.servers.map(examination.requiresPassword)
         let isLocked = !peers.isEmpty && !peers.contains(false)
         return isLocked && examination.hosts.stoppedServer(named: node)?.hasPassword == false ? "requirepass" : nil
     }

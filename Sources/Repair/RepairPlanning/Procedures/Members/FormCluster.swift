@@ -114,7 +114,7 @@ struct FormCluster: Procedure {
 
     /// If nodes require a password, a replica without masterauth would never sync, and forming would time out.
     private static func passwords(_ finding: Finding, in examination: Examination) -> [RepairStep] {
-        let isLocked = examination.sample.nodes.contains { examination.vault[$0.name, "requirepass"]?.isEmpty == false }
+        let isLocked = examination.sample.nodes.contains(where: examination.requiresPassword)
         return isLocked ? AlignPasswords().plan(finding, in: examination).steps : []
     }
 

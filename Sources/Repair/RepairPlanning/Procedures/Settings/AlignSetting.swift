@@ -54,7 +54,11 @@ struct AlignSetting: Procedure {
     ) -> [RepairStep] {
         let vault = examination.vault
         let usual: (word: CommandWord, password: Secret?)
-        if let login = ReplicationCredentials(user, examination: examination) {
+        if let accepted = examination.acceptedPassword(for: user.isEmpty ? "default" : user, at: examination.servers),
+            accepted != .text("")
+        {
+            usual = (accepted.shown(as: "masterauth"), vault[accepted])
+        } else if let login = ReplicationCredentials(user, examination: examination) {
             usual = (login.masterauth, login.password)
         } else if let other = examination.clusterMembers.first(where: { $0.config?["masteruser"]?.text ?? "" == user })
         {

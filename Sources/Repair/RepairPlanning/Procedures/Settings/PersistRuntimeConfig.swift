@@ -45,7 +45,9 @@ struct PersistRuntimeConfig: Procedure {
         let isOnlyDifference =
             examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.nodes.first == node } == 1
         guard name == "masterauth", isOnlyDifference, examination.hosts.localNodes.contains(node),
-            vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"]
+            vault[node, name]?.isEmpty == false, vault[node, name] == vault[node, "requirepass"],
+            let server = examination.member(node), let accepted = examination.acceptedPassword(at: [server]),
+            vault[accepted] == vault[node, name]
         else {
             return ProcedureResult(advice: [
                 "Correct \(name) in \(place). \(node) will load that value at its next start, and CONFIG "
@@ -80,10 +82,10 @@ struct PersistRuntimeConfig: Procedure {
     private func isOnlyFileWithOtherPassword(_ finding: Finding, in examination: Examination) -> Bool {
         guard let name = finding.row["name"]?.text else { return false }
         let nodes = examination.sample.nodes
-        let areAlike = ["requirepass", "masterauth"].allSatisfy { name in
-            let passwords = nodes.map { examination.vault[$0.name, name] }
-            return passwords.allSatisfy { $0 != nil && $0 == passwords.first }
-        }
+        let sent = Set(nodes.map { examination.vault[$0.name, "masterauth"] })
+        let areAlike =
+            sent.count == 1 && !sent.contains(nil) && Set(nodes.map(examination.requiresPassword)).count == 1
+            && examination.acceptedPassword(at: nodes) != nil
         let odd = examination.diagnosis.findings.count { $0.rule.id == finding.rule.id && $0.row["name"]?.text == name }
         return areAlike && odd * 2 < nodes.count
     }
