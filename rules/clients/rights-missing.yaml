@@ -36,7 +36,7 @@ sql: |
   )
   SELECT r.node AS node, r.user AS user, r.reason AS reason, r.refusals AS refusals, r.command AS command,
     r.client_host AS client_host, CAST(r.age_seconds AS INTEGER) AS age_seconds,
-    IIF(r.age_seconds > 60, 'warning', NULL) AS severity,
+    IIF(r.age_seconds > 60, 'warning', NULL) AS severity, is_dangerous(r.command) AS dangerous,
     CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what
   FROM refused AS r
 message: "{node:node} denied {refusals:number} requests from user \"{user}\" (last denied {age_seconds:duration} ago)"
@@ -68,10 +68,7 @@ fix:
       - text: See which commands, keys or channels were refused.
         run: ACL LOG 10
       - text: If the application needs the command, grant it on all nodes.
-        if:
-          - what = commands
-          - not command = flushall flushdb swapdb shutdown debug keys monitor replicaof slaveof config config|set
-            acl|setuser
+        if: [what = commands, not dangerous]
         on: all.servers
         run: ACL SETUSER {user} +{command}
       - if: command = cluster|slots cluster|shards
@@ -79,11 +76,16 @@ fix:
         run: ACL SETUSER {user} +cluster|slots +cluster|shards +readonly +asking
       - on: all.servers
         run: ACL SAVE
-      - text: Remove the "{command}" command from the application, because granting it would put the server at risk.
-        if:
-          - what = commands
-          - command = flushall flushdb swapdb shutdown debug keys monitor replicaof slaveof config config|set
-            acl|setuser
+      - text: Grant only the subcommands that cluster clients need.
+        if: [what = commands, command = cluster]
+        on: all.servers
+        run: ACL SETUSER {user} +cluster|slots +cluster|nodes +cluster|info +readonly +asking
+      - on: all.servers
+        run: ACL SAVE
+      - text: >-
+          Find out why the client sends "{command}". Granting that command would put the server at risk, so remove it
+          from the application, or use a separate user for administration.
+        if: [what = commands, dangerous, not command = cluster]
       - text: Set KEY_PATTERN to a pattern that matches the application's keys, and grant access on all nodes.
         if: what = keys
         on: all.servers
@@ -114,8 +116,9 @@ cases:
       SELECT e.client AS client, e.node AS node, SUM(e.count) AS count, MIN(e.first_frame) AS first_frame,
         GROUP_CONCAT(DISTINCT e.command) AS commands, e.user AS acl_user, COALESCE(e.user, 'NAME') AS user,
         -- As ACL SETUSER takes it: +cluster|slots
-        GROUP_CONCAT(DISTINCT IIF(e.command = '(unknown)' OR e.denied IN ('key', 'channel', 'unknown'), NULL,
-          '+' || REPLACE(LOWER(e.command), ' ', '|'))) AS grant
+        GROUP_CONCAT(DISTINCT IIF(e.command = '(unknown)' OR e.denied IN ('key', 'channel', 'unknown')
+          OR is_dangerous(e.command), NULL, '+' || REPLACE(LOWER(e.command), ' ', '|'))) AS grant,
+        GROUP_CONCAT(DISTINCT IIF(is_dangerous(e.command), e.command, NULL)) AS dangerous
       FROM traffic_error AS e
       LEFT JOIN working AS w ON w.client = e.client AND w.last_frame > e.last_frame
       WHERE e.code = 'NOPERM' AND e.command NOT IN ('PSYNC', 'SYNC', 'REPLCONF') AND e.optional IS NOT 1
@@ -141,9 +144,13 @@ cases:
           - text: >-
               As an administrator, grant the missing permission on every node. Set ACL_RULE to "~pattern" for keys,
               "&pattern" for channels, or "+name" for a command.
-            if: not grant
+            if: [not grant, not dangerous]
             run: ACL SETUSER {ACL_USER} {ACL_RULE}
           - run: ACL SAVE
+          - text: >-
+              Find out why the client sends {dangerous}. Granting such commands would put the server at risk, so remove
+              them from the application, or use a separate user for administration.
+            if: dangerous
 tests:
   - name: a cluster client may not ask for the slots
     given:
@@ -186,6 +193,17 @@ tests:
         - { client: 10.0.0.9, node: "h:1", command: SET, code: NOPERM, count: 3, first_frame: 9 }
         - { client: 10.0.0.9, node: "h:1", command: SET, code: NOPERM, reason: x, count: 2, first_frame: 8 }
     expect: [{ case: capture, client: 10.0.0.9, count: 5, commands: SET, first_frame: 8 }]
+  - name: only the harmless one of two denied commands is granted
+    given:
+      traffic_error:
+        - { client: 10.0.0.9, node: "h:1", command: ACL DELUSER, code: NOPERM, count: 3, first_frame: 9 }
+        - { client: 10.0.0.9, node: "h:1", command: GET, code: NOPERM, count: 3, first_frame: 9 }
+    expect: [{ case: capture, grant: "+get", dangerous: ACL DELUSER }]
+  - name: Redis 6 logs only the container of a denied subcommand
+    given:
+      node: [{ node: "h:1", user: default }]
+      acl_log: [{ node: "h:1", reason: command, object: acl, user: app, count: 50, age_seconds: 1 }]
+    expect: [{ command: acl, dangerous: 1 }]
   - name: a replica's handshake, and another code
     given:
       traffic_error:

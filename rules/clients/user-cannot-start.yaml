@@ -7,7 +7,7 @@ topics: [NOPERM]
 sql: |
   SELECT p.user AS user, MIN(p.node) AS node, COUNT(DISTINCT p.node) AS nodes, p.library AS library,
     REPLACE(GROUP_CONCAT(DISTINCT UPPER(REPLACE(p.command, '|', ' '))), ',', ', ') AS commands,
-    GROUP_CONCAT(DISTINCT '+' || p.command) AS grant,
+    GROUP_CONCAT(DISTINCT IIF(is_dangerous(p.command), NULL, '+' || p.command)) AS grant,
     IIF(p.library IS NULL, 'unnamed', 'named') AS needs
   FROM user_permission AS p
   WHERE p.allowed = 0
@@ -44,6 +44,12 @@ tests:
         - { node: "h:1", user: app, command: "cluster|slots", allowed: 1, library: redis-py }
         - { node: "h:1", user: app, command: command, allowed: 0, library: redis-py }
     expect: [{ user: app, commands: COMMAND, grant: "+command" }]
+  - name: a dangerous command is not granted
+    given:
+      user_permission:
+        - { node: "h:1", user: app, command: "config|get", allowed: 0 }
+        - { node: "h:1", user: app, command: ping, allowed: 0 }
+    expect: [{ user: app, grant: "+ping" }]
   - name: everything is allowed
     given:
       user_permission: [{ node: "h:1", user: app, command: "cluster|slots", allowed: 1 }]

@@ -307,7 +307,7 @@ permission-missing:
         )
         SELECT r.node AS node, r.user AS user, r.reason AS reason, CAST(r.age AS INTEGER) AS ago,
           COALESCE(' (' || NULLIF(r.object, '') || ')', '') AS object,
-          IIF(r.reason = 'command', r.object, NULL) AS refused_command
+          IIF(r.reason = 'command', r.object, NULL) AS refused_command, is_dangerous(r.object) AS dangerous
         FROM refused AS r
         WHERE NOT EXISTS (SELECT 1 FROM refused AS o WHERE o.user <> r.user
           AND (o.object IS :command OR r.object IS NOT :command OR :command IS NULL))
@@ -342,11 +342,23 @@ permission-missing:
   fix:
     - text: If the application needs this command, allow it on every node.
       zh: 如果应用需要该命令，请在每个节点上授权。
-      if: refused_command
+      if: [refused_command, not dangerous]
       on: all.servers
       run: ACL SETUSER {user} +{refused_command}
     - on: all.servers
       run: ACL SAVE
+    - text: Grant only the subcommands that cluster clients need.
+      zh: 只授权集群客户端需要的子命令。
+      if: refused_command = cluster
+      on: all.servers
+      run: ACL SETUSER {user} +cluster|slots +cluster|nodes +cluster|info +readonly +asking
+    - on: all.servers
+      run: ACL SAVE
+    - text: >-
+        Find out why the client sends "{refused_command}". Granting that command would put the server at risk, so remove
+        it from the application, or use a separate user for administration.
+      zh: 查明客户端为什么发送 {refused_command}。授权这类命令会给服务器带来风险，请从应用中去掉，或使用单独的管理用户。
+      if: [refused_command, dangerous, not refused_command = cluster]
     - text: Set KEY_PATTERN to match the keys that the application needs, and allow them on every node.
       zh: 在每个节点上授权应用所需的键（KEY_PATTERN）。
       if: reason = key

@@ -22,10 +22,9 @@ enum KnownCommands {
             .contains(name.prefix { $0 != " " })
     }
 
-    private static let dangerous: Set<String> = [
-        "KEYS", "FLUSHALL", "FLUSHDB", "MONITOR", "SAVE", "SHUTDOWN", "DEBUG", "DEBUG SLEEP", "DEBUG SEGFAULT",
-        "DEBUG RELOAD", "CONFIG SET", "CLIENT PAUSE", "SCRIPT FLUSH", "FUNCTION FLUSH", "CLUSTER RESET",
-        "CLUSTER FLUSHSLOTS", "SWAPDB", "FAILOVER", "REPLICAOF", "SLAVEOF",
+    /// The dangers that a capture reports; resharding and monitoring tools routinely send the other commands.
+    private static let reportedDangers: Set<CommandDanger> = [
+        .erasesNode, .controlsServer, .stallsClients, .blocksServer,
     ]
 
     /// Commands that change roles, settings, members, slots or users, or flush, pause or shut down a node.
@@ -77,7 +76,7 @@ enum KnownCommands {
         // Subcommands inherit their container's traits.
         traits.isAction = actions.contains(name)
         traits.special = special[String(name.prefix { $0 != " " })] ?? (traits.isAction ? .admin : .none)
-        traits.isDangerous = dangerous.contains(name)
+        traits.isDangerous = CommandDanger(of: name).map(reportedDangers.contains) ?? false
         traits.isContainer = ServerCommand.containers[name] != nil || name == "DEBUG"
         return traits
     }

@@ -22,9 +22,9 @@ extension ACLRules {
 
     /// Whether the rules allow any of the most harmful commands in `@dangerous`.
     package var allowsDangerous: Bool {
-        ["config|set", "debug", "flushall", "flushdb", "module|load", "replicaof", "shutdown", "swapdb"].contains(
-            where: allows
-        )
+        let commands = CommandDanger.erasesNode.commands + CommandDanger.controlsServer.commands
+        // Before 7.0, cluster clients are usually given all of CLUSTER.
+        return commands.contains { !$0.hasPrefix("cluster|") && allows($0) }
     }
 
     /// Whether the rules allow a command, named in lower case as in ACL rules: `config|set`.

@@ -24,7 +24,7 @@ final class RuleGuard {
         "length",
         "like", "likelihood", "likely", "lower", "ltrim", "max", "min", "nth_value", "ntile", "nullif", "percent_rank",
         "printf", "quote", "rank", "replace", "round", "row_number", "rtrim", "sign", "substr", "substring", "sum",
-        "host_of", "port_of", "total", "trim", "typeof", "unicode", "unlikely", "upper",
+        "host_of", "is_dangerous", "port_of", "total", "trim", "typeof", "unicode", "unlikely", "upper",
     ]
     private static let tables = Set(FactCatalogue.tables.map(\.name))
 

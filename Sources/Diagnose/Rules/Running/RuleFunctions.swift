@@ -1,9 +1,11 @@
+import ClusterModel
 import GRDBSQLite
 
-/// `host_of(address)` and `port_of(address)` for rules; both are NULL for a text without a port.
+/// The SQL functions that rcdoctor adds for rules.
 ///
-/// An IPv6 host loses its brackets, as in the columns called `host`.
-enum AddressFunctions {
+/// `host_of(address)` and `port_of(address)` are NULL for a text without a port. An IPv6 host loses its brackets, as in
+/// the columns called `host`. `is_dangerous(command)` is `CommandDanger.isGranted(by:)`, and NULL for NULL.
+enum RuleFunctions {
     static func register(on database: OpaquePointer) {
         let flags = SQLITE_UTF8 | SQLITE_DETERMINISTIC | SQLITE_INNOCUOUS
         sqlite3_create_function(
@@ -13,7 +15,7 @@ enum AddressFunctions {
             flags,
             nil,
             { context, _, values in
-                guard let host = AddressFunctions.split(values?[0])?.host else { return }
+                guard let host = RuleFunctions.split(values?[0])?.host else { return }
                 // SQLITE_TRANSIENT, which makes SQLite copy the text.
                 sqlite3_result_text(context, host, -1, unsafeBitCast(-1, to: sqlite3_destructor_type.self))
             },
@@ -27,7 +29,20 @@ enum AddressFunctions {
             flags,
             nil,
             { context, _, values in
-                if let port = AddressFunctions.split(values?[0])?.port { sqlite3_result_int64(context, port) }
+                if let port = RuleFunctions.split(values?[0])?.port { sqlite3_result_int64(context, port) }
+            },
+            nil,
+            nil
+        )
+        sqlite3_create_function(
+            database,
+            "is_dangerous",
+            1,
+            flags,
+            nil,
+            { context, _, values in
+                guard let command = sqlite3_value_text(values?[0]) else { return }
+                sqlite3_result_int(context, CommandDanger.isGranted(by: String(cString: command)) ? 1 : 0)
             },
             nil,
             nil
