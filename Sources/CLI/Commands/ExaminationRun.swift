@@ -150,6 +150,15 @@ struct ExaminationRun {
         }
     }
 
+    private static func passwordHint(for nodes: [NodeSample], arguments: ConnectionArguments) -> String {
+        let language = Language.current
+        if nodes.contains(where: \.isLockedSentinel) {
+            return language.localized("Pass the Sentinels' password with --sentinel-password-file FILE.")
+        }
+        return arguments.passwordFile.map { language.localized("Correct the password in \($0), or use --askpass.") }
+            ?? language.localized("Set REDISCLI_AUTH, or use --askpass (and --user).")
+    }
+
     /// Exits with 69 or 77 if no node could be examined at all, with 130 if interrupted first.
     static func requireAnswer(_ examination: Examination) throws {
         try requireAnswer(
@@ -167,11 +176,7 @@ struct ExaminationRun {
         if InterruptHandler.wasInterrupted {
             throw CommandError(.interrupted, localized: "interrupted before any node was examined. \(message)")
         }
-        let hint =
-            "\n          "
-            + (arguments.passwordFile.map {
-                Language.current.localized("Correct the password in \($0), or use --askpass.")
-            } ?? Language.current.localized("Set REDISCLI_AUTH, or use --askpass (and --user)."))
+        let hint = "\n          " + passwordHint(for: nodes, arguments: arguments)
         if nodes.contains(where: { $0.state == .wrongPassword }) {
             throw CommandError(.authentication, localized: "the password was rejected. \(message)\(hint)")
         }

@@ -1,11 +1,16 @@
 package import ClusterModel
 package import HostAccess
+import RESP
 package import ServerConnection
 
 /// How nodes are reached: credentials, transport, and how long each may take.
 package struct ClusterAccess: Sendable {
     package var username: String?
     package var password: Secret?
+    /// The password of all Sentinels; if nil, Sentinels get `username` and `password`.
+    package var sentinelPassword: Secret?
+    /// The user to whom `sentinelPassword` belongs; nil for the default user.
+    package var sentinelUsername: String?
     /// Per-node passwords, tried in place of `password`.
     package var nodePasswords: [Endpoint: Secret] = [:]
     /// Other nodes' passwords, tried if a node refuses its own: a repair may have changed it to one of these.
@@ -29,6 +34,8 @@ package struct ClusterAccess: Sendable {
     package var includesUserData = false
     /// Shared by all copies of this value.
     let connectionCounter = ConnectionCounter()
+    /// Shared by all copies of this value.
+    let sentinels = SentinelDetector()
 
     package init(
         username: String? = nil,
@@ -46,7 +53,19 @@ package struct ClusterAccess: Sendable {
     package func password(for node: Endpoint) -> Secret? {
         if let password = nodePasswords[node] { return password }
         if case .tcp(let outside) = routes.address(of: node), let password = nodePasswords[outside] { return password }
+        if usesSentinelPassword(at: node) { return sentinelPassword }
         return containers?.login(at: node)?.password ?? password
+    }
+
+    /// The user for a node to which a connection has been opened; nil for the default user.
+    package func user(for node: Endpoint) -> String? { usesSentinelPassword(at: node) ? sentinelUsername : username }
+
+    /// Whether the node is known to be a Sentinel, and the Sentinels have their own password.
+    package func usesSentinelPassword(at node: Endpoint) -> Bool { sentinelPassword != nil && sentinels[node] == true }
+
+    /// The AUTH command for a node to which a connection has been opened; empty if there is no password for the node.
+    func authentication(for node: Endpoint) -> [RESPCommand] {
+        password(for: node).map { [NodeCollector.auth(user(for: node), password: $0)] } ?? []
     }
 
     /// How many connections have been opened to a node so far, under its own address or the requested one.
@@ -64,7 +83,13 @@ package struct ClusterAccess: Sendable {
         to node: Endpoint,
         deadline: ContinuousClock.Instant
     ) async throws(ConnectionError) -> ServerConnection {
-        try await connect(to: node, tls: tls(for: node), deadline: deadline)
+        if sentinelPassword != nil, sentinels[node] == nil {
+            // A separate connection and half of the time leave the diagnosis of a failing node to the caller.
+            let probe = try await connect(to: node, tls: tls(for: node), deadline: deadline)
+            await sentinels.examine(node, over: probe, until: deadline - (deadline - .now) / 2)
+            await probe.close()
+        }
+        return try await connect(to: node, tls: tls(for: node), deadline: deadline)
     }
 
     func connect(to node: Endpoint, tls: TLSContext?, deadline: ContinuousClock.Instant) async throws(ConnectionError)

@@ -18,6 +18,10 @@ package struct ConnectionArguments: Sendable {
     package var passwordVariable: String?
     /// The file that held the password, quoted for a shell; redis-cli has no such option, and gets `--askpass`.
     package var passwordFile: String?
+    /// The file that held the Sentinels' password, quoted for a shell.
+    package var sentinelPasswordFile: String?
+    /// The user for the Sentinels, quoted for a shell; nil for the default user.
+    package var sentinelUser: String?
     package var routes = Routes()
 
     package init() {}
@@ -28,6 +32,17 @@ package struct ConnectionArguments: Sendable {
     private var nodeOptions: [String] {
         guard let passwordFile else { return options + ownOptions }
         return options.filter { $0 != "--askpass" } + ["--password-file", passwordFile] + ownOptions
+    }
+
+    /// The arguments with which redis-cli connects to a Sentinel.
+    package var forSentinels: ConnectionArguments {
+        guard let sentinelPasswordFile else { return self }
+        var arguments = self
+        // The credentials follow the TLS options.
+        arguments.options = Array(options.prefix { $0 != "--user" && $0 != "--askpass" })
+        arguments.options += (sentinelUser.map { ["--user", $0] } ?? []) + ["--askpass"]
+        arguments.passwordFile = sentinelPasswordFile
+        return arguments
     }
 
     /// Those of `allOptions` that a subcommand takes; none if it connects to no server.

@@ -105,11 +105,8 @@ actor ConnectionPool {
     ) async -> ServerConnection? {
         if let kept { return kept }
         guard let connection = try? await access.connect(to: node, deadline: deadline) else { return nil }
-        if let password = access.password(for: node) {
-            _ = try? await connection.send(
-                [NodeCollector.auth(access.username, password: password)],
-                deadline: deadline
-            )
+        for command in access.authentication(for: node) {
+            _ = try? await connection.send([command], deadline: deadline)
         }
         return connection
     }

@@ -245,11 +245,8 @@ package struct LiveCollector: Sendable {
         guard let connection = try? await access.connect(to: node.endpoint, deadline: deadline) else {
             return nil
         }
-        if let password = access.password(for: node.endpoint) {
-            _ = try? await connection.send(
-                [NodeCollector.auth(access.username, password: password)],
-                deadline: deadline
-            )
+        for command in access.authentication(for: node.endpoint) {
+            _ = try? await connection.send([command], deadline: deadline)
         }
         // ip,port,id,epoch,name of the master,…
         func sender(_ hello: String) -> (id: String, address: Endpoint)? {
@@ -284,6 +281,7 @@ package struct LiveCollector: Sendable {
         guard var again = answer else { return .rescanned(sample) }
         again.authRequired = sample.authRequired
         again.sentinel = sample.sentinel
+        again.isLockedSentinel = sample.isLockedSentinel
         again.connectMilliseconds = sample.connectMilliseconds
         again.usesServerName = sample.usesServerName
         return .rescanned(again)

@@ -36,6 +36,12 @@ struct NodeCollector {
                 sample = await other.ask(connection, authenticate: true, until: deadline)
                 sample.hasRefusedPassword = true
             }
+            if sample.state == .noPassword || sample.state == .wrongPassword {
+                if access.sentinels[endpoint] == nil {
+                    await access.sentinels.examine(endpoint, over: connection, until: deadline)
+                }
+                sample.isLockedSentinel = access.sentinels[endpoint] == true
+            }
             if sample.state == .closed { await diagnoseClosedConnection(&sample, until: deadline) }
             if seed, sample.state == .unresponsive, await isBehindBinaryProxyHeader() { sample = proxyHeaderSample }
             sample.adoptInternalName(access.routes)
@@ -138,6 +144,7 @@ struct NodeCollector {
     }
 
     private var otherPasswords: Set<Secret> {
+        if access.usesSentinelPassword(at: endpoint) { return [] }
         let all = access.fallbackPasswords.union([access.password].compactMap(\.self))
         return all.subtracting([access.password(for: endpoint)].compactMap(\.self))
     }
@@ -167,10 +174,9 @@ struct NodeCollector {
         authenticate: Bool,
         until deadline: ContinuousClock.Instant
     ) async -> NodeSample {
-        let password = authenticate ? access.password(for: endpoint) : nil
+        let authentication = authenticate ? access.authentication(for: endpoint) : []
         let queries = listing == nil ? NodeQuery.allCases : [.clusterInfo, .info]
-        var commands = queries.map(\.command)
-        if let password { commands.insert(Self.auth(access.username, password: password), at: 0) }
+        let commands = authentication + queries.map(\.command)
         let started = ContinuousClock.now
         // Read within the measured time, so that a delay of ours widens the uncertainty rather than the skew.
         let sent = Date.now
@@ -195,7 +201,7 @@ struct NodeCollector {
         sample.localMilliseconds = Int64(
             sent.timeIntervalSince1970 * 1000 + (answered - started).milliseconds / 2
         )
-        if password != nil, !replies.isEmpty {
+        if !authentication.isEmpty, !replies.isEmpty {
             noteAuthentication(replies.removeFirst(), in: &sample)
         }
         for (query, reply) in zip(queries, replies) { query.store(reply, into: &sample, sharing: lines) }
@@ -218,7 +224,7 @@ struct NodeCollector {
     /// `AUTH` to a default user without a password is an error, but not a rejection: the node is open.
     private func noteAuthentication(_ reply: RESPValue, in sample: inout NodeSample) {
         guard let error = reply.error else {
-            if access.username == nil { sample.authRequired = true }
+            if access.user(for: endpoint) == nil { sample.authRequired = true }
             return
         }
         if error.text.contains("without any password") || error.text.contains("no password is set") {

@@ -34,7 +34,7 @@ package enum ReadOnlyCommands {
 
     private static let plain: Set<String> = [
         "ASKING", "AUTH", "DBSIZE", "ECHO", "EXEC", "EXISTS", "HELLO", "INFO", "LASTSAVE", "MULTI", "PING", "PTTL",
-        "QUIT", "READONLY", "READWRITE", "ROLE", "SCAN", "SELECT", "TIME", "TTL", "TYPE", "XLEN", "XPENDING",
+        "QUIT", "READONLY", "READWRITE", "RESET", "ROLE", "SCAN", "SELECT", "TIME", "TTL", "TYPE", "XLEN", "XPENDING",
         "ARCOUNT", "HLEN", "LINDEX", "LLEN", "SCARD", "ZCARD",
     ]
 

@@ -100,7 +100,7 @@ extension RealClusters {
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(!isRunning(group[0]), "\(fix.text)")
                 #expect(try group[1].info("role") == "slave")
-                #expect(fix.nextStep.contains("--node-password \(group.sentinels[0].name)=FILE"), "\(fix.text)")
+                #expect(fix.nextStep.contains("--sentinel-password-file=FILE"), "\(fix.text)")
                 let anonymous = try await group.shell("env -u REDISCLI_AUTH rcdoctor scan \(group.sentinels[0].name)")
                 #expect(anonymous.errors.contains("requires a password"), "\(anonymous.text)")
             }

@@ -36,6 +36,10 @@ extension ConnectionFlags {
             flags.user = cluster.user
             flags.passwordFile = passwordFile ?? cluster.passwordFile
         }
+        if sentinelUser == nil || sentinelUser == cluster.sentinelUser ?? "default" {
+            flags.sentinelUser = cluster.sentinelUser
+            flags.sentinelPasswordFile = sentinelPasswordFile ?? cluster.sentinelPasswordFile
+        }
         return try flags.access(uri: nil, typed: typedPassword())
     }
 
@@ -46,6 +50,8 @@ extension ConnectionFlags {
             var flags = addingTLS(of: cluster)
             flags.user = cluster.user ?? user
             flags.passwordFile = cluster.passwordFile ?? passwordFile
+            flags.sentinelUser = cluster.sentinelUser ?? sentinelUser
+            flags.sentinelPasswordFile = cluster.sentinelPasswordFile ?? sentinelPasswordFile
             return try flags.access(uri: nil, typed: cluster.passwordFile == nil ? typed : nil)
         }
     }
@@ -109,7 +115,23 @@ extension ConnectionFlags {
         }
         access.commandLine = arguments(for: access, isPasswordKept: given == nil && login.password == kept)
         access.commandLine.passwordFile = file.map { ShellWord.quoted(URL(fileURLWithPath: $0).path) }
+        try addSentinelCredentials(to: &access)
         return access
+    }
+
+    private func addSentinelCredentials(to access: inout ClusterAccess) throws {
+        guard let file = sentinelPasswordFile else {
+            if sentinelUser != nil { throw CommandError(.usage, "--sentinel-user requires --sentinel-password-file") }
+            return
+        }
+        access.sentinelPassword = try Self.password(inFile: file, option: "the sentinel-password-file option")
+        access.sentinelUsername = sentinelUser
+        let path = ShellWord.quoted(URL(fileURLWithPath: file).path)
+        let user = sentinelUser.map(ShellWord.quoted)
+        access.commandLine.sentinelPasswordFile = path
+        access.commandLine.sentinelUser = user
+        access.commandLine.ownOptions +=
+            ["--sentinel-password-file", path] + (user.map { ["--sentinel-user", $0] } ?? [])
     }
 
     /// - Parameter isPasswordKept: whether the password, if any, came from the environment.

@@ -34,6 +34,12 @@ struct ConnectionFlags: ParsableArguments {
     @Option(help: ArgumentHelp("Read the password from a file.", valueName: "file"), completion: .file())
     var passwordFile: String?
 
+    @Option(help: ArgumentHelp("Read the Sentinels' password from a file.", valueName: "file"), completion: .file())
+    var sentinelPasswordFile: String?
+
+    @Option(help: ArgumentHelp("User name for the Sentinels' password.", valueName: "name"))
+    var sentinelUser: String?
+
     @Option(help: Self.clustersHelp, completion: .file(extensions: ["yaml", "yml"]))
     var clusters: String?
 

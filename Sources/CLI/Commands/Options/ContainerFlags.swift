@@ -56,6 +56,7 @@ struct ContainerFlags: ParsableArguments {
         let given = GivenCredentials(hasUser: access.username != nil, tls: access.options.tls?.options) {
             [access] container in
             access.nodePasswords.first { container.isReachable(at: $0.key) }?.value
+                ?? (container.isSentinel && access.sentinelUsername == nil ? access.sentinelPassword : nil)
                 ?? access.password(for: container.endpoint)
         }
         let set: ContainerSet

@@ -11,10 +11,14 @@ struct NamedCluster {
     let name: String
     let seeds: [Endpoint]
     let user, passwordFile: String?
+    let sentinelUser, sentinelPasswordFile: String?
     let usesTLS: Bool
     let cacert, cert, key, sni: String?
 
-    private static let keys = ["name", "nodes", "user", "password-file", "tls", "cacert", "cert", "key", "sni"]
+    private static let keys = [
+        "name", "nodes", "user", "password-file", "tls", "cacert", "cert", "key", "sni", "sentinel-user",
+        "sentinel-password-file",
+    ]
 
     /// The working directory is not searched: a list can send any file, as a password, to any host.
     private static var defaultFile: String? {
@@ -102,6 +106,8 @@ struct NamedCluster {
         self.name = name
         seeds = nodes.map(\.endpoint)
         (user, passwordFile) = (entry["user"] as? String, path("password-file"))
+        sentinelUser = entry["sentinel-user"] as? String
+        sentinelPasswordFile = path("sentinel-password-file")
         usesTLS = entry["tls"] as? Bool == true || nodes.contains { $0.uri?.isTLS == true }
         (cacert, cert, key, sni) = (path("cacert"), path("cert"), path("key"), entry["sni"] as? String)
     }

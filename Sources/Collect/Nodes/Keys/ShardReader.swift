@@ -82,9 +82,7 @@ struct ShardReader: Sendable {
         }
         var reader = KeyReader(connection, maxLoad: options.maxLoad)
         do throws(ReadError) {
-            if let password = access.password(for: node.endpoint) {
-                _ = try await reader.send(NodeCollector.auth(access.username, password: password))
-            }
+            for command in access.authentication(for: node.endpoint) { _ = try await reader.send(command) }
             if node.nodes?.myself?.isReplica == true {
                 let reply = try await reader.send(RESPCommand("READONLY"))
                 guard reply.isOK else { throw ReadError(reason: "READONLY: \(KeyPage.code(of: reply))") }

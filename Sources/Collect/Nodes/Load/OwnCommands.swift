@@ -4,7 +4,7 @@ import Facts
 enum OwnCommands {
     private static let monitoring: Set<Substring> = [
         "acl", "auth", "client", "cluster", "command", "commandlog", "config", "function", "hello", "info", "latency",
-        "memory", "module", "ping", "slowlog", "time", "dbsize", "role", "replconf",
+        "memory", "module", "ping", "slowlog", "time", "dbsize", "role", "replconf", "reset",
     ]
     private static let keySampling: Set = ["scan", "select", "type", "pttl"]
     /// Sent once for each slot or each sampled key; before 7.0, subcommands are counted under their command.

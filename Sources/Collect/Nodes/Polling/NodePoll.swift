@@ -57,7 +57,7 @@ extension NodePoll {
         let queries: [NodeQuery] = [.clusterNodes, .clusterInfo, .info].filter { query in
             query.collector.flatMap { earlier.refusals[$0] } == nil
         }
-        let login = access.password(for: address).map { [NodeCollector.auth(access.username, password: $0)] } ?? []
+        let login = access.authentication(for: address)
         var commands = login + queries.map(\.command)
         if baseline.commandStats != nil { commands.append(RESPCommand("INFO", "commandstats")) }
         if baseline.lastSlowEntry != nil { commands.append(RESPCommand("SLOWLOG", "GET", "1")) }

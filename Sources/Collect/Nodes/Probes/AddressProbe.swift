@@ -81,9 +81,8 @@ struct AddressProbe: Hashable {
         if isContradicted { return (.contradicted, "\(node) does not announce this name") }
         do throws(ConnectionError) {
             let connection = try await access.connect(to: target, deadline: deadline)
-            var commands = [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
-            let password = access.password(for: target)
-            if let password { commands.insert(NodeCollector.auth(access.username, password: password), at: 0) }
+            let commands =
+                access.authentication(for: target) + [RESPCommand("INFO", "server"), RESPCommand("CLUSTER", "MYID")]
             let replies = try? await connection.send(commands, deadline: deadline)
             await connection.close()
             // CLUSTER MYID exists since 3.0. Even an error reply proves that the port is open.

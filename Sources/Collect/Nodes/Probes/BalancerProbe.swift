@@ -37,8 +37,7 @@ struct BalancerProbe {
 
     private func info(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> InfoText? {
         guard let connection = try? await access.connect(to: node.endpoint, deadline: deadline) else { return nil }
-        let login =
-            access.password(for: node.endpoint).map { [NodeCollector.auth(access.username, password: $0)] } ?? []
+        let login = access.authentication(for: node.endpoint)
         let replies = try? await connection.send(login + [RESPCommand("INFO")], deadline: deadline)
         await connection.close()
         return replies?.last?.string.map { InfoText($0) }

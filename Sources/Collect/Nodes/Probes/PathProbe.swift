@@ -51,7 +51,7 @@ struct PathProbe {
     private func echoes(_ size: Int, endpoint: Endpoint) async -> Bool {
         let deadline = ContinuousClock.now + Self.timeout
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
-        let login = access.password(for: endpoint).map { [NodeCollector.auth(access.username, password: $0)] } ?? []
+        let login = access.authentication(for: endpoint)
         let ping = RESPCommand("PING", .text(String(repeating: "x", count: size)))
         let replies = try? await connection.send(login + [ping], deadline: deadline)
         await connection.close()

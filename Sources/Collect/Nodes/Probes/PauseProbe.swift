@@ -32,9 +32,7 @@ struct PauseProbe {
             let connection = try? await access.connect(to: node.endpoint, deadline: deadline)
         else { return nil }
         var commands = [RESPCommand("PING"), RESPCommand("PFCOUNT", .text(key))]
-        if let password = access.password(for: node.endpoint) {
-            commands.insert(NodeCollector.auth(access.username, password: password), at: 0)
-        }
+        commands.insert(contentsOf: access.authentication(for: node.endpoint), at: 0)
         var isStuck = false
         do throws(ConnectionError) {
             _ = try await connection.send(commands, deadline: deadline)

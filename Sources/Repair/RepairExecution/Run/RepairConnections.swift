@@ -462,7 +462,8 @@ actor RepairConnections {
     {
         let own = access.username == nil ? [passwords[node], vault[node, "requirepass"]] : []
         let candidates = (own + [password(ofUserAt: node)]).compactMap(\.self) + access.fallbackPasswords
-        let user = access.username.map { [RESPCommand.Argument.text($0)] } ?? []
+        let username = (endpoints[node] ?? Endpoint(node)).flatMap(access.user(for:))
+        let user = username.map { [RESPCommand.Argument.text($0)] } ?? []
         var tried: Set<Secret> = []
         var refusal: RESPServerError?
         for password in candidates where (!password.isEmpty || !user.isEmpty) && tried.insert(password).inserted {

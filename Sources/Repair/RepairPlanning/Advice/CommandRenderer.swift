@@ -131,7 +131,8 @@ struct CommandRenderer {
     // MARK: - Server commands
 
     /// The client with its options, to be run in a container if the servers are in containers.
-    func client(for node: String?, namingNode: Bool = true) -> String {
+    func client(for node: String?, namingNode: Bool = true, isForSentinel: Bool = false) -> String {
+        let connection = isSentinel(node) || isForSentinel ? self.connection.forSentinels : self.connection
         var (options, password) = (connection.options, newPasswords[node].map { ShellLine.joining([$0]) })
         let container = facts.container(of: node) ?? facts.anyContainer
         if let container {
@@ -163,10 +164,19 @@ struct CommandRenderer {
         return (password.map { "REDISCLI_AUTH=\($0) " } ?? "") + words.joined(separator: " ")
     }
 
+    private func isSentinel(_ node: String?) -> Bool {
+        facts[node, "role"] == "sentinel"
+            || facts.examination.lockedNodes.contains { $0.name == node && $0.isLockedSentinel }
+    }
+
     private mutating func writeClient(_ arguments: [String], on node: String?) {
         let container = facts.container(of: node).flatMap { $0.state == .running ? $0 : nil } ?? facts.anyContainer
         let exec = container.map { ShellLine.joining($0.execCommand(withTerminal: true)) + " " } ?? ""
-        let client = client(for: node, namingNode: !arguments.contains("--cluster"))
+        let client = client(
+            for: node,
+            namingNode: !arguments.contains("--cluster"),
+            isForSentinel: arguments.first == "SENTINEL"
+        )
         commands.append(exec + client + " " + ShellLine.joining(arguments))
     }
 

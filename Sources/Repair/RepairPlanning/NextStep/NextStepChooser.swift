@@ -100,7 +100,12 @@ struct NextStepChooser {
     }
 
     private var passwords: NextStep? {
-        let nodes = examination.lockedNodes.map(\.name)
+        let locked = examination.lockedNodes
+        // One option serves all Sentinels, unless some of them have accepted another password.
+        let asksForSentinels =
+            locked.contains(where: \.isLockedSentinel)
+            && !examination.sample.nodes.contains { $0.isSentinel && $0.authRequired != false }
+        let nodes = locked.filter { $0.isLockedSentinel || !asksForSentinels }.map(\.name)
         guard !nodes.isEmpty else { return nil }
         let request = language.localized(
             """
@@ -112,7 +117,9 @@ struct NextStepChooser {
         return NextStep(
             language.sentences(stopped.compactMap(recovery.wipeWarning) + [request]),
             command: examination.command(
-                adding: nodes.flatMap { ["--node-password", ShellWord.quoted("\($0)=FILE")] }
+                adding: asksForSentinels
+                    ? ["--sentinel-password-file=FILE"]
+                    : nodes.flatMap { ["--node-password", ShellWord.quoted("\($0)=FILE")] }
             )
         )
     }
