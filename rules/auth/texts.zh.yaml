@@ -254,6 +254,21 @@ tls-refused:
       impact: 本次扫描不完整；该服务器可能是正常的。
       fix:
         - 改为扫描 {host} 的端口 {port}（{option}）。服务器之间使用的是这类端口。
+guessed-address:
+  title: 位于推测地址的服务器未被检查
+  message: "{address} 可能是{sought}，但 rcdoctor 不会向推测的地址发送密码"
+  impact: 如果该服务器属于本部署，则报告不完整，修复也不会包含该服务器。
+  words:
+    sought:
+      lost_member: 集群已丢失其地址的节点
+      moved_member: 不在其通告地址上的节点
+      sentinel: 本部署的 Sentinel
+      other_port: 某个节点的第二个客户端端口
+    reply: { locked: 要求密码, open: 无需密码即可应答 }
+  explain: "节点缺失时，rcdoctor 会尝试可能的地址，例如相邻端口和 Sentinel 的默认端口。任何进程都可能在那里监听，\
+    因此密码只发送给由你、成员、成员的文件或上次扫描给出的地址。指定过一次之后，下次扫描也会使用该地址。"
+  fix:
+    - 如果 {address} 属于本部署，请把该地址加入目标。
 tool-user-lacks-rights:
   title: 本次扫描所用的用户权限不足
   message: "{what} 在 {nodes:number} 个节点上被拒绝：需要它的规则无法检查"

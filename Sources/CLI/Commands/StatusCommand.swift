@@ -53,10 +53,12 @@ struct StatusCommand: ResultCommand {
 
     /// Queries the nodes; throws `CommandError` if no node responds.
     static func table(seeds: [Endpoint], access: ClusterAccess) async throws -> NodeTable {
-        var sample = await LiveCollector(access: access).overview(seeds)
+        var collector = LiveCollector(access: access)
+        if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
+        var sample = await collector.overview(seeds)
         // A refused connection fails at once, so there is time to query the other nodes of the last scan.
         if access.containers == nil, sample.nodes.allSatisfy({ $0.state == .refused }) {
-            sample = await LiveCollector(access: access).overview(seeds + ScanStore.neighbours(of: seeds).prefix(3))
+            sample = await collector.overview(seeds + ScanStore.neighbours(of: seeds).prefix(3))
         }
         let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
         try ExaminationRun.requireAnswer(sample.nodes, hasResult: hasResult, arguments: access.commandLine)

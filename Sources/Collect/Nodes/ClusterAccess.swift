@@ -36,6 +36,7 @@ package struct ClusterAccess: Sendable {
     let connectionCounter = ConnectionCounter()
     /// Shared by all copies of this value.
     let sentinels = SentinelDetector()
+    private var isAnonymous = false
 
     package init(
         username: String? = nil,
@@ -49,8 +50,22 @@ package struct ClusterAccess: Sendable {
         self.timeout = timeout
     }
 
+    /// The same transport, with no password for any node.
+    var anonymous: ClusterAccess {
+        var access = self
+        access.isAnonymous = true
+        return access
+    }
+
+    /// Whether this run has, or may read from a container, any password.
+    var hasPasswords: Bool {
+        password != nil || sentinelPassword != nil || !nodePasswords.isEmpty || !fallbackPasswords.isEmpty
+            || !replicationPasswords.isEmpty || containers != nil
+    }
+
     /// The password of a node, by its own address or by the one at which it is reached.
     package func password(for node: Endpoint) -> Secret? {
+        if isAnonymous { return nil }
         if let password = nodePasswords[node] { return password }
         if case .tcp(let outside) = routes.address(of: node), let password = nodePasswords[outside] { return password }
         if usesSentinelPassword(at: node) { return sentinelPassword }

@@ -5,6 +5,8 @@ import Facts
 enum DiscoveryEvent: Sendable {
     case queried(NodeSample)
     case rescanned(NodeSample)
+    /// The reply from a guessed address; `listed` is the member whose other port was guessed.
+    case guessed(GuessedServer, listed: NodeSample? = nil)
     /// The ID prefix and address from a Sentinel's hello message; nil if none arrived.
     case sentinelHello((id: String, address: Endpoint)?)
     /// All addresses of a user-supplied name.
@@ -22,12 +24,19 @@ enum DiscoveryEvent: Sendable {
 struct Discovery {
     enum Step {
         case query(Endpoint)
+        /// Queries an address without credentials.
+        case guess(Endpoint, GuessedServer.Sought)
         case probeBus(node: NodeSample, target: Endpoint)
         case rescan(NodeSample)
         /// Finds unlisted Sentinels, which announce their address on a channel of each server that they monitor.
         ///
         /// Keyed by ID prefix, with the addresses already known for that ID.
         case listen(NodeSample, sentinels: [String: Set<Endpoint>])
+    }
+
+    /// How a server at an unlisted address is related to the members.
+    private enum Relation {
+        case member, presumedSuccessor, possibleSuccessor, unrelated
     }
 
     /// Maximum nodes to query, however many are listed: no known cluster is this large.
@@ -39,6 +48,17 @@ struct Discovery {
     var subset: Set<Endpoint>?
     /// Whether to probe bus ports, search for members that have moved, and sample nodes twice.
     var isThorough = true
+    /// Whether this run or a member has a password.
+    var hasPasswords = false
+    /// Addresses that the operator has named in an option.
+    var givenAddresses: Set<Endpoint> = []
+    private let seeds: [Endpoint]
+    private lazy var lastScan = Set(lostNodes.lastScan(seeds))
+    /// Addresses that were tried without credentials; unlike those in `asked`, a member can still name them.
+    private var guesses: Set<Endpoint> = []
+    /// Addresses that nobody has named, and that were queried because there is no password to protect.
+    private var trustedGuesses: Set<Endpoint> = []
+    private var guessedServers: [GuessedServer] = []
     /// Nodes discovered but not queried.
     private(set) var skippedCount = 0
     private var asked: Set<Endpoint>
@@ -84,6 +104,7 @@ struct Discovery {
         lostNodes: LostNodeLocator = LostNodeLocator()
     ) {
         self.lostNodes = lostNodes
+        self.seeds = seeds
         self.parallel = parallel
         self.maxCount = maxCount
         asked = Set(seeds)
@@ -94,6 +115,16 @@ struct Discovery {
 
     /// Whether a user-supplied name resolves to it.
     func isNamed(_ endpoint: Endpoint) -> Bool { namesByAddress[endpoint] != nil }
+
+    /// Whether a guessed address may be queried like a member: somebody has named it, or there is no password to protect.
+    mutating func trusts(guess: Endpoint) -> Bool {
+        !hasPasswords || isKnown(guess)
+    }
+
+    private mutating func isKnown(_ guess: Endpoint) -> Bool {
+        asked.contains(guess) || givenAddresses.contains(guess)
+            || lostNodes.knownMembers.contains(guess) || lastScan.contains(guess)
+    }
 
     /// Guesses the TLS address of a server that is listed by its plain-text port, or the reverse.
     ///
@@ -120,6 +151,10 @@ struct Discovery {
             guard pendingQueries == 0 else { return steps }
             let elsewhere = isThorough ? searchElsewhere() : []
             return steps + (elsewhere.isEmpty ? listenForUnlistedSentinels() : elsewhere)
+        case .guessed(let server, let listed):
+            if mayBeMember(server) { guessedServers.append(server) }
+            if let listed { return handle(.queried(listed)) }
+            pendingOtherTasks -= 1
         case .rescanned(let sample):
             pendingOtherTasks -= 1
             secondSamples[sample.endpoint] = sample
@@ -176,6 +211,7 @@ struct Discovery {
         scan.aliases += aliasesOfSilentNodes(in: ordered)
         scan.skippedCount = skippedCount
         scan.possibleSuccessors = possibleSuccessors.union(isAmbiguous ? presumed : []).sorted()
+        scan.guessedServers = unresolvedGuesses
         scan.clones = clones.sorted { $0.endpoint < $1.endpoint }
         guard !secondSamples.isEmpty, ordered.allSatisfy({ $0.state != .answered || secondSamples[$0.endpoint] != nil })
         else {
@@ -184,6 +220,30 @@ struct Discovery {
         var later = scan
         later.nodes = ordered.map { secondSamples[$0.endpoint].map(checkingClusterMode) ?? $0 }
         return (scan, later)
+    }
+
+    /// The guessed servers that no member has named since, while something is still missing that they could be.
+    private var unresolvedGuesses: [GuessedServer] {
+        guard !guessedServers.isEmpty else { return [] }
+        let loneCount = firstSamples.count { $0.nodes?.nodes.count == 1 }
+        let lacksMember = Set(missingMembers.map(\.id)).count > loneCount
+        return guessedServers.filter { server in
+            !asked.contains(server.address) && (lacksMember || [.sentinel, .otherPort].contains(server.sought))
+        }.sorted { $0.address < $1.address }
+    }
+
+    private func mayBeMember(_ server: GuessedServer) -> Bool {
+        if server.sought == .otherPort { return server.sample.isResponsive }
+        if server.requiresPassword { return server.sample.isLockedSentinel == (server.sought == .sentinel) }
+        return relation(of: server.sample) != .unrelated
+    }
+
+    /// The lines about members that have not responded; a member is missing, too, if another node has its address.
+    private var missingMembers: [ClusterNode] {
+        let tried = firstSamples.filter { $0.id != nil || $0.state.isSilent }
+        let waiting = asked.subtracting(firstSamples.map(\.endpoint))
+        return (waiting.union(tried.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
+            .filter { !ids.contains($0.id) }
     }
 
     /// The second client ports of nodes that did not respond, according to CLUSTER SHARDS of another node.
@@ -240,27 +300,44 @@ struct Discovery {
     /// Once all listed nodes have responded or stalled, looks for members that have moved, and replicas known only to
     /// their masters.
     private mutating func searchElsewhere() -> [Step] {
-        // A member is missing, too, if another node responds at its address.
-        let tried = firstSamples.filter { $0.id != nil || $0.state.isSilent }
-        let waiting = asked.subtracting(firstSamples.map(\.endpoint))
-        let missing = (waiting.union(tried.map(\.endpoint)).flatMap { members[$0] ?? [] } + withoutAddress)
-            .filter { !ids.contains($0.id) }
+        let missing = missingMembers
         let new = Set(missing.map(\.id)).subtracting(sought)
         sought.formUnion(new)
         former.formUnion(lostNodes.formerAddresses(of: new))
         var places = firstSamples.flatMap { $0.unlistedReplicas(ids) } + former.sorted()
-        places += LostNodeLocator.candidates(of: missing, advertisedBy: firstSamples)
-        if missing.contains(where: { $0.endpoint == nil || $0.flags.contains(.noaddr) }) {
-            places += lostNodes.candidates(near: firstSamples)
-        }
-        places += firstSamples.flatMap(lostNodes.candidates(ofSentinelsRefusedBy:))
+        places += LostNodeLocator.replicationAddresses(of: missing, listedBy: firstSamples)
         if members.isEmpty { places += lostNodes.extraCandidates.sorted() }
-        let untried = places.filter {
-            !$0.host.isEmpty && (1...65535).contains($0.port) && asked.count < maxCount && asked.insert($0).inserted
+        var steps = query(unlisted: places)
+        if missing.contains(where: { $0.endpoint == nil || $0.flags.contains(.noaddr) }) {
+            steps += guess(lostNodes.candidates(near: firstSamples), for: .lostMember)
         }
+        steps += guess(LostNodeLocator.candidates(of: missing, advertisedBy: firstSamples), for: .movedMember)
+        return steps + guess(firstSamples.flatMap(lostNodes.candidates(ofSentinelsRefusedBy:)), for: .sentinel)
+    }
+
+    private func isWorthTrying(_ address: Endpoint) -> Bool {
+        !address.host.isEmpty && (1...65535).contains(address.port) && asked.count + guesses.count < maxCount
+    }
+
+    private mutating func query(unlisted addresses: [Endpoint]) -> [Step] {
+        let untried = addresses.filter { isWorthTrying($0) && asked.insert($0).inserted }
         unlisted.formUnion(untried)
         pendingQueries += untried.count
         return untried.map { .query($0) }
+    }
+
+    private mutating func guess(_ addresses: [Endpoint], for sought: GuessedServer.Sought) -> [Step] {
+        var steps: [Step] = []
+        for address in addresses where isWorthTrying(address) {
+            if trusts(guess: address) {
+                if !isKnown(address) { trustedGuesses.insert(address) }
+                steps += query(unlisted: [address])
+            } else if guesses.insert(address).inserted {
+                pendingOtherTasks += 1
+                steps.append(.guess(address, sought))
+            }
+        }
+        return steps
     }
 
     /// Whether a lone node without slots may be a member that lost its nodes.conf.
@@ -281,38 +358,47 @@ struct Discovery {
         }
     }
 
-    private mutating func admit(_ sample: NodeSample) -> [Step] {
-        // A server at an unlisted address must prove that it is or was a member.
-        if unlisted.contains(sample.endpoint), let view = sample.sentinel {
+    private func relation(of sample: NodeSample) -> Relation {
+        if let view = sample.sentinel {
             let watched = Set(view.endpoints.map { $0.advertised(by: sample.endpoint) })
-            guard firstSamples.contains(where: { watched.contains($0.endpoint) }) else { return [] }
-        } else if unlisted.contains(sample.endpoint), sample.isOutsideCluster {
+            return firstSamples.contains { watched.contains($0.endpoint) } ? .member : .unrelated
+        }
+        if sample.isOutsideCluster {
             let isRelated = firstSamples.contains { member in
                 guard member.nodes == nil else { return false }
                 let mayBeSuccessor = member.isSeed && member.state.isSilent && sample.hasFormerReplicationID
                 return sample.neighbours.contains(member.endpoint) || sample.sharesReplicationID(with: member)
                     || mayBeSuccessor
             }
-            guard isRelated else { return [] }
-        } else if unlisted.contains(sample.endpoint) {
-            guard let view = sample.nodes?.nodes else {
-                if sample.state == .wrongPassword { possibleSuccessors.insert(sample.endpoint) }
-                return []
-            }
-            // Listing a lone node does not prove membership: the lone node may have left another cluster.
-            let formed = ids.subtracting(firstSamples.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
-            let isMember = view.contains { !$0.isMyself && formed.contains($0.id) }
-            let wasMember =
-                view.count == 1
-                && (former.contains(sample.endpoint) || firstSamples.contains { $0.sharesReplicationID(with: sample) })
-            if !isMember, !wasMember {
-                guard view.count == 1, mayBeSuccessor(sample) else {
-                    if view.count == 1, view[0].slots.isEmpty { possibleSuccessors.insert(sample.endpoint) }
-                    return []
-                }
-                presumed.insert(sample.endpoint)
-            }
+            return isRelated ? .member : .unrelated
         }
+        guard let view = sample.nodes?.nodes else {
+            return sample.state == .wrongPassword ? .possibleSuccessor : .unrelated
+        }
+        // Listing a lone node does not prove membership: the lone node may have left another cluster.
+        let formed = ids.subtracting(firstSamples.filter { $0.nodes?.nodes.count == 1 }.compactMap(\.id))
+        if view.contains(where: { !$0.isMyself && formed.contains($0.id) }) { return .member }
+        guard view.count == 1 else { return .unrelated }
+        if former.contains(sample.endpoint) || firstSamples.contains(where: { $0.sharesReplicationID(with: sample) }) {
+            return .member
+        }
+        if mayBeSuccessor(sample) { return .presumedSuccessor }
+        return view[0].slots.isEmpty ? .possibleSuccessor : .unrelated
+    }
+
+    private mutating func admit(_ sample: NodeSample) -> [Step] {
+        // A server at an unlisted address must prove that it is or was a member.
+        switch unlisted.contains(sample.endpoint) ? relation(of: sample) : .member {
+        case .member: break
+        case .presumedSuccessor: presumed.insert(sample.endpoint)
+        case .possibleSuccessor:
+            possibleSuccessors.insert(sample.endpoint)
+            return []
+        case .unrelated: return []
+        }
+        var sample = sample
+        if trustedGuesses.contains(sample.endpoint) { sample.isGuessed = true }
+        hasPasswords = hasPasswords || sample.hasPasswords
         if let name = namesByAddress[sample.requestedEndpoint] {
             guard sample.state == .answered else { return [] }
             firstSamples.removeAll { $0.requestedEndpoint == name && $0.state != .answered }

@@ -55,6 +55,8 @@ package struct LiveCollector: Sendable {
         var discovery = Discovery(seeds: seeds, parallel: access.maxConnections, lostNodes: lostNodes)
         discovery.subset = subset
         discovery.isThorough = isThorough
+        discovery.hasPasswords = access.hasPasswords
+        discovery.givenAddresses = Set(access.nodePasswords.keys)
         var viewsLeft = isThorough ? Int.max : Self.maxOverviewViews
         // Bounds the scan even with thousands of dead addresses.
         let queueLimit = visit.started + max(Self.queueLimit, access.timeout * 20)
@@ -73,6 +75,12 @@ package struct LiveCollector: Sendable {
                     case .query(let endpoint):
                         let isNamed = discovery.isNamed(endpoint)
                         let other = discovery.likelyOtherAddress(of: endpoint)
+                        if let other, !discovery.trusts(guess: other) {
+                            group.addTask {
+                                await guess(other, asPortOf: endpoint, visit: visit, queueLimit: queueLimit)
+                            }
+                            continue
+                        }
                         viewsLeft -= 1
                         let listing = viewsLeft < 0 ? discovery.listing(at: endpoint) : nil
                         group.addTask {
@@ -95,6 +103,8 @@ package struct LiveCollector: Sendable {
                                 queueLimit: queueLimit
                             )
                         }
+                    case .guess(let address, let sought):
+                        group.addTask { .guessed(await guess(address, for: sought, visit: visit)) }
                     case .probeBus(let node, let target):
                         group.addTask { await probeBus(node, target: target, visit: visit) }
                     case .listen(let node, let sentinels):
@@ -203,13 +213,18 @@ package struct LiveCollector: Sendable {
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
         // The port of a container is not a typo, and the alternate port may belong to its Sentinel.
         if seed, access.containers?.container(at: endpoint) == nil, let alternate = sample.alternateEndpoint {
-            let next = NodeCollector(access: access, endpoint: alternate, seed: true, lines: visit.lines)
+            let next = NodeCollector(access: access.anonymous, endpoint: alternate, seed: true, lines: visit.lines)
             let other = await next.run(until: deadline)
             // The user can only have given a bus port by mistake if the server 10000 below is a cluster node.
-            if other.sample.state == .answered, sample.state == .refused || other.sample.nodes != nil {
+            let fits = other.sample.state == .answered && (sample.state == .refused || other.sample.nodes != nil)
+            if fits, !access.hasPasswords {
                 await connection?.close()
                 (sample, connection) = other
+                sample.isGuessed = true
             } else {
+                if fits || other.sample.state == .noPassword {
+                    sample.detail = sample.failure + " " + hint(naming: alternate)
+                }
                 await other.connection?.close()
             }
         }
@@ -234,6 +249,39 @@ package struct LiveCollector: Sendable {
         }
         await visit.pool.keep(connection, to: sample.endpoint)
         return .queried(sample)
+    }
+
+    private func guess(_ address: Endpoint, for sought: GuessedServer.Sought, visit: CollectionContext) async
+        -> GuessedServer
+    {
+        let hasWaited = await visit.pool.acquirePermit()
+        let deadline = deadline(from: hasWaited ? .now : visit.started)
+        let server = await GuessedServer.query(address, for: sought, access: access, until: deadline)
+        await visit.pool.releasePermit()
+        return server
+    }
+
+    /// Tries the likely other port of a member that is listed by the kind of port that this scan does not use.
+    private func guess(
+        _ address: Endpoint,
+        asPortOf listed: Endpoint,
+        visit: CollectionContext,
+        queueLimit: ContinuousClock.Instant
+    ) async -> DiscoveryEvent {
+        let server = await guess(address, for: .otherPort, visit: visit)
+        if server.requiresPassword {
+            // The listed port would fail in the TLS handshake, although the member is healthy.
+            let member = NodeSample(endpoint: listed, seed: false, state: .noPassword, detail: hint(naming: address))
+            return .guessed(server, listed: member)
+        }
+        let event = await query(listed, seed: false, visit: visit, queueLimit: queueLimit)
+        guard case .queried(let member) = event, member.state != .answered else { return event }
+        return .guessed(server, listed: member)
+    }
+
+    private func hint(naming guess: Endpoint) -> String {
+        "A server responds at \(guess), but rcdoctor sends no password to a guessed address. To examine that server, "
+            + "name it as a target: rcdoctor scan \(guess)"
     }
 
     /// Waits for the hello message of an unknown Sentinel; each publishes one every two seconds.
@@ -281,6 +329,7 @@ package struct LiveCollector: Sendable {
         guard var again = answer else { return .rescanned(sample) }
         again.authRequired = sample.authRequired
         again.sentinel = sample.sentinel
+        again.isGuessed = sample.isGuessed
         again.isLockedSentinel = sample.isLockedSentinel
         again.connectMilliseconds = sample.connectMilliseconds
         again.usesServerName = sample.usesServerName

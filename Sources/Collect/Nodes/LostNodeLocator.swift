@@ -18,7 +18,9 @@ package struct LostNodeLocator: Sendable {
 
     private let remembered: @Sendable (Set<NodeID>) -> [Endpoint]
     private let listeningPorts: @Sendable () -> Set<Int>
-    /// Additional candidate addresses.
+    /// Returns the addresses in the last scan that included one of the given targets.
+    package var lastScan: @Sendable ([Endpoint]) -> [Endpoint] = { _ in [] }
+    /// Replication peers that a member has logged or listed before; they may be sent credentials.
     package var extraCandidates: Set<Endpoint> = []
     /// Members outside a cluster that no running node may list; unlike candidates, they count even if they are down.
     package var knownMembers: Set<Endpoint> = []
@@ -37,8 +39,8 @@ package struct LostNodeLocator: Sendable {
     /// The ports on which anything listens on this host.
     package static let ownPorts: @Sendable () -> Set<Int> = { Set(ListeningSocket.all(FileTree()).map(\.port)) }
 
-    /// Candidate addresses for members that are not at their announced one: the port that fits their bus port, another
-    /// member's host, or the address at which their master or their replicas list them.
+    /// Guesses for members that are not at their announced address: the port that fits their bus port, or another
+    /// member's host.
     static func candidates(of lost: [ClusterNode], advertisedBy nodes: [NodeSample]) -> [Endpoint] {
         guard !lost.isEmpty else { return [] }
         var places = lost.compactMap { node in
@@ -52,6 +54,13 @@ package struct LostNodeLocator: Sendable {
                 hosts.map { Endpoint(host: $0, port: advertised.port) }
             }
         }
+        return places
+    }
+
+    /// The addresses at which the master or the replicas of missing members list them.
+    static func replicationAddresses(of lost: [ClusterNode], listedBy nodes: [NodeSample]) -> [Endpoint] {
+        guard !lost.isEmpty else { return [] }
+        var places: [Endpoint] = []
         let masters = Set(lost.map(\.id)), replicated = Set(lost.compactMap(\.masterID))
         for node in nodes {
             guard let view = node.nodes, let link = node.info.flatMap({ ReplicationInfo($0) }) else { continue }

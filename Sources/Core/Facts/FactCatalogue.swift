@@ -85,6 +85,7 @@ package enum FactCatalogue {
         RateFact.table,
         AliasFact.table,
         RecordedLinkFact.table,
+        GuessedAddressFact.table,
         SentinelFact.table,
         SentinelMasterFact.table,
         SentinelReplicaFact.table,

@@ -325,6 +325,8 @@ package struct SnapshotMetadata: Sendable {
     package let hasTraffic: Bool
     /// Addresses of the nodes that responded.
     package let nodes: [String]
+    /// Whether a node was found at a guessed address.
+    package private(set) var hasGuessedNodes = false
 
     /// `127.0.0.1:9001, 2026-12-17 11:02:33 UTC`.
     package var summary: String {
@@ -343,7 +345,11 @@ package struct SnapshotMetadata: Sendable {
                 try SnapshotFile.tables(db).contains("capture_quality")
                 && Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM capture_quality)") ?? false
             let nodes = try DatabaseValue.fetchAll(db, sql: "SELECT node FROM node WHERE state = 'answered' LIMIT 1000")
-            return Self(texts, hasTraffic: hasTraffic, nodes: nodes.compactMap { String.fromDatabaseValue($0) })
+            var metadata = Self(texts, hasTraffic: hasTraffic, nodes: nodes.compactMap { String.fromDatabaseValue($0) })
+            metadata.hasGuessedNodes =
+                try SnapshotFile.tables(db).contains("guessed_address")
+                && Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM guessed_address WHERE sought IS NULL)") ?? false
+            return metadata
         }
     }
 

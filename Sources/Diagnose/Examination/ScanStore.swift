@@ -69,7 +69,7 @@ package enum ScanStore {
 
     /// The replication groups of all live scans.
     package static let recordedGroups: GroupHistory.Scans = {
-        liveScans().compactMap { scan in readOrWarn { try RecordedGroup(inSnapshot: scan.file) } }
+        scansWithoutGuesses().compactMap { scan in readOrWarn { try RecordedGroup(inSnapshot: scan.file) } }
     }
 
     /// Returns a locator that looks up nodes' last known addresses in earlier scans, then in watch histories.
@@ -80,7 +80,7 @@ package enum ScanStore {
     {
         let remembered: @Sendable (Set<NodeID>) -> [Endpoint] = { ids in
             var known: [String: String] = [:]
-            for scan in liveScans() {
+            for scan in scansWithoutGuesses() {
                 known.merge(readOrWarn { try NodeLocations.addresses(inSnapshot: scan.file) } ?? [:]) { newer, _ in
                     newer
                 }
@@ -91,8 +91,12 @@ package enum ScanStore {
             }
             return ids.compactMap { known[$0.text] }.compactMap { Endpoint($0) }
         }
-        guard isHere else { return LostNodeLocator(remembered: remembered) }
-        return LostNodeLocator(listeningPorts: LostNodeLocator.ownPorts, remembered: remembered)
+        var locator =
+            isHere
+            ? LostNodeLocator(listeningPorts: LostNodeLocator.ownPorts, remembered: remembered)
+            : LostNodeLocator(remembered: remembered)
+        locator.lastScan = addresses
+        return locator
     }
 
     /// Returns the newest scan that meets the condition, if any.
@@ -119,10 +123,25 @@ package enum ScanStore {
     /// Returns the other nodes of the newest live scan that included one of `seeds`.
     package static func neighbours(of seeds: [Endpoint]) -> [Endpoint] {
         let names = Set(seeds.map(\.description))
-        let scan = liveScans().first { scan in
+        let scan = scansWithoutGuesses().first { scan in
             !names.isDisjoint(with: scan.title.nodes + scan.title.targets)
         }
         return (scan?.title.nodes ?? []).filter { !names.contains($0) }.compactMap { Endpoint($0) }
+    }
+
+    /// Returns all addresses, including second ports, of the nodes in the newest live scan that included one of `seeds`.
+    package static func addresses(beside seeds: [Endpoint]) -> [Endpoint] {
+        for scan in scansWithoutGuesses() {
+            guard let group = readOrWarn({ try RecordedGroup(inSnapshot: scan.file) }) else { continue }
+            let addresses = group.addresses.values.joined().compactMap { Endpoint($0) }
+            if addresses.contains(where: seeds.contains) { return addresses }
+        }
+        return []
+    }
+
+    /// The live scans whose addresses may be sent a password; storing a guessed address does not confirm it.
+    private static func scansWithoutGuesses() -> some Sequence<EarlierScan> {
+        liveScans().lazy.filter { !$0.title.hasGuessedNodes }
     }
 
     /// Newest first.

@@ -1,5 +1,6 @@
 import ClusterModel
 import ConfigFiles
+import Examination
 import Foundation
 import HostAccess
 import Hosts
@@ -21,7 +22,9 @@ enum KeysRun {
         let files = targets.filter(isFile)
         var report: KeyReport
         if files.isEmpty {
-            let sample = await LiveCollector(access: access).survey(seeds)
+            var collector = LiveCollector(access: access)
+            if access.containers == nil { collector.lostNodes.lastScan = ScanStore.addresses }
+            let sample = await collector.survey(seeds)
             try ExaminationRun.requireAnswer(
                 sample.nodes,
                 hasResult: sample.nodes.contains(where: \.isExamined),

@@ -33,6 +33,12 @@ extension LiveSample {
             try writer.add(aclLog)
             try writeViews(to: writer)
             try writer.add(aliases.map { AliasFact(address: $0.address.description, node: $0.node) })
+            try writer.add(guessedServers.map(\.fact))
+            try writer.add(
+                nodes.filter(\.isGuessed).map {
+                    GuessedAddressFact(address: $0.name, sought: nil, requiresPassword: false)
+                }
+            )
             let addresses = NodeNames(self)
             try writer.add(nodes.compactMap { $0.sentinelFact() })
             try writer.add(nodes.flatMap { $0.sentinelMasterFacts(addresses) })

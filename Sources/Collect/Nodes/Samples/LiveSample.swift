@@ -31,6 +31,8 @@ package struct LiveSample: Sendable {
     package var replicationPasswords: [String: Secret] = [:]
     /// Servers on the cluster's hosts that may be a member without its nodes.conf, although nothing proves that.
     package var possibleSuccessors: [Endpoint] = []
+    /// Servers that may be members, and that are not examined until the operator names them.
+    package var guessedServers: [GuessedServer] = []
     /// Further servers that have the node ID of one in `nodes`.
     package var clones: [NodeSample] = []
     package var commandLine = ConnectionArguments()

@@ -12,6 +12,8 @@ package struct NodeSample: Sendable {
     package let requestedEndpoint: Endpoint
     /// Whether the user named this node, as opposed to it being discovered.
     package var isSeed: Bool
+    /// Whether its address was only guessed, which is possible where no passwords are in use.
+    var isGuessed = false
     package var state: NodeState
     /// The error message that explains a state other than `answered`.
     package var detail: String?
@@ -142,6 +144,12 @@ extension NodeSample {
         return info["cluster_enabled"] != "1"
             && (info["cluster_enabled"] == "0" || CollectionStatus(refusal: refusal) != .denied)
             && !["LOADING", "BUSY"].contains { refusal.hasPrefix($0) }
+    }
+
+    /// Whether the node requires or holds a password, which a probe or a repair could pass to another node.
+    var hasPasswords: Bool {
+        authRequired == true || config?["masterauth"]?.isEmpty == false
+            || details?.users.contains { $0.passwordCount > 0 } == true
     }
 
     /// The port that may have been meant: the client port where a bus port was named, or a Sentinel's where no server listens.

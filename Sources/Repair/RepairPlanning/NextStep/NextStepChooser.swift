@@ -36,6 +36,7 @@ struct NextStepChooser {
             { isBackupUrgent ? urgentBackup : nil },
             { requests.map(\.step).first { $0.waitSeconds != nil } },
             { safe.steps.contains { $0.restoresNodes == true } ? apply(safe) : nil },
+            { guessedServers },
             { passwords },
             { requests.first(where: \.endsOutage)?.step },
             { recovery.outages.isEmpty ? nil : apply(plan) },
@@ -97,6 +98,33 @@ struct NextStepChooser {
             return NextStep(applying: part, command: examination.command(applying: part), in: language)
         }
         return nil
+    }
+
+    /// Asks the operator to name the servers that may be missing members.
+    private var guessedServers: NextStep? {
+        guard examination.lost == nil else { return nil }
+        // A member that its peers don't hear either is more likely to be down than at another address.
+        let mayHaveMoved = recovery.absent.allSatisfy { $0.signOfLife != nil }
+        var servers = examination.sample.guessedServers.filter { $0.sought != .movedMember || mayHaveMoved }
+        let lost = recovery.absent.filter { $0.absence == .addressLost }
+        // With more servers than lost members, at least one is unrelated; the report lists all of them.
+        if !lost.isEmpty { servers = Array(servers.prefix(lost.count)) }
+        guard !servers.isEmpty else { return nil }
+        let addresses = servers.map(\.address.description)
+        let identifiers = lost.map(\.name).joined(separator: ",")
+        let sentences = [
+            language.localized(
+                "A missing node may be running at \(language.names(addresses)), but rcdoctor sends no password to a guessed address."
+            ),
+            lost.isEmpty ? "" : language.localized("Use --gone \(identifiers) only if the node is permanently lost."),
+            language.localized("Check that each address belongs to this deployment, then run:"),
+        ]
+        let targets = (examination.targets + addresses).map(ShellWord.quoted)
+        let commandLine = examination.sample.commandLine
+        return NextStep(
+            language.sentences(sentences),
+            command: commandLine.command("scan", arguments: targets + commandLine.scopeOptions)
+        )
     }
 
     private var passwords: NextStep? {

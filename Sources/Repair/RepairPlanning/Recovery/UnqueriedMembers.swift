@@ -28,7 +28,8 @@ struct UnqueriedMembers: Sendable {
         }
         // A Sentinel that has responded lists its peers.
         guard !examination.sample.nodes.contains(where: \.isSentinel) else { return }
-        for server in examination.servers { sentinelHosts[server.name] = server.hostsOfActiveSentinels }
+        let guessed = examination.sample.guessedServers.filter { $0.sought == .sentinel }.map(\.address.host)
+        for server in examination.servers { sentinelHosts[server.name] = server.hostsOfActiveSentinels.union(guessed) }
     }
 
     private static func mayBeRunningUnseen(_ node: NodeSample, in examination: Examination) -> Bool {

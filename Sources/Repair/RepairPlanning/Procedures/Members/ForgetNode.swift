@@ -58,11 +58,12 @@ struct ForgetNode: Procedure {
     /// The ID is the only trace of that server, so only the operator can give it up.
     static func hasMissingSuccessor(_ id: NodeID, in examination: Examination) -> Bool {
         let members = examination.clusterMembers
-        // On this host, and among containers, the scan sees every server.
         guard
-            examination.absentMembers.contains(where: { $0.id == id.text && $0.reason == Absence.addressLost.rawValue }
-            ),
-            examination.hosts.allContainers.isEmpty, !members.allSatisfy(\.isOnLoopback),
+            examination.absentMembers.contains(where: { $0.id == id.text && $0.reason == Absence.addressLost.rawValue })
+        else { return false }
+        if examination.sample.guessedServers.contains(where: { $0.sought == .lostMember }) { return true }
+        // On this host, and among containers, the scan sees every server.
+        guard examination.hosts.allContainers.isEmpty, !members.allSatisfy(\.isOnLoopback),
             !examination.sample.nodes.contains(where: { $0.nodes?.nodes.count == 1 })
         else { return false }
         guard examination.sample.possibleSuccessors.isEmpty else { return true }

@@ -1,0 +1,43 @@
+title: A server at a guessed address was not examined
+severity: notice
+applies: ">=3.0"
+key: [address]
+subjects: { address: about }
+sql: |
+  SELECT g.address AS address, g.sought AS sought, IIF(g.requires_password = 1, 'locked', 'open') AS reply
+  FROM guessed_address AS g
+  WHERE g.sought IS NOT NULL
+message: "{address} may be {sought}, but rcdoctor sends no password to a guessed address"
+impact: "If the server belongs to this deployment, the report is incomplete, and repairs leave the server out."
+words:
+  sought:
+    lost_member: a node whose address the cluster has lost
+    moved_member: a node that is not at its announced address
+    sentinel: a Sentinel of this deployment
+    other_port: the second client port of a node
+  reply: { locked: requires a password, open: responds without a password }
+explain: |
+  When a node is missing, rcdoctor tries likely addresses, such as nearby ports and the default port of Sentinel. Any
+  process could be listening there. Passwords are therefore sent only to addresses that you, a member, a member's files
+  or the last scan named. After you have named the address once, the next scan uses it as well.
+evidence: [{ source: "{address} INFO", text: "{reply}" }]
+falsepositives:
+  - The server belongs to another deployment on the same hosts.
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
+fix:
+  - advice:
+      - text: If {address} belongs to this deployment, add the address to the targets.
+        rcdoctor: scan {all.seed} {address}
+tests:
+  - name: a nearby port requires a password
+    given:
+      guessed_address: [{ address: "h:2", sought: lost_member, requires_password: 1 }]
+    expect: [{ address: "h:2", reply: locked }]
+  - name: a Sentinel without a password
+    given:
+      guessed_address: [{ address: "h:26379", sought: sentinel, requires_password: 0 }]
+    expect: [{ address: "h:26379", reply: open }]
+  - name: a deployment without passwords has examined the server
+    given:
+      guessed_address: [{ address: "h:2", requires_password: 0 }]
+    expect: []
