@@ -50,7 +50,8 @@ fix:
     risk: safe
     procedure: complete-passwords
   - advice:
-      - text: Set SHARED_PASSWORD to the value of {present}, and add {absent} to the config file.
+      - text: Set SHARED_PASSWORD to the value of {present}, and add {absent} to the config file. If a "user default"
+          line or an aclfile overrides requirepass, use the password of that user instead.
         config: "{absent} {SHARED_PASSWORD}"
       - text: Set the password on the running server too.
         if: [node.pid, absent = masterauth]
