@@ -24,7 +24,10 @@ struct RCDoctor: AsyncParsableCommand {
                 ]
             ),
             CommandGroup(name: "Watch", subcommands: [WatchCommand.self, HistoryCommand.self]),
-            CommandGroup(name: "Repair", subcommands: [FixCommand.self, OkToStopCommand.self, UpgradeCommand.self]),
+            CommandGroup(
+                name: "Repair",
+                subcommands: [FixCommand.self, PasswordCommand.self, OkToStopCommand.self, UpgradeCommand.self]
+            ),
             CommandGroup(name: "Learn", subcommands: [ExplainCommand.self, LabCommand.self]),
             CommandGroup(
                 name: "Rules and facts",

@@ -193,6 +193,11 @@ package struct HostSample: Sendable {
     /// The config file from which a stopped server would be started; nil if that file is unknown or only a guess.
     package func config(ofStopped node: String) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
 
+    /// The passwords in the files of a running node; nil if the files were not read.
+    package func savedCredentials(of node: String) -> SavedCredentials? {
+        SavedCredentials(of: node, in: files) ?? SavedCredentials(of: node, in: cachedFiles)
+    }
+
     /// The commands that the config file of a running or stopped server renames, in lower case.
     package func renamedCommands(of node: String) -> [String] {
         (files.configs + cachedFiles.configs).filter { $0.node == node }.flatMap(\.renamedCommands)

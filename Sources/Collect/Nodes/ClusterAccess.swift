@@ -26,8 +26,10 @@ package struct ClusterAccess: Sendable {
     package var hosts: HostAccess?
     /// The config files of stopped servers, by address; each is a path on the server's host.
     package var serverConfigs: [String: String] = [:]
-    /// The new passwords of replication users during a rotation, by user name.
-    package var replicationPasswords: [String: Secret] = [:]
+    /// The passwords that a change sets, by user name.
+    package var newPasswords: [String: Secret] = [:]
+    /// The passwords that a change replaces, by user name.
+    package var oldPasswords: [String: Secret] = [:]
     /// The options that make redis-cli, or another run of rcdoctor, connect like this one; they hold no password.
     package var commandLine = ConnectionArguments()
     /// Whether key names and client names may become facts.
@@ -60,7 +62,7 @@ package struct ClusterAccess: Sendable {
     /// Whether this run has, or may read from a container, any password.
     var hasPasswords: Bool {
         password != nil || sentinelPassword != nil || !nodePasswords.isEmpty || !fallbackPasswords.isEmpty
-            || !replicationPasswords.isEmpty || containers != nil
+            || !newPasswords.isEmpty || containers != nil
     }
 
     /// The password of a node, by its own address or by the one at which it is reached.

@@ -48,7 +48,7 @@ package struct ConnectionArguments: Sendable {
     /// Those of `allOptions` that a subcommand takes; none if it connects to no server.
     package func options(for subcommand: String) -> [String] {
         switch subcommand {
-        case "scan", "fix", "why", "watch", "upgrade", "ok-to-stop", "mcp": allOptions
+        case "scan", "fix", "why", "watch", "upgrade", "ok-to-stop", "password", "mcp": allOptions
         case "keys", "status": nodeOptions
         default: []
         }

@@ -127,8 +127,10 @@ package struct LiveCollector: Sendable {
         // A named user has a password of its own.
         first.givenPassword = access.username == nil ? access.containers?.storedPassword ?? access.password : nil
         second?.givenPassword = first.givenPassword
-        first.replicationPasswords = access.replicationPasswords
-        second?.replicationPasswords = access.replicationPasswords
+        first.newPasswords = access.newPasswords
+        second?.newPasswords = access.newPasswords
+        first.oldPasswords = access.oldPasswords
+        second?.oldPasswords = access.oldPasswords
         return LiveVisit(first: first, second: second, context: visit)
     }
 

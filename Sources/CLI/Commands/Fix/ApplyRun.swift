@@ -92,7 +92,7 @@ struct ApplyRun {
             let open = Set(later.diagnosis.findings.map(\.id))
             plan.steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
         }
-        learnPasswords(examination)
+        learnPasswords(examination, for: plan)
         scanner.knownMembers = examination.groupMembers
         // After CLUSTER FORGET of a foreign node's old ID, that node may no longer be listed anywhere.
         let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
@@ -146,20 +146,38 @@ struct ApplyRun {
     }
 
     /// Resumes the plan of a journal.
-    mutating func resume(_ journal: Journal) async throws {
+    ///
+    /// - Parameter passwordRequest: for a password change, which is planned again: a restart may have undone steps.
+    mutating func resume(_ journal: Journal, passwordRequest: PasswordRequest? = nil) async throws {
+        if passwordRequest == nil {
+            try JournalFinder.requireNoPasswordChange(
+                in: journal,
+                mode: "--resume",
+                commandLine: scanner.access.commandLine
+            )
+        }
         let state = try JournalFinder.state(journal, commandLine: scanner.access.commandLine)
         let seeds = state.targets.compactMap { Endpoint($0) }
         scanner.lost = state.plan.lost.map { Set($0.addresses) }
         let examination = try await scanner.examine(seeds)
         try state.cluster.requireMatch(in: examination, for: journal.path)
-        learnPasswords(examination)
-        let left = state.remainingSteps
+        let replacement = try passwordRequest.map { request in
+            try RepairSession.refusing {
+                try request.requireSamePassword(asIn: try RepairUndo(journal).executedSteps, in: examination)
+                return try Maintenance.password(request).plan(in: examination)
+            }
+        }
+        learnPasswords(examination, for: state.plan)
+        let left = replacement?.steps ?? state.remainingSteps
         Output.result(
             language.localized(
                 "Resuming the repair recorded in \(journal.path), with \(left.count, "step") left.\n\n"
             )
         )
-        let later = try await RepairSession.confirm(Consent(to: left.map { ($0.action, $0.node) }, in: examination)) {
+        let consent =
+            replacement.map { Consent(to: $0, in: examination) }
+            ?? Consent(to: left.map { ($0.action, $0.node) }, in: examination)
+        let later = try await RepairSession.confirm(consent) {
             try confirmation.ask(left, target: state.targets.first, labels: examination.diagnosis.labels)
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
@@ -167,15 +185,30 @@ struct ApplyRun {
         finishedJournals += try await execute(later ?? examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
-            try await loop(journal: journal, seeds: seeds).resume(state, from: examination, report: report)
+            try await loop(journal: journal, seeds: seeds).resume(
+                state,
+                replacement: replacement,
+                from: examination,
+                report: report
+            )
         }
-        try await report(try await scanner.examine(seeds), of: state.plan)
+        try await report(try await scanner.examine(seeds), of: replacement ?? state.plan)
     }
 
-    /// Remembers all nodes' passwords, because the repair may give a node the password of another.
-    private mutating func learnPasswords(_ examination: Examination) {
-        guard scanner.access.username == nil else { return }
-        scanner.access.fallbackPasswords = examination.vault.passwords(for: "requirepass")
+    /// Remembers the passwords that rcdoctor itself may need once the plan has changed them.
+    private mutating func learnPasswords(_ examination: Examination, for plan: RepairPlan) {
+        let user = scanner.access.username ?? "default"
+        let new = scanner.access.newPasswords[user]
+        // A repair may give a node the password of another.
+        let known = examination.vault.passwords(for: "requirepass").union([new].compactMap(\.self))
+        scanner.access.fallbackPasswords.formUnion(
+            known.filter { password in examination.servers.contains { $0.hasPassword(password, for: user) } }
+        )
+        guard let new, case .password = plan.maintenance else { return }
+        for server in examination.servers where server.isOpen(to: user) || server.hasPassword(new, for: user) {
+            scanner.access.nodePasswords[server.endpoint] = new
+            scanner.access.nodePasswords[server.requestedEndpoint] = new
+        }
     }
 
     /// Runs the steps under the locks, and returns their journal; throws unless all succeed.
@@ -207,10 +240,10 @@ struct ApplyRun {
             }
         } catch {
             // Show the journal after any error, so that completed steps can be undone.
-            if let resume = showJournal(of: journals) { show(resume, labels: labels) }
+            if let resume = showJournal(of: journals, in: examination) { show(resume, labels: labels) }
             throw error
         }
-        let resume = showJournal(of: journals)
+        let resume = showJournal(of: journals, in: examination)
         if InterruptHandler.wasInterrupted {
             if let resume { show(resume, labels: labels) }
             throw ExitCode(ExitStatus.interrupted.rawValue)
@@ -264,16 +297,21 @@ struct ApplyRun {
     /// Prints the journal's path and commands.
     ///
     /// - Returns: the recommendation to resume the repair; nil if it can't be resumed.
-    private func showJournal(of result: RepairResultBox) -> NextStep? {
+    private func showJournal(of result: RepairResultBox, in examination: Examination) -> NextStep? {
         guard let journal = result.journal else { return nil }
         let state = JournalFinder.readableState(of: journal)
         let connection = scanner.access.commandLine.allOptions
         // A recovery with --gone cannot be undone: the previous masters no longer exist.
         let canUndo = state.map { $0.plan.lost == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true
-        Output.result(StepText.journal(journal.path, canUndo: canUndo, options: connection))
+        let plan = state?.plan ?? .empty
+        var undo = plan.command("--undo", journal: journal.path, options: connection)
+        if case .password(let request) = plan.maintenance, request.needsOldFile(toUndo: plan.steps, in: examination) {
+            undo += " --old-password-file FILE"
+        }
+        Output.result(StepText.journal(journal.path, undo: canUndo ? undo : nil))
         guard state?.isResumable == true else { return nil }
-        let command = ["rcdoctor fix --resume", ShellWord.quoted(journal.path)] + connection + options.arguments
-        return NextStep(language.localized("Resume the repair:"), command: command.joined(separator: " "))
+        let command = plan.command("--resume", journal: journal.path, options: connection + options.arguments)
+        return NextStep(language.localized("Resume the repair:"), command: command)
     }
 
     /// Prints manual advice for the findings whose repair failed.

@@ -47,7 +47,14 @@ struct FileFixRun {
         let journal = try RepairSession.mappingErrors {
             try Journal(in: directory.appending(path: "journals"), targets: examination.targets, tool: Version.text)
         }
-        defer { Output.result(StepText.journal(journal.path)) }
+        defer {
+            Output.result(
+                StepText.journal(
+                    journal.path,
+                    undo: RepairPlan.empty.command("--undo", journal: journal.path, options: [])
+                )
+            )
+        }
         let saved = language.localized("backup")
         try RepairSession.mappingErrors {
             try FileRepair(journal: journal).run(edits) { number, step, backup in

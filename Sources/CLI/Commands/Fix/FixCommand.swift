@@ -14,7 +14,7 @@ import RuleFormat
 import RuleLoading
 import Rules
 
-struct FixCommand: ReportCommand {
+struct FixCommand: RepairCommand {
     static let configuration = CommandConfiguration(
         commandName: "fix",
         abstract: "Show the repair plan for a cluster, or apply it.",
@@ -208,6 +208,8 @@ struct FixCommand: ReportCommand {
         return given.first(where: \.1)?.0 ?? .show
     }
 
+    var isPlainDryRun: Bool { mode == .show }
+
     private var movesRoles: Bool { spread || !drain.isEmpty }
 
     private var lostNodes: [String]? { gone?.split(separator: ",").map { $0.trimmingCharacters(in: .whitespaces) } }
@@ -334,9 +336,7 @@ struct FixCommand: ReportCommand {
             run.replan = { RepairPlanner.plan($0, only: selection) }
         }
         try SnapshotWriter.remember(examination, planned: fresh)
-        Self.warnAboutUnfinishedRepair(in: examination)
-        let options = examining.access.commandLine.allOptions + examining.access.commandLine.scopeOptions
-        try show(fresh, of: examination, for: apply ? .apply : .offer, rules: book.rules, options: options)
+        try present(fresh, of: examination, with: examining)
         if let planOut { try write(fresh, of: examination, to: planOut) }
         guard apply, !fresh.steps.isEmpty else { return try exit(leaving: fresh, of: examination) }
         // The seeds may differ from the given targets, if those are down.
@@ -401,56 +401,10 @@ struct FixCommand: ReportCommand {
         -> RepairPlan
     {
         let promoted = saved?.promoted ?? promote?.split(separator: ",").map(String.init)
-        do {
-            return try maintenance?.plan(in: examination)
+        return try RepairSession.refusing {
+            try maintenance?.plan(in: examination)
                 ?? RepairPlanner.plan(examination, only: only, lost: saved?.names ?? lostNodes, promoting: promoted)
-        } catch {
-            throw CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
         }
-    }
-
-    private func show(
-        _ plan: RepairPlan,
-        of examination: Examination,
-        for purpose: PlanText.Purpose,
-        rules: [Rule],
-        options: [String] = []
-    ) throws {
-        if flags.format == .json, mode == .show { return Output.result(try SavedPlan(plan, of: examination).json()) }
-        if let maintenance = plan.maintenance, plan.isEmpty {
-            return Output.result(maintenance.result(in: examination, style: ReportWriter(flags: flags).style))
-        }
-        let planText = PlanText(
-            plan,
-            of: examination,
-            style: ReportWriter(flags: flags).style,
-            for: purpose,
-            rules: rules,
-            options: options
-        )
-        Output.result(planText.text)
-    }
-
-    /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
-    private func exit(leaving plan: RepairPlan, of examination: Examination) throws {
-        if plan.isEmpty {
-            if plan.maintenance == nil, !examination.diagnosis.isComplete {
-                throw ExitCode(ExitStatus.incomplete.rawValue)
-            }
-        } else if plan.selection == nil, apply || plan.hasOnlyChoices {
-            try ReportWriter(flags: flags).exit(examination.diagnosis)
-            if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
-        } else {
-            throw ExitCode(ExitStatus.findings.rawValue)
-        }
-    }
-
-    private func access(_ targets: [String]) async throws -> ClusterAccess {
-        var access = try connection.access(targets)
-        _ = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
-        try hostFlags.configure(&access)
-        access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
-        return access
     }
 
     private static func loadPlan(at path: String) throws -> SavedPlan {
@@ -471,21 +425,6 @@ struct FixCommand: ReportCommand {
         let lead = Language.current.localized("written to \(path). To apply:")
         let arguments = ["--plan", ShellWord.quoted(path), "--apply"]
         Output.result("  \(lead)  \(examination.sample.commandLine.command("fix", arguments: arguments))\n")
-    }
-
-    private static func warnAboutUnfinishedRepair(in examination: Examination) {
-        guard let journal = JournalFinder.unfinished(in: examination) else { return }
-        let line = examination.sample.commandLine
-        let arguments = ([ShellWord.quoted(journal.path)] + line.allOptions).joined(separator: " ")
-        Output.error(
-            Language.current.localized(
-                """
-                rcdoctor: an earlier repair of this cluster did not finish. The new plan replaces it.
-                          To resume it instead: rcdoctor fix --resume \(arguments)
-                          To undo it: rcdoctor fix --undo \(arguments)
-                """
-            )
-        )
     }
 
     private static var rescanPrefix: String { Language.current.localized("scanning again: ") }

@@ -12,14 +12,35 @@ enum JournalFinder {
     /// How many journals are searched, newest first.
     private static let searchLimit = 20
 
-    /// Reads the progress of a repair; throws if there is nothing to resume.
-    static func state(_ journal: Journal, commandLine: ConnectionArguments) throws -> JournalState {
-        let state: JournalState
+    /// Reads the progress of a repair.
+    static func state(of journal: Journal) throws -> JournalState {
         do {
-            state = try JournalState(journal)
+            return try JournalState(journal)
         } catch {
             throw CommandError(.unreadableInput, "\(error)")
         }
+    }
+
+    /// Throws if the journal records a password change, which `fix` can't continue without the password files.
+    ///
+    /// - Parameter mode: `--resume` or `--undo`.
+    static func requireNoPasswordChange(in journal: Journal, mode: String, commandLine: ConnectionArguments) throws {
+        guard let plan = try? JournalState(journal).plan, case .password = plan.maintenance else { return }
+        let command = plan.command(mode, journal: journal.path, options: commandLine.allOptions)
+        throw CommandError(.usage, localized: "the journal records a password change. Use this command: \(command)")
+    }
+
+    /// The recent changes of a user's password, in any cluster.
+    static func passwordRequests(for user: String) -> [PasswordRequest] {
+        newestFirst().prefix(searchLimit).compactMap { journal in
+            guard case .password(let request)? = readableState(of: journal)?.plan.maintenance else { return nil }
+            return request.user == user ? request : nil
+        }
+    }
+
+    /// Reads the progress of a repair; throws if there is nothing to resume.
+    static func state(_ journal: Journal, commandLine: ConnectionArguments) throws -> JournalState {
+        let state = try state(of: journal)
         let fix = state.plan.command(for: state.targets, options: commandLine.allOptions)
         if let number = state.harmfulStep {
             throw CommandError(
@@ -73,9 +94,9 @@ enum JournalFinder {
     }
 
     /// The newest repair of one of these targets, if it was neither finished nor undone.
-    static func unfinished(in examination: Examination) -> Journal? {
+    static func unfinished(in examination: Examination) -> (journal: Journal, state: JournalState)? {
         repairs(of: examination.targets).first { !$0.state.cluster.isReplaced(in: examination) }
-            .flatMap { $0.state.isResumable ? $0.journal : nil }
+            .flatMap { $0.state.isResumable ? $0 : nil }
     }
 
     /// Adds what the journals of earlier repairs record about the examined nodes.

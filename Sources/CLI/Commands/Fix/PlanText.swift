@@ -183,10 +183,11 @@ struct PlanText {
 
     /// Explains whose password a placeholder stands for; nil for other arguments.
     private func passwordNote(for word: CommandWord) -> String? {
-        switch word {
+        if word.isFromFile { return nil }
+        return switch word {
         case .secret(let node, let name, let shown), .marked(_, let node, let name, let shown):
             style.localized("<\(shown)> stands for the value of \(name) on \(labels[node])")
-        case .text, .aclRules, .libraryCode: nil
+        case .text, .aclRules, .passwordHashes, .libraryCode: nil
         }
     }
 

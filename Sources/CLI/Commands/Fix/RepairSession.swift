@@ -71,6 +71,15 @@ struct RepairSession {
         }
     }
 
+    /// Runs a planner or a check before the first step, and rethrows its refusal.
+    static func refusing<Value>(_ work: () throws -> Value) throws -> Value {
+        do {
+            return try work()
+        } catch {
+            throw CommandError(.fixFailed, localized: "\(error) Nothing was changed.")
+        }
+    }
+
     /// Runs `work`, and rethrows any error with the exit status of a failed repair.
     static func mappingErrors<Value: ~Copyable>(_ work: () throws -> Value) throws -> Value {
         do {

@@ -26,11 +26,10 @@ enum StepText {
 
     /// Where the journal is, and the command that undoes its steps.
     ///
-    /// - Parameter options: how the nodes are reached.
-    static func journal(_ path: String, canUndo: Bool = true, options: [String] = []) -> String {
-        let arguments = ([ShellWord.quoted(path)] + options).joined(separator: " ")
+    /// - Parameter undo: nil if the steps can't be undone.
+    static func journal(_ path: String, undo: String?) -> String {
         var text = "\n  \(language.localized("journal"))    \(path)\n"
-        if canUndo { text += "  \(language.localized("undo"))       rcdoctor fix --undo \(arguments)\n" }
+        if let undo { text += "  \(language.localized("undo"))       \(undo)\n" }
         return text + "\n"
     }
 

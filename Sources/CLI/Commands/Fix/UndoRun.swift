@@ -15,6 +15,8 @@ import Rules
 struct UndoRun {
     let access: ClusterAccess
     let confirmation: PlanConfirmation
+    /// Set to undo a password change.
+    var passwordRequest: PasswordRequest?
 
     private static var language: Language { .current }
 
@@ -23,6 +25,9 @@ struct UndoRun {
         let journal = try JournalFinder.journal(path)
         if let files = try? FileUndo(journal), !files.restores.isEmpty {
             return try restoreBackup(files, journal: journal)
+        }
+        if passwordRequest == nil {
+            try JournalFinder.requireNoPasswordChange(in: journal, mode: "--undo", commandLine: access.commandLine)
         }
         let undo: RepairUndo
         do {
@@ -39,12 +44,24 @@ struct UndoRun {
             return
         }
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
-        let examining = ExaminationRun(access: access)
+        var examining = ExaminationRun(access: access)
         var examination = try await examining.rescan(seeds)
         // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
         if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
             try undo.cluster.requireMatch(in: examination, for: journal.path)
         }
+        if let request = passwordRequest {
+            try RepairSession.refusing {
+                try request.requireSamePassword(asIn: undo.executedSteps, in: examination)
+                try request.requireSafeUndo(of: undo.steps.compactMap(\.planned), in: examination)
+            }
+            if let old = request.oldPassword(in: examination) {
+                examining.access.oldPasswords[request.user] = old
+                if access.username ?? "default" == request.user { examining.access.fallbackPasswords.insert(old) }
+                examination = try await examining.rescan(seeds)
+            }
+        }
+
         Output.result(Self.title(journal))
         let labels = examination.diagnosis.labels
         if !confirmation.yes {
@@ -66,7 +83,8 @@ struct UndoRun {
             } reexamine: {
                 try await examining.rescan(seeds)
             } ?? examination
-        let complete = try await RepairSession(access: access).withLocks(for: examination) { [access, examination] in
+        let complete = try await RepairSession(access: access).withLocks(for: examination) {
+            [access = examining.access, examination] in
             try await undo.run(access: access, examination: examination) { step, problem in
                 let text = problem.map(labels.applied(toError:)) ?? StepText.shortened(step.argv)
                 Output.result(
@@ -82,6 +100,9 @@ struct UndoRun {
                 .fixFailed,
                 localized: "the undo is incomplete. Resolve the steps marked 'failed', then run the undo again."
             )
+        }
+        if passwordRequest != nil {
+            return Output.result(Self.language.localized("\nThe password change was undone.\n"))
         }
         Output.result(
             Self.language.localized("\nThe repair was undone, so the original problems may have returned. To check:")

@@ -8,8 +8,9 @@ import Reports
 import Rules
 
 extension Maintenance {
-    /// What `fix` prints once the roles are as requested.
+    /// What is printed once everything is as requested.
     func result(in examination: Examination, style: TerminalStyle) -> String {
+        if case .password(let request) = self { return request.result(in: examination, style: style) }
         guard case .drain(let selection) = self else {
             return style.localized(
                 "All servers are running and synced. The masters are spread over the hosts as evenly as possible.\n"
@@ -28,5 +29,35 @@ extension Maintenance {
             style.localized("The drain of \(style.language.names(selection.names)) is complete.\n")
         )
             + next.text(style, labels: examination.diagnosis.labels)
+    }
+}
+
+extension PasswordRequest {
+    fileprivate func result(in examination: Examination, style: TerminalStyle) -> String {
+        let others = otherPasswordCount(in: examination)
+        var text =
+            others == 0
+            ? style.localized("All servers accept only the new password for the user \"\(user)\".")
+            : style.localized("All servers accept the new password for the user \"\(user)\".")
+        if let others, others > 0 {
+            text = style.language.sentences([text, style.localized("The user also has \(others, "other password").")])
+        }
+        text = TerminalText.paragraph(text, indent: 0, width: style.width)
+        guard !retires, others != 0 else { return text }
+
+        var retirement = self
+        retirement.retires = true
+        var advice = [style.localized("Switch all applications to the new password, then remove the old one:")]
+        if others ?? 0 > 1, oldPassword(in: examination) == nil {
+            retirement.oldPasswordFile = "FILE"
+            advice.insert(style.localized("Replace FILE with a file that holds the old password."), at: 0)
+        }
+        let line = examination.sample.commandLine
+        let arguments = (examination.targets + retirement.arguments + ["--apply"]).map(ShellWord.quoted)
+        let next = NextStep(
+            style.language.sentences(advice),
+            command: line.command("password", arguments: arguments + line.scopeOptions)
+        )
+        return text + next.text(style, labels: examination.diagnosis.labels)
     }
 }

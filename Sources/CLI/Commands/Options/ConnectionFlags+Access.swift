@@ -111,7 +111,7 @@ extension ConnectionFlags {
             let (user, password) = try Self.password(entry, option: "--replication-password", key: "USER") {
                 String($0)
             }
-            access.replicationPasswords[user] = password
+            access.newPasswords[user] = password
         }
         access.commandLine = arguments(for: access, isPasswordKept: given == nil && login.password == kept)
         access.commandLine.passwordFile = file.map { ShellWord.quoted(URL(fileURLWithPath: $0).path) }
@@ -197,7 +197,7 @@ extension ConnectionFlags {
         return (parsed, try password(inFile: String(parts[1]), option: option))
     }
 
-    private static func password(inFile path: String, option: String) throws -> Secret {
+    static func password(inFile path: String, option: String) throws -> Secret {
         Secret(try String(textFile: path, option: option).trimmingCharacters(in: .newlines))
     }
 }

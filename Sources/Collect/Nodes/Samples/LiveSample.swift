@@ -27,8 +27,10 @@ package struct LiveSample: Sendable {
     package var growth: [GrowthFact] = []
     /// The password that was given for all nodes, or that their Secret holds; memory only.
     package var givenPassword: Secret?
-    /// See `ClusterAccess.replicationPasswords`; memory only.
-    package var replicationPasswords: [String: Secret] = [:]
+    /// See `ClusterAccess.newPasswords`; memory only.
+    package var newPasswords: [String: Secret] = [:]
+    /// See `ClusterAccess.oldPasswords`; memory only.
+    package var oldPasswords: [String: Secret] = [:]
     /// Servers on the cluster's hosts that may be a member without its nodes.conf, although nothing proves that.
     package var possibleSuccessors: [Endpoint] = []
     /// Servers that may be members, and that are not examined until the operator names them.
@@ -49,7 +51,8 @@ package struct LiveSample: Sendable {
     package var vault: SecretVault {
         var vault = SecretVault()
         vault.given = givenPassword
-        for (user, password) in replicationPasswords { vault[user, SecretVault.newPassword] = password }
+        for (user, password) in newPasswords { vault[user, SecretVault.newPassword] = password }
+        for (user, password) in oldPasswords { vault[user, SecretVault.oldPassword] = password }
         for node in nodes {
             for (name, secret) in node.config?.secrets ?? [] { vault[node.name, name] = secret }
         }
@@ -129,10 +132,12 @@ package struct Alias: Sendable, Hashable {
 ///
 /// It has no description that shows them and is never stored.
 package struct SecretVault: Sendable {
-    /// The name of a password from `--replication-password`, which is stored under its user instead of a node.
+    /// The name of a new password from a file, which is stored under its user instead of a node.
     package static let newPassword = "new password"
     /// The name under which every node has the password ``given``.
     package static let givenPassword = "given password"
+    /// The name of the password that a change replaces, which is stored under its user.
+    package static let oldPassword = "old password"
 
     private var secrets: [String: [String: Secret]] = [:]
     /// The password that the operator or a Secret gives to all nodes, and so the one that all should have.

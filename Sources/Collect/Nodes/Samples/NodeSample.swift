@@ -334,11 +334,6 @@ extension NodeSample {
 }
 
 extension NodeSample {
-    /// Whether a Sentinel is authenticated as a non-default user.
-    package var hasSentinelUser: Bool {
-        details?.clients.contains { $0.sentinel != nil && $0.user ?? "default" != "default" } == true
-    }
-
     /// The hosts of the Sentinels that have sent this server a command in the last five seconds.
     package var hostsOfActiveSentinels: Set<String> {
         let commandConnections = (details?.clients ?? []).filter { $0.sentinel != nil && $0.kind == "normal" }

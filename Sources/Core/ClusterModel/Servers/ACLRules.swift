@@ -17,6 +17,8 @@ package struct ACLRules: Sendable, Hashable {
     package private(set) var keepsDefaultChannels = true
     /// The hashes of its passwords, as ``hash(of:)`` gives them.
     package private(set) var hashes: Set<Secret> = []
+    /// The hash of the password that was added last; servers list and save passwords in that order.
+    package private(set) var newestHash: Secret?
 
     /// Reads `user NAME RULE…`; nil for any other line.
     package init?(_ line: String) {
@@ -24,6 +26,7 @@ package struct ACLRules: Sendable, Hashable {
         guard tokens.count >= 2, tokens.removeFirst().lowercased() == "user" else { return nil }
         user = tokens.removeFirst()
         for word in tokens { apply(word) }
+        newestHash = tokens.last { $0.hasPrefix("#") }.map { Secret($0.lowercased()) }
     }
 
     /// Creates a new user and applies the arguments of ACL SETUSER to that user.

@@ -52,7 +52,7 @@ actor RepairConnections {
     private var connections: [ConnectionKey: Task<any RepairConnection, any Error>] = [:]
     private var lastReplies: [ConnectionKey: ContinuousClock.Instant] = [:]
     private let connect: Connector
-    /// The password that each node last accepted, or that this repair has set since.
+    /// The password that each node last accepted, or that this repair has set since; empty if the node requires none.
     private var passwords: [String: Secret] = [:]
     private var lastMove: SlotMove?
     private var evicting: [String: Bool] = [:]
@@ -65,6 +65,12 @@ actor RepairConnections {
         localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
         nodesOnThisHost = examination.hosts.localNodes
         vault = examination.vault
+        for node in nodes {
+            let user = access.user(for: node.endpoint) ?? "default"
+            let known = [access.password(for: node.endpoint), examination.vault[node.name, "requirepass"]]
+            let valid = (known.compactMap(\.self) + access.fallbackPasswords).first { node.hasPassword($0, for: user) }
+            passwords[node.name] = access.username == nil && node.isOpen(to: user) ? Secret("") : valid
+        }
     }
 
     /// Replaces the known passwords, which a step may have changed.
@@ -361,23 +367,23 @@ actor RepairConnections {
 
     /// Builds a step's command, filling in passwords, ACL rules and library code.
     func command(_ arguments: [CommandWord]) async throws(RepairError) -> RESPCommand {
-        if case .libraryCode(let node, let library)? = arguments.last,
-            let head = Array(arguments.dropLast()).command(vault)
-        {
-            let code = try await code(of: library, at: node)
-            return RESPCommand(head.name, arguments: Array(head.argv.dropFirst()) + [.text(code)])
+        if let command = arguments.command(vault) { return command }
+        guard case .text(let name)? = arguments.first else { throw RepairError("not a command: \(arguments.shown)") }
+        var resolved: [RESPCommand.Argument] = []
+        for word in arguments.dropFirst() {
+            switch word {
+            case .libraryCode(let node, let library): resolved.append(.text(try await code(of: library, at: node)))
+            case .aclRules(let node, let user): resolved += try await aclRules(of: user, at: node)
+            case .passwordHashes(let node, let user):
+                resolved += try await aclRules(of: user, at: node).filter { $0.bytes.first == UInt8(ascii: "#") }
+            case .text, .secret, .marked:
+                guard let argument = word.argument(vault) else {
+                    throw RepairError("rcdoctor does not have the password for this command: \(arguments.shown)")
+                }
+                resolved.append(argument)
+            }
         }
-        guard let place = arguments.firstIndex(where: { if case .aclRules = $0 { true } else { false } }),
-            case .aclRules(let node, let user) = arguments[place]
-        else {
-            if let command = arguments.command(vault) { return command }
-            throw RepairError("rcdoctor does not have the password for this command: \(arguments.shown)")
-        }
-        guard let head = Array(arguments[..<place]).command(vault) else {
-            throw RepairError("not a command: \(arguments.shown)")
-        }
-        let rules = try await aclRules(of: user, at: node)
-        return RESPCommand(head.name, arguments: Array(head.argv.dropFirst()) + rules)
+        return RESPCommand(name, arguments: resolved)
     }
 
     private func code(of library: String, at node: String) async throws(RepairError) -> String {
@@ -416,8 +422,7 @@ actor RepairConnections {
         if let username = access.username, let password = password(ofUserAt: node) {
             return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
         }
-        let own = vault[node, "requirepass"]
-        if let own { return own.isEmpty ? [] : ["AUTH", .secret(own.reveal(), named: "password")] }
+        if let own = passwords[node] { return own.isEmpty ? [] : ["AUTH", .secret(own.reveal(), named: "password")] }
         return password(ofUserAt: node).map { ["AUTH", .secret($0.reveal(), named: "password")] } ?? []
     }
 
@@ -460,9 +465,10 @@ actor RepairConnections {
     )
         async throws
     {
-        let own = access.username == nil ? [passwords[node], vault[node, "requirepass"]] : []
-        let candidates = (own + [password(ofUserAt: node)]).compactMap(\.self) + access.fallbackPasswords
         let username = (endpoints[node] ?? Endpoint(node)).flatMap(access.user(for:))
+        let requirepass = username == nil ? vault[node, "requirepass"] : nil
+        let candidates =
+            [passwords[node], password(ofUserAt: node), requirepass].compactMap(\.self) + access.fallbackPasswords
         let user = username.map { [RESPCommand.Argument.text($0)] } ?? []
         var tried: Set<Secret> = []
         var refusal: RESPServerError?
@@ -473,7 +479,10 @@ actor RepairConnections {
                 passwords[node] = password
                 return
             }
-            if text.contains("without any password") || text.contains("no password is set") { return }
+            if text.contains("without any password") || text.contains("no password is set") {
+                passwords[node] = Secret("")
+                return
+            }
         }
         if let refusal { throw RepairError("\(node) rejected the password: \(refusal)", cause: .rejectedPassword) }
     }

@@ -74,10 +74,18 @@ package struct RepairLoop: Sendable {
     }
 
     /// Finishes the plan of an interrupted repair, without further rounds; the result is that of `run`.
-    package func resume(_ state: JournalState, from examination: Examination, report: @escaping RepairRun.Report)
+    ///
+    /// - Parameter replacement: a plan for the current state, which runs instead of the remaining steps.
+    package func resume(
+        _ state: JournalState,
+        replacement: RepairPlan? = nil,
+        from examination: Examination,
+        report: @escaping RepairRun.Report
+    )
         async throws -> Bool
     {
-        try await round(from: examination).resume(state, report: report)
+        guard let replacement else { return try await round(from: examination).resume(state, report: report) }
+        return try await round(from: examination).run(replacement, after: state.plan.steps.count, report: report)
     }
 
     private func round(from examination: Examination) -> RepairRun {

@@ -36,12 +36,17 @@ package struct RepairUndo: Sendable {
         var seen = Set(undone.map(\.step))
         let begun = attempts.filter { seen.insert($0.step).inserted }.reversed()
         let planned = entries.compactMap(\.plan).flatMap(\.steps)
-        steps = (begun.filter { $0.undoLast != true } + begun.filter { $0.undoLast == true }).compactMap { entry in
-            let number = entry.step ?? 0
-            let step = number > 0 && number <= planned.count ? planned[number - 1] : nil
-            return UndoStep(entry, isCertain: done.contains(number), of: step)
-        }
+        let ordered: [UndoStep] = (begun.filter { $0.undoLast != true } + begun.filter { $0.undoLast == true })
+            .compactMap { entry in
+                let number = entry.step ?? 0
+                let step = number > 0 && number <= planned.count ? planned[number - 1] : nil
+                return UndoStep(entry, isCertain: done.contains(number), of: step)
+            }
+        steps = ordered.sorted { $0.planned?.stage ?? 0 > $1.planned?.stage ?? 0 }
     }
+
+    /// The planned steps that have certainly run, and were not undone.
+    package var executedSteps: [RepairStep] { steps.filter(\.isKnownToHaveRun).compactMap(\.planned) }
 
     /// - Parameter examination: the cluster as it is now, with the passwords that the nodes hold.
     /// - Returns: whether everything was undone.
@@ -95,6 +100,8 @@ package struct RepairUndo: Sendable {
                 complete = false
                 // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword, !step.action.rewritesFile { break }
+                // A stage must be saved before the next one is undone.
+                if step.planned?.stage != nil { break }
             }
         }
         await connections.close()
@@ -105,6 +112,7 @@ package struct RepairUndo: Sendable {
     private func uneditedEntries(of step: UndoStep, on node: String, in edits: ConfigEdits) -> [String] {
         let rewrites = steps.filter {
             $0.action.rewritesFile && $0.isKnownToHaveRun && $0.nodes == [node] && $0.number > step.number
+                && $0.planned?.stage == step.planned?.stage
         }
         let edited = rewrites.flatMap { edits.differingEntries(of: node, for: $0.action) }
         return step.action.changedEntries.filter { !edited.contains($0) }
@@ -120,7 +128,9 @@ package struct UndoStep: Sendable {
     private let nodesRequiredEmpty: [String]
     /// Whether the step definitely ran.
     fileprivate let isKnownToHaveRun: Bool
-    private let original: Action?
+    /// The step that is undone; nil if the journal has no plan.
+    package let planned: RepairStep?
+    private var original: Action? { planned?.action }
     /// What a CONFIG REWRITE or ACL SAVE may change in its file.
     fileprivate var rewrite: FileRewrite
 
@@ -137,7 +147,7 @@ package struct UndoStep: Sendable {
         action = entry.undoMove.map(Action.move) ?? entry.undoMachine.map(Action.onHost) ?? Action(argv)
         nodesRequiredEmpty = entry.undoNeedsEmpty ?? []
         self.isKnownToHaveRun = isCertain
-        self.original = original?.action
+        planned = original
         rewrite = original?.rewrite ?? .nothing
     }
 
@@ -178,7 +188,7 @@ package struct UndoStep: Sendable {
             for node in nodes {
                 // Servers reformat values of several words, so only single words are compared.
                 if case .set(let name, let value)? = original, let old = argv.last, !value.shown.contains(" "),
-                    ![value].needsPassword,
+                    ![value].needsPassword, !value.isFromFile,
                     try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
                 {
                     return "\(name) has been changed since the repair. To restore the original value anyway, run "
@@ -205,7 +215,8 @@ package struct UndoStep: Sendable {
                 let reply = try await connections.sendTransaction(commands, to: node)
                 // If the step may never have run, an error reply means that there is nothing to undo.
                 guard isKnownToHaveRun, let error = reply.error, !error.text.contains("Unknown node"),
-                    !error.text.contains("already unassigned")
+                    !error.text.contains("already unassigned"),
+                    !error.text.contains("remove from the user does not exist")
                 else { continue }
                 return "\(node) replied: \(error)"
             }

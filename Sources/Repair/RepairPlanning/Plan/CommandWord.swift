@@ -11,6 +11,8 @@ package enum CommandWord: Sendable, Hashable, Codable {
     case marked(String, node: String, name: String, shown: String)
     /// All rules of an ACL user as a node lists them, hashes of passwords included: read when the step runs.
     case aclRules(node: String, user: String)
+    /// The hashes of the passwords that an ACL user has on a node: read when the step runs.
+    case passwordHashes(node: String, user: String)
     /// The code of a function library as a node has it: read when the step runs.
     case libraryCode(node: String, library: String)
 
@@ -21,6 +23,7 @@ package enum CommandWord: Sendable, Hashable, Codable {
         case .secret(_, _, let shown): "<\(shown)>"
         case .marked(let sign, _, _, let shown): "\(sign)<\(shown)>"
         case .aclRules(let node, let user): "<ACL rules of \(user) on \(node)>"
+        case .passwordHashes: "<current passwords>"
         case .libraryCode(let node, let library): "<code of \(library) on \(node)>"
         }
     }
@@ -39,8 +42,24 @@ package enum CommandWord: Sendable, Hashable, Codable {
             vault[node, name].map { .secret($0.reveal(), named: shown) }
         case .marked(let sign, let node, let name, let shown):
             vault[node, name].map { .secret(sign + $0.reveal(), named: "\(sign)\(shown)") }
-        case .aclRules, .libraryCode: nil
+        case .aclRules, .passwordHashes, .libraryCode: nil
         }
+    }
+
+    /// Whether the word stands for a password from one of the operator's files.
+    package var isFromFile: Bool { secretName == SecretVault.newPassword || secretName == SecretVault.oldPassword }
+
+    fileprivate var secretName: String? {
+        switch self {
+        case .secret(_, let name, _), .marked(_, _, let name, _): name
+        default: nil
+        }
+    }
+
+    /// The password with a prefix of ACL SETUSER: `>` adds it, and `<` removes it.
+    func marked(_ sign: String) -> CommandWord {
+        guard case .secret(let node, let name, let shown) = self else { return self }
+        return .marked(sign, node: node, name: name, shown: shown)
     }
 }
 
@@ -50,7 +69,7 @@ extension SecretVault {
         switch word {
         case .text(let text): Secret(text)
         case .secret(let node, let name, _), .marked(_, let node, let name, _): self[node, name]
-        case .aclRules, .libraryCode: nil
+        case .aclRules, .passwordHashes, .libraryCode: nil
         }
     }
 }
@@ -60,8 +79,11 @@ extension ArraySlice<CommandWord> {
 }
 
 extension [CommandWord] {
-    /// Whether the command contains a password, which no file may hold.
-    package var needsPassword: Bool { contains { if case .secret = $0 { true } else { false } } }
+    /// Whether the command contains a password that was read from a node, and that a later run may not know.
+    package var needsPassword: Bool { contains { if case .secret = $0 { !$0.isFromFile } else { false } } }
+
+    /// Whether the command contains the password of `--old-password-file`.
+    package var needsOldPasswordFile: Bool { contains { $0.secretName == SecretVault.oldPassword } }
 
     package static func plain(_ arguments: String...) -> Self { arguments.map { .text($0) } }
 

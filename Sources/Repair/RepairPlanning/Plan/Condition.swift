@@ -24,6 +24,8 @@ package struct Condition: Sendable, Hashable, Codable {
         case announces(group: String, oneOf: [String])
         /// The Sentinel runs no failover of this group, and needs at least this long to mark its master as down.
         case postponesFailover(group: String, milliseconds: Int?)
+        /// The Sentinel is connected to the master of this group, and does not consider it down.
+        case reachesMaster(group: String)
         /// The Sentinel has reconfigured the replicas, and no longer monitors the master at this address.
         case failoverEnded(group: String, master: String)
         /// Number of keys the node holds in these slots, in all databases.
@@ -61,7 +63,7 @@ package struct Condition: Sendable, Hashable, Codable {
         private enum CodingKeys: String, CodingKey {
             case config, linkUp, caughtUp, syncEnded, isReplica, announces, failoverEnded, keysInSlot, noKeys
             case slotClosed, slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
-            case postponesFailover
+            case postponesFailover, reachesMaster
             case isMaster = "leads"
             case listsAsReplica = "follows"
             case listsAsMaster = "isMaster"
@@ -92,6 +94,7 @@ extension Condition: CustomStringConvertible {
         case .announces(let group, let addresses):
             "Sentinel \(node) reports the master \"\(group)\" at \(addresses.joined(separator: " or "))"
         case .postponesFailover(let group, _): "Sentinel \(node) is not about to replace the master \"\(group)\""
+        case .reachesMaster(let group): "Sentinel \(node) is connected to the master \"\(group)\""
         case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of the master \"\(group)\""
         case .keysInSlot(let slot, let count): "\(node) holds \(count.plural("key")) in \(slot.named)"
         case .noKeys: "\(node) holds no keys"
@@ -122,7 +125,7 @@ extension Condition {
         case .linkUp, .caughtUp, .syncEnded, .isMaster, .isReplica: RESPCommand("INFO", "replication")
         case .announces(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
-        case .failoverEnded(let group, _), .postponesFailover(let group, _):
+        case .failoverEnded(let group, _), .postponesFailover(let group, _), .reachesMaster(let group):
             RESPCommand("SENTINEL", "MASTER", .text(group))
         case .keysInSlot(let slot, _): RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number(slot.min() ?? 0))
         case .noKeys: RESPCommand("INFO", "keyspace")
@@ -161,6 +164,7 @@ extension Condition {
                 entry.integer("last-ok-ping-reply") ?? 0
             )
             return margin.map { timeLeft >= $0 } ?? true
+        case .reachesMaster: return SentinelEntry(reply)?.text("flags") == "master"
         case .failoverEnded(_, let master):
             guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
                 return false

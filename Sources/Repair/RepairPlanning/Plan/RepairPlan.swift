@@ -39,7 +39,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     }
 
     package var lost: DeclaredLoss?
-    /// Set for `--drain` and `--spread`; such a plan repairs nothing else.
+    /// Set for `--drain`, `--spread` and `rcdoctor password`; such a plan repairs nothing else.
     package var maintenance: Maintenance?
     /// The one thing to do next; nil if nothing needs to be done, and with `--only` or `--gone`.
     package var next: NextStep?
@@ -53,6 +53,8 @@ package struct RepairPlan: Sendable, Hashable, Codable {
         case maintenance, next, selection, steps, advice
     }
 
+    package static let empty = RepairPlan()
+
     package var isEmpty: Bool { steps.isEmpty && advice.isEmpty && next == nil }
     /// Whether the plan contains only optional repairs.
     package var hasOnlyChoices: Bool { steps.isEmpty && advice.allSatisfy { $0.isChoice == true } }
@@ -62,11 +64,20 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     ///
     /// It names the targets, because the last scan may change in the meantime.
     package func command(for targets: [String], options: [String]) -> String {
-        var arguments = ["rcdoctor", "fix"] + targets
+        var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix"] + targets
         arguments += selection.map { ["--only", $0.description] } ?? []
         arguments += maintenance?.arguments ?? []
         arguments += lost.map { ["--gone", $0.names.joined(separator: ",")] } ?? []
         arguments += lost?.promoted.map { ["--promote", $0.joined(separator: ",")] } ?? []
+        return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
+    }
+
+    /// The shell command that continues this plan from its journal; `options` must be quoted already.
+    ///
+    /// - Parameter mode: `--resume` or `--undo`.
+    package func command(_ mode: String, journal path: String, options: [String]) -> String {
+        var arguments = ["rcdoctor", maintenance?.subcommand ?? "fix", mode, path]
+        if case .password(let request) = maintenance { arguments += request.fileArguments }
         return (arguments.map(ShellWord.quoted) + options).joined(separator: " ")
     }
 

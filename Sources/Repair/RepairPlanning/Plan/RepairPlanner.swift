@@ -428,8 +428,10 @@ package struct RepairPlanner: Sendable {
             // The settings that the plan or its findings are about are meant to be replaced.
             let entries = stepsByNode[step.node, default: []].flatMap { step in
                 let names =
-                    step.isRequested ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
+                    step.isRequested && step.stage == nil
+                    ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
                 return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
+                    + (step.rewrite?.changes ?? [])
             }
             var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
             // A user that the file lacks may have been revoked, so it is saved only if that is the purpose of the plan.

@@ -43,6 +43,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var undoNodes: [String]?
     /// CONFIG REWRITE is undone by running it once more, after all other steps were undone.
     package var undoLast = false
+    /// The stage of a password change; an undo reverts and saves one stage at a time, the highest first.
+    package var stage: Int?
     package var undoGuards: [Condition] = []
     /// Whether the step runs only if the previous step was rejected.
     package var isAlternative: Bool?
@@ -70,7 +72,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
         case rule, findings, title, node, risk, first, guards, checks, checkWithin, settle, lastsFor
         case resolvedWithin = "goneWithin"
         case undo, undoNodes, undoLast, undoGuards, isAlternative, loses, copies, saves, pause, rewrite, successor
-        case restoresNodes, savesFiles, handover
+        case restoresNodes, savesFiles, handover, stage
     }
 
     /// The command; for anything but a single command, its description.

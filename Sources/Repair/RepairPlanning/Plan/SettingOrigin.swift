@@ -210,7 +210,7 @@ struct SettingOrigin {
     }
 
     private func shown(_ value: CommandWord) -> String {
-        if case .secret = value {
+        if case .secret = value, !value.isFromFile {
             language.localized("<the value of requirepass>")
         } else {
             value.shown

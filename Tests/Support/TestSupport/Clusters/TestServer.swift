@@ -77,9 +77,9 @@ package struct TestServer: Sendable, Hashable {
     }
 
     /// Starts it, and waits until it has loaded its data.
-    package func start() async throws {
+    package func start(password: String? = nil) async throws {
         try await spawn()
-        try await wait(for: "\(name) to answer") { (try? ask("PING"))?.string == "PONG" }
+        try await wait(for: "\(name) to answer") { (try? ask("PING", password: password))?.string == "PONG" }
     }
 
     func spawn() async throws {

@@ -58,8 +58,8 @@ struct AlignSetting: Procedure {
             accepted != .text("")
         {
             usual = (accepted.shown(as: "masterauth"), vault[accepted])
-        } else if let login = ReplicationCredentials(user, examination: examination) {
-            usual = (login.masterauth, login.password)
+        } else if let word = examination.replicationPassword(of: user) {
+            usual = (word.shown(as: "masterauth"), vault[word])
         } else if let other = examination.clusterMembers.first(where: { $0.config?["masteruser"]?.text ?? "" == user })
         {
             let password = vault[other.name, "masterauth"]

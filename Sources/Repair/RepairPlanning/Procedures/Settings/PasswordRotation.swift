@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Localization
@@ -12,15 +13,14 @@ struct PasswordRotation {
     private let user: String
     private let examination: Examination
 
-    /// Nil unless all servers have that user, and no masterauth is valid on all of them.
+    /// Nil unless all servers have that user, and no known password is valid on all of them.
     init?(_ examination: Examination) {
         let users = Set(examination.servers.compactMap(\.replicationUser))
         guard users.count == 1, let user = users.first, examination.snapshot == nil else { return nil }
-        let hashes = examination.servers.map { $0.rules(of: user)?.hashes ?? [] }
-        let known = Set(examination.vault.passwords(for: "masterauth").map(ACLRules.hash))
-        guard !hashes.contains(where: \.isEmpty), hashes.reduce(known, { $0.intersection($1) }).isEmpty else {
-            return nil
-        }
+        let servers = examination.servers
+        guard servers.allSatisfy({ $0.rules(of: user)?.isOn == true && !$0.passwordHashes(of: user).isEmpty }),
+            examination.acceptedPassword(for: user, at: servers) == nil
+        else { return nil }
         self.user = user
         self.examination = examination
     }
@@ -39,7 +39,7 @@ struct PasswordRotation {
             return ProcedureResult(options: [RepairOption(title: title, steps: [], arguments: arguments)])
         }
         let servers = examination.servers
-        let outdated = servers.filter { examination.isValid(password, for: user, at: $0) != true }
+        let outdated = servers.filter { !$0.hasPassword(password, for: user) }
         guard outdated.count < servers.count else {
             return ProcedureResult(advice: [
                 language.localized(
@@ -47,44 +47,15 @@ struct PasswordRotation {
                 )
             ])
         }
-        let sent = CommandWord.secret(node: user, name: SecretVault.newPassword, shown: "masterauth")
-        let added = CommandWord.marked(">", node: user, name: SecretVault.newPassword, shown: "password")
-        let senders = servers.filter {
-            $0.replicationUser == user && examination.vault[$0.name, "masterauth"] != password
-        }
-        var steps = outdated.map {
-            RepairStep(
-                finding,
-                on: $0.name,
-                title: "accept the new password, too",
-                action: .setUser(user, rules: [added])
-            )
-        }
-        steps += senders.map {
-            RepairStep(
-                finding,
-                on: $0.name,
-                title: "authenticate with the new password",
-                action: .set("masterauth", sent)
-            )
-        }
-        steps += outdated.map { node in
-            let action = Action.setUser(user, rules: [.text("resetpass"), added])
-            var step = RepairStep(
-                finding,
-                on: node.name,
-                title: "remove the old password",
-                action: action,
-                risk: .disruptive
-            )
-            step.loses = language.localized(
-                "new connections as the user \"\(user)\" with any other password will be refused"
-            )
-            return step
-        }
-        steps +=
-            senders.map { .persist(for: finding, on: $0) }
-            + outdated.map { .persist(for: finding, on: $0, by: $0.saveUsersAction) }
+        let word = CommandWord.secret(node: user, name: SecretVault.newPassword, shown: "new password")
+        let change = PasswordChange(of: user, to: word, for: finding, in: examination)
+        var steps = change.accept(on: outdated)
+        steps += change.send(from: servers.filter { $0.replicationUser == user })
+        steps += change.update(examination.copies.sentinels.filter { examination.user(of: $0) == user })
+        // A password that the updated servers have kept may still be in use.
+        let kept = Set(servers.filter { $0.hasPassword(password, for: user) }.flatMap(change.otherHashes))
+        steps += change.retire(.allOthers, on: outdated.filter { change.otherHashes(on: $0).isDisjoint(with: kept) })
+        steps += change.saves(after: steps, on: servers)
         let title = language.localized("finish the password change of the user \"\(user)\" on all nodes")
         return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
     }

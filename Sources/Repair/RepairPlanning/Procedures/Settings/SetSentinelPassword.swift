@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -16,31 +17,25 @@ struct SetSentinelPassword: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         // If only a replica rejects them, its password differs from its master's, and Sentinels use one for both.
-        guard let master = finding.row["teach"]?.text, let name = finding.row["name"]?.text,
-            examination.vault[master, "requirepass"]?.isEmpty == false
+        guard let master = examination.member(finding.row["teach"]?.text), let name = finding.row["name"]?.text
         else { return ProcedureResult() }
-        let sentinels = (finding.row["nodes"]?.text ?? "").split(separator: " ").map(String.init).sorted()
-        var steps = sentinels.compactMap { examination.member($0) }.flatMap { sentinel -> [RepairStep] in
-            let password = CommandWord.secret(node: master, name: "requirepass", shown: "requirepass")
-            let action = Action.sentinelSet(group: name, name: "auth-pass", password)
-            let step = RepairStep(
-                finding,
-                on: sentinel.name,
-                title: "set auth-pass to the password of \(master)",
-                action: action
-            )
+        let refused = (finding.row["nodes"]?.text ?? "").split(separator: " ").map(String.init)
+        let sentinels = examination.copies.sentinels.filter { $0.group == name && refused.contains($0.node) }
+        var steps = sentinels.sorted { $0.node < $1.node }.flatMap { sentinel -> [RepairStep] in
+            let user = examination.user(of: sentinel) ?? "default"
+            guard let word = examination.acceptedPassword(for: user, at: [master]), word != .text("") else { return [] }
+            let update = PasswordChange(of: user, to: word, for: finding, in: examination).update([sentinel])
             // Before 7.0, a Sentinel does not authenticate its existing connections. After SENTINEL RESET, it
             // rediscovers the replicas immediately.
-            let version = sentinel.info.flatMap { ServerVersion(info: $0) }
-            guard let version, version.number < 70_000 else { return [step] }
-            return [
-                step,
+            let version = examination.member(sentinel.node)?.info.flatMap { ServerVersion(info: $0) }
+            guard let version, version.number < 70_000 else { return update }
+            return update + [
                 RepairStep(
                     finding,
-                    on: sentinel.name,
+                    on: sentinel.node,
                     title: "make the Sentinel reconnect",
                     action: .sentinelReset(group: name)
-                ),
+                )
             ]
         }
         guard !steps.isEmpty else { return ProcedureResult() }

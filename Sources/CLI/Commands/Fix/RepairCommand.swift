@@ -1,0 +1,96 @@
+import ArgumentParser
+import ClusterModel
+import Diagnosis
+import Examination
+import Foundation
+import Localization
+import Nodes
+import RepairExecution
+import RepairPlanning
+import Reports
+import RuleFormat
+import RuleLoading
+import Rules
+
+/// A command that shows a plan, and runs it with `--apply`.
+protocol RepairCommand: ReportCommand {
+    var connection: ConnectionFlags { get }
+    var containerFlags: ContainerFlags { get }
+    var hostFlags: HostFlags { get }
+    var ruleFlags: RuleFlags { get }
+    var host: Bool { get }
+    var apply: Bool { get }
+    /// Whether the plan is the only output, so that `--json` applies to it.
+    var isPlainDryRun: Bool { get }
+}
+
+extension RepairCommand {
+    var isPlainDryRun: Bool { !apply }
+
+    /// Shows the plan for a running cluster.
+    func present(_ plan: RepairPlan, of examination: Examination, with scanner: ExaminationRun) throws {
+        Self.warnAboutUnfinishedRepair(in: examination)
+        let options = scanner.access.commandLine.allOptions + scanner.access.commandLine.scopeOptions
+        try show(plan, of: examination, for: apply ? .apply : .offer, rules: scanner.book.rules, options: options)
+    }
+
+    func show(
+        _ plan: RepairPlan,
+        of examination: Examination,
+        for purpose: PlanText.Purpose,
+        rules: [Rule],
+        options: [String] = []
+    ) throws {
+        if flags.format == .json, isPlainDryRun { return Output.result(try SavedPlan(plan, of: examination).json()) }
+        if let maintenance = plan.maintenance, plan.isEmpty {
+            return Output.result(maintenance.result(in: examination, style: ReportWriter(flags: flags).style))
+        }
+        let planText = PlanText(
+            plan,
+            of: examination,
+            style: ReportWriter(flags: flags).style,
+            for: purpose,
+            rules: rules,
+            options: options
+        )
+        Output.result(planText.text)
+    }
+
+    /// Throws the exit status of a run that executed no step; with `--apply` it is that of a scan, as after a repair.
+    func exit(leaving plan: RepairPlan, of examination: Examination) throws {
+        if plan.isEmpty {
+            if plan.maintenance == nil, !examination.diagnosis.isComplete {
+                throw ExitCode(ExitStatus.incomplete.rawValue)
+            }
+        } else if plan.selection == nil, apply || plan.hasOnlyChoices {
+            try ReportWriter(flags: flags).exit(examination.diagnosis)
+            if examination.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }
+        } else {
+            throw ExitCode(ExitStatus.findings.rawValue)
+        }
+    }
+
+    func access(_ targets: [String]) async throws -> ClusterAccess {
+        var access = try connection.access(targets)
+        _ = try await containerFlags.configure(&access, named: try connection.endpoints(targets))
+        try hostFlags.configure(&access)
+        access.commandLine.scopeOptions = ruleFlags.arguments + (host ? [] : ["--no-host"])
+        return access
+    }
+
+    private static func warnAboutUnfinishedRepair(in examination: Examination) {
+        guard let (journal, state) = JournalFinder.unfinished(in: examination) else { return }
+        let options = examination.sample.commandLine.allOptions
+        let resume = state.plan.command("--resume", journal: journal.path, options: options)
+        let undo = state.plan.command("--undo", journal: journal.path, options: options)
+        Output.error(
+            Language.current.localized(
+                """
+                rcdoctor: an earlier repair of this cluster did not finish. The new plan replaces it.
+                          To resume it instead: \(resume)
+                          To undo it: \(undo)
+                """
+            )
+        )
+    }
+}

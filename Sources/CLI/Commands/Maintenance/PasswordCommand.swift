@@ -1,0 +1,173 @@
+import ArgumentParser
+import ClusterModel
+import Examination
+import Foundation
+import HostAccess
+import Localization
+import Nodes
+import RepairExecution
+import RepairPlanning
+import RuleLoading
+import Rules
+
+struct PasswordCommand: RepairCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "password",
+        abstract: "Set or rotate a password on all nodes, without downtime.",
+        discussion: """
+              rcdoctor password NODE --new-password-file FILE           dry run
+              rcdoctor password NODE --new-password-file FILE --apply   add the password
+              rcdoctor password NODE --new-password-file FILE --retire --apply
+              rcdoctor password NODE --new-password-file FILE --for app
+              rcdoctor password --resume --new-password-file FILE
+              rcdoctor password --undo --new-password-file FILE
+
+            The first run makes all servers accept both passwords, then switches the
+            replicas and Sentinels to the new one. Update your applications next. A second
+            run with --retire removes the old password. If the user has no password yet,
+            the first run locks out the clients that lack the new one.
+
+            All servers and Sentinels must be running. The Sentinels' own password is not
+            changed. The journal holds no password, so --resume and --undo read the files
+            again.
+
+            Exit status: 0 done or nothing to do, 1 there is a plan, 3 the change was
+            refused or a step failed.
+            """
+    )
+
+    @OptionGroup(title: "Connection") var connection: ConnectionFlags
+    @OptionGroup(title: "Containers") var containerFlags: ContainerFlags
+    @OptionGroup(title: "Machines") var hostFlags: HostFlags
+    @OptionGroup(title: "Report") var flags: ReportFlags
+    @OptionGroup(title: "Rules") var ruleFlags: RuleFlags
+
+    @Argument(
+        help: ArgumentHelp("Nodes or Sentinels. With --undo or --resume: the journal.", valueName: "target"),
+        completion: .file()
+    )
+    var targets: [String] = []
+
+    @Option(help: ArgumentHelp("Read the new password from this file.", valueName: "file"), completion: .file())
+    var newPasswordFile: String
+
+    @Option(
+        help: ArgumentHelp(
+            "The old password, if rcdoctor can't identify it for --retire or --undo.",
+            valueName: "file"
+        ),
+        completion: .file()
+    )
+    var oldPasswordFile: String?
+
+    @Option(
+        name: .customLong("for"),
+        help: ArgumentHelp("Change the password of this ACL user instead of the default user.", valueName: "user")
+    )
+    var changedUser: String?
+
+    @Flag(help: "Remove the old password, once all applications use the new one.")
+    var retire = false
+
+    @Flag(help: "Apply the plan, after confirmation.")
+    var apply = false
+
+    @Flag(help: "Skip the confirmation.")
+    var yes = false
+
+    @Flag(help: "Resume an interrupted change, by default the last one.")
+    var resume = false
+
+    @Flag(help: "Undo a change, by default the last one.")
+    var undo = false
+
+    @Flag(inversion: .prefixedNo, help: "Examine the local host if nodes run on it (default). Disable with --no-host.")
+    var host = true
+
+    private var confirmation: PlanConfirmation { PlanConfirmation(yes: yes) }
+
+    func validate() throws {
+        if undo, resume { throw ValidationError("--undo and --resume can't be combined") }
+        if undo || resume, retire || changedUser != nil || targets.count > 1 {
+            throw ValidationError("--undo and --resume read the targets, --for and --retire from the journal")
+        }
+        let makesChanges = apply || undo || resume
+        if yes, !makesChanges { throw ValidationError("--yes needs --apply") }
+        if outputFile != nil, makesChanges { throw ValidationError("-o is only for a dry run") }
+    }
+
+    func run() async throws {
+        if undo || resume { return try await continueJournal() }
+        var request = request(for: changedUser ?? "default", retires: retire)
+        let scanner = try await scanner(targets, for: request)
+        let named = try connection.endpoints(targets)
+        guard let seeds = named.isEmpty ? scanner.access.containers?.seeds : named else {
+            throw CommandError(.usage, "specify a node: rcdoctor password HOST:PORT --new-password-file FILE")
+        }
+        let examination = try await scanner.examine(seeds)
+        request.unsavedRuns = JournalFinder.passwordRequests(for: request.user).flatMap(\.unsavedRuns)
+        let plan = try RepairSession.refusing { try Maintenance.password(request).plan(in: examination) }
+        var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        try present(plan, of: examination, with: scanner)
+        guard apply, !plan.steps.isEmpty else { return try exit(leaving: plan, of: examination) }
+        try await run.apply(plan, in: examination, seeds: seeds)
+    }
+
+    private func continueJournal() async throws {
+        let journal = try undo ? JournalFinder.journal(targets.first) : JournalFinder.journalToResume(targets.first)
+        guard case .password(let recorded)? = try JournalFinder.state(of: journal).plan.maintenance else {
+            throw CommandError(.usage, "\(journal.path) does not record a password change. Use rcdoctor fix instead.")
+        }
+        // Without that file, a resumed run could identify another password as the old one.
+        if resume, recorded.retires, let file = recorded.oldPasswordFile, oldPasswordFile == nil {
+            throw CommandError(.usage, "add --old-password-file \(ShellWord.quoted(file)) as in the first run.")
+        }
+        var request = request(for: recorded.user, retires: recorded.retires)
+        request.unsavedRuns = recorded.unsavedRuns
+        let scanner = try await scanner([], for: request)
+        if undo {
+            let run = UndoRun(access: scanner.access, confirmation: confirmation, passwordRequest: request)
+            return try await run.run(journal.path, on: [])
+        }
+        var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        try await run.resume(journal, passwordRequest: request)
+    }
+
+    private func request(for user: String, retires: Bool) -> PasswordRequest {
+        PasswordRequest(
+            user: user,
+            newPasswordFile: URL(fileURLWithPath: newPasswordFile).path,
+            oldPasswordFile: oldPasswordFile.map { URL(fileURLWithPath: $0).path },
+            retires: retires
+        )
+    }
+
+    private func scanner(_ targets: [String], for request: PasswordRequest) async throws -> ExaminationRun {
+        let new = try Self.password(inFile: newPasswordFile, option: "--new-password-file")
+        let old = try oldPasswordFile.map { try Self.password(inFile: $0, option: "--old-password-file") }
+        guard new != old else {
+            throw CommandError(.usage, "--new-password-file and --old-password-file contain the same password.")
+        }
+        var access = try await access(targets)
+        access.newPasswords[request.user] = new
+        access.oldPasswords[request.user] = old
+        // An earlier run may have changed rcdoctor's own password on some of the servers.
+        if access.username ?? "default" == request.user {
+            access.password = access.password ?? new
+            access.fallbackPasswords.formUnion([new, old].compactMap(\.self))
+        }
+        let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
+        return ExaminationRun(access: access, book: book, examinesHost: host)
+    }
+
+    private static func password(inFile path: String, option: String) throws -> Secret {
+        let password = try ConnectionFlags.password(inFile: path, option: option)
+        guard !password.isEmpty, !password.reveal().utf8.contains(where: { $0 < UInt8(ascii: " ") }) else {
+            throw CommandError(
+                .usage,
+                "\(path) must contain one line with the password, and no control characters (check \(option))"
+            )
+        }
+        return password
+    }
+}

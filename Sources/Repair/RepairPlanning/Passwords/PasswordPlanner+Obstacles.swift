@@ -1,0 +1,217 @@
+import ClusterModel
+import ConfigFiles
+import Derivations
+import Examination
+import Facts
+import HostAccess
+import Hosts
+import Localization
+import Nodes
+import Platform
+import RuleFormat
+
+/// The reasons to refuse a password change, each a sentence for the operator.
+extension PasswordPlanner {
+    /// Why the password can be neither added nor retired.
+    var obstacles: [String] {
+        var obstacles = servers.compactMap(obstacle)
+        for sentinel in scope.sentinels where examination.user(of: sentinel) == nil {
+            obstacles.append(
+                language.localized(
+                    "rcdoctor can't determine the auth-user of Sentinel \(sentinel.node). Add --ssh to read its file."
+                )
+            )
+        }
+        // Redis 6.2.6, 7.2.11 and Valkey 9.1.0 save auth-pass without quotes; Redis 8.8.0 quotes it.
+        if !sentinels.isEmpty, change.password.reveal().contains(where: { $0.isWhitespace || "\"'".contains($0) }) {
+            obstacles.append(
+                language.localized(
+                    "Most versions of Sentinel can't save a password with spaces or quotes. Choose another password."
+                )
+            )
+        }
+        return obstacles
+    }
+
+    private func obstacle(on server: NodeSample) -> String? {
+        let node = server.name
+        guard server.service == nil else {
+            return language.localized("\(node) is a managed server. Change its password through the provider.")
+        }
+        guard server.hasACL else {
+            return language.localized(
+                "\(node) is older than Redis 6.0, and can't accept two passwords. Upgrade the server first."
+            )
+        }
+        guard server.config != nil, server.hasUser(user) != nil else {
+            return language.localized(
+                "\(node) rejected CONFIG GET or ACL LIST. Use --user with a user that may run CONFIG and ACL."
+            )
+        }
+        guard server.rules(of: user)?.isOn == true else {
+            return language.localized(
+                "The user \"\(user)\" is missing or disabled on \(node). Enable the user, or select another with --for."
+            )
+        }
+        return saved(node)?.includedUsersFile.map {
+            language.localized(
+                """
+                \(node) loads users from the included file \($0), which CONFIG REWRITE can't update. Move the users to \
+                the main config file or to an aclfile.
+                """
+            )
+        }
+    }
+
+    // MARK: - Retiring
+
+    /// The members that still depend on the old password, now or after a restart.
+    var unfinishedRotation: [String] {
+        let rejecting = servers.filter { !$0.hasPassword(change.password, for: user) }
+        let running = senders.filter { examination.vault[$0.name, "masterauth"] != change.password }
+        let restarted = senders.filter { saved($0.name) != nil && !hasSavedMasterauth($0) && isInMainFile($0) }
+        let monitors = sentinels.filter { saved($0.node) != nil && savedPassword(of: $0) != change.password }
+        let nodes = Set((rejecting + running + restarted).map(\.name) + monitors.map(\.node)).sorted()
+        guard !nodes.isEmpty else { return [] }
+        return [
+            language.localized(
+                """
+                The password in \(request.newPasswordFile) is not yet in use and saved on \(language.names(nodes)). \
+                Run the command without --retire first.
+                """
+            )
+        ]
+    }
+
+    private func isInMainFile(_ server: NodeSample) -> Bool {
+        canSave(by: .rewriteConfig, on: server.name) && saved(server.name)?.includedFile(setting: "masterauth") == nil
+    }
+
+    /// Why a restart would bring the old password back.
+    ///
+    /// - Parameter changed: the servers that still have the old password; the others may have restarted without it.
+    func restartObstacles(changing changed: [NodeSample]) -> [String] {
+        guard !changed.isEmpty else { return includedPasswords }
+        let runs = unsavedMembers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") }
+        return includedPasswords + restartWarning(for: runs + changed.filter(startsWithOldPassword))
+    }
+
+    /// What the operator must do besides the plan.
+    var warnings: [String] {
+        guard request.retires else { return includedPasswords + restartWarning(for: unsavedMembers) }
+        let unread = (servers.map(\.name) + sentinels.map(\.node)).filter { saved($0) == nil }
+        let general = language.localized(
+            "Make sure that no command line, start script or template of a config file still has the old password."
+        )
+        guard !unread.isEmpty else { return [general] }
+        let files = language.localized(
+            "rcdoctor could not read the files of \(language.names(unread)). Check the files that they include, too."
+        )
+        return [general, files]
+    }
+
+    /// The members that must restart with another configuration before the old password is retired.
+    var unsavedMembers: [NodeSample] {
+        let monitors = sentinels.filter { !canSave(by: .rewriteConfig, on: $0.node) }
+        return monitors.compactMap { examination.member($0.node) }
+            + servers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") || startsWithOldPassword($0) }
+    }
+
+    private func restartWarning(for members: [NodeSample]) -> [String] {
+        guard !members.isEmpty else { return [] }
+        let names = language.names(Set(members.map(\.name)).sorted())
+        return [
+            language.localized(
+                """
+                A restart would undo the change on \(names), because the settings come from a command line, or from a \
+                read-only or generated file. Put the new password there. Once all applications use it, restart one \
+                node at a time.
+                """
+            )
+        ]
+    }
+
+    /// The settings of a server that hold the user's password.
+    private func passwordSettings(of server: NodeSample) -> [String] {
+        (user == "default" && server.saveUsersAction == .rewriteConfig ? ["requirepass"] : [])
+            + (examination.replicates(server, as: user) ? ["masterauth"] : [])
+    }
+
+    private var includedPasswords: [String] {
+        servers.flatMap { server in
+            passwordSettings(of: server).compactMap { name -> String? in
+                guard let saved = saved(server.name), saved.password(name) != change.password,
+                    let file = saved.includedFile(setting: name)
+                else { return nil }
+                return language.localized(
+                    """
+                    \(server.name) loads \(name) from the included file \(file), which CONFIG REWRITE can't update. Put \
+                    the new password there before you retire the old one.
+                    """
+                )
+            }
+        }
+    }
+
+    /// Whether the server takes the password from its command line, or from a file that it can't save.
+    private func startsWithOldPassword(_ server: NodeSample) -> Bool {
+        let node = server.name
+        guard canSave(by: server.saveUsersAction, on: node) else { return true }
+        let changes = withWarningOnFailure("the command counters of \(node) can't be read") {
+            try examination.store.read { try RuntimeChanges(of: node, in: $0) }
+        }
+        let isAsStarted = changes?.mayIncludeSettings == false
+        return passwordSettings(of: server).contains { name in
+            let running = examination.vault[node, name]
+            if isAsStarted, running == change.password { return false }
+            if !canSave(by: .rewriteConfig, on: node) { return true }
+            if examination.hosts.containers[node]?.start.settingNames?.contains(name) == true { return true }
+            // A file with the new password has been edited for this change.
+            guard isAsStarted, let written = saved(node)?.password(name) else { return false }
+            return written != running && written != change.password
+        }
+    }
+
+    // MARK: - Undoing
+
+    func obstacles(toUndoing steps: [RepairStep]) -> [String] {
+        let undos = steps.compactMap(\.undo)
+        let old = knownOldWord.flatMap { examination.vault[$0] }
+        if old == nil, undos.contains(where: \.argv.needsOldPasswordFile) {
+            return [language.localized("The undo needs the old password. Specify it with --old-password-file.")]
+        }
+        guard !request.retires, undos.contains(.setUser(user, rules: [change.word.marked("<")])) || old != nil else {
+            return []
+        }
+        let retired = servers.filter { server in
+            let reopens = steps.contains { $0.node == server.name && $0.risk > .safe }
+            let hasOld = old.map { server.hasPassword($0, for: user) } ?? !change.otherHashes(on: server).isEmpty
+            return !hasOld && !reopens && !server.isOpen(to: user)
+        }
+        guard retired.isEmpty else {
+            return [
+                language.localized(
+                    """
+                    The old password is not valid on \(language.names(retired.map(\.name))). If it has been retired, \
+                    undo that run first.
+                    """
+                )
+            ]
+        }
+        guard undos.contains(where: { if case .setUser = $0 { true } else { false } }) else { return [] }
+        let reverted = steps.filter { $0.run.last == change.word }.map(\.node)
+        let users =
+            senders.map(\.name).filter { examination.vault[$0, "masterauth"] == change.password }
+            + sentinels.filter { savedPassword(of: $0) == change.password }.map(\.node)
+        let remaining = users.filter { !reverted.contains($0) }
+        guard !remaining.isEmpty else { return [] }
+        return [
+            language.localized(
+                """
+                Another run has set the new password on \(language.names(remaining)), so the undo would break \
+                authentication. Undo that run first.
+                """
+            )
+        ]
+    }
+}
