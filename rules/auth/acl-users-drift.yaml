@@ -105,14 +105,10 @@ cases:
     fix:
       - advice:
           - text: >-
-              Add the correct password to the user "{user}" on every node. Replace NEW_PASSWORD with that password. The
+              Save the correct password of the user "{user}" in a file (PASSWORD_FILE), and add it on every node. The
               old passwords stay valid.
-            on: all.servers
-            run: ACL SETUSER {user} >{NEW_PASSWORD}
-          - on: all.servers
-            run: ACL SAVE
-          - text: Once all clients use that password, repeat these commands with resetpass after the user name, which
-              removes the old passwords.
+            rcdoctor: password {node} --for {user} --new-password-file {PASSWORD_FILE}
+          - text: Once all clients use that password, repeat the command with --retire to remove the old one.
 tests:
   - name: one of three nodes has other rules
     given:

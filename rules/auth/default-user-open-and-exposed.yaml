@@ -31,21 +31,21 @@ falsepositives:
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/security/"]
 fix:
   - advice:
-      - text: If you use Sentinel, scan a Sentinel and follow that report instead. The Sentinels also need the password.
-        if: [not in cluster, not node.group]
       - text: >-
-          Give the new password (NEW_PASSWORD) to the Sentinels, so that they do not consider the servers down.
-        if: node.group
-        on: all.sentinels
-        run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
-      - text: >-
-          Set masterauth on all nodes first, so that replication continues. Replace NEW_PASSWORD with the password that
-          all nodes will use.
-        on: node.servers
+          Save the password in a file, and set it on all servers, replicas and Sentinels. Replace PASSWORD_FILE with
+          the path of that file.
+        if: not in files
+        rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
+      - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+        if: [in files]
+        on: all.servers
         set: masterauth {NEW_PASSWORD}
-      - text: Then require that password on all nodes. Clients need it from this point on.
-        on: node.servers
+      - on: all.servers
         set: requirepass {NEW_PASSWORD}
+      - text: The Sentinels need the same password, or they will consider the servers down.
+        if: [in files, node.group]
+        on: node.sentinels
+        config: sentinel auth-pass {node.group} {NEW_PASSWORD}
 cases:
   protected_mode_off:
     title: Protected mode is off and there is no password
@@ -68,21 +68,20 @@ cases:
     fix:
       - advice:
           - text: >-
-              If you use Sentinel, scan a Sentinel and follow that report instead. The Sentinels also need the password.
-            if: [not in cluster, not node.group]
-          - text: >-
-              Give the new password (NEW_PASSWORD) to the Sentinels, so that they do not consider the servers down.
-            if: node.group
-            on: all.sentinels
-            run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
-          - text: >-
-              Set masterauth on all nodes first, so that replication continues. Replace NEW_PASSWORD with the password
-              that all nodes will use.
-            on: node.servers
+              Save the password in a file, and set it on all servers, replicas and Sentinels. Replace PASSWORD_FILE with
+              the path of that file.
+            if: not in files
+            rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
+          - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+            if: [in files]
+            on: all.servers
             set: masterauth {NEW_PASSWORD}
-          - text: Then require that password on all nodes. Clients need it from this point on.
-            on: node.servers
+          - on: all.servers
             set: requirepass {NEW_PASSWORD}
+          - text: The Sentinels need the same password, or they will consider the servers down.
+            if: [in files, node.group]
+            on: node.sentinels
+            config: sentinel auth-pass {node.group} {NEW_PASSWORD}
           - text: Turn protected-mode back on only after the password is set. Without a password, protected mode rejects
               all remote clients and replicas.
   reported:
@@ -111,6 +110,10 @@ cases:
     fix:
       - advice:
           - text: Set requirepass for the server, or publish its port on 127.0.0.1 only.
+          - text: The Sentinels need the same password, or they will consider the servers down.
+            if: [in files, node.group]
+            on: node.sentinels
+            config: sentinel auth-pass {node.group} {NEW_PASSWORD}
   sentinel_file:
     title: A Sentinel accepts commands from the network without a password
     sql: |

@@ -88,18 +88,20 @@ fix:
       - text: Remove or correct the "user default" line, which overrides requirepass at startup.
         if: case = user_line
       - text: >-
-          Set masterauth on all nodes first, so that replication continues. Replace NEW_PASSWORD with the password that
-          all nodes will use.
-        if: how = other_password
+          Save the password in a file, and set it on all servers, replicas and Sentinels. Replace PASSWORD_FILE with
+          the path of that file.
+        if: [not in files, how = other_password]
+        rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
+      - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+        if: [in files, how = other_password]
         on: all.servers
         set: masterauth {NEW_PASSWORD}
-      - if: node.group
-        on: all.sentinels
-        run: SENTINEL SET {node.group} auth-pass {NEW_PASSWORD}
-      - text: Then require that password on all nodes. Clients need it from this point on.
-        if: how = other_password
-        on: all.servers
+      - on: all.servers
         set: requirepass {NEW_PASSWORD}
+      - text: The Sentinels need the same password, or they will consider the servers down.
+        if: [in files, how = other_password, node.group]
+        on: node.sentinels
+        config: sentinel auth-pass {node.group} {NEW_PASSWORD}
 cases:
   only_here:
     message: "{node:node} requires a password, but other nodes do not"

@@ -46,10 +46,25 @@ fix:
       - text: >-
           Set a password over the loopback interface, where the server still accepts commands. Replace NEW_PASSWORD with
           the password of the other nodes, or with a new one if they have none.
+        if: not in files
         shell: "{node.flavour}-cli -p {node.port} CONFIG SET masterauth {NEW_PASSWORD}"
       - shell: "{node.flavour}-cli -p {node.port} CONFIG SET requirepass {NEW_PASSWORD}"
       - shell: env REDISCLI_AUTH={NEW_PASSWORD} {node.flavour}-cli -p {node.port} CONFIG REWRITE
-      - text: Give the clients that password, and set it as masterauth and requirepass on all other nodes.
+      - text: >-
+          Once all servers can be reached, save that password in a file (PASSWORD_FILE), and give it to the other
+          servers and to any Sentinels. The clients need it, too.
+        if: not in files
+        rcdoctor: password {node} --new-password-file {PASSWORD_FILE}
+      - text: Use one password (NEW_PASSWORD) for both settings on all servers, and give it to the clients.
+        if: [in files]
+        on: all.servers
+        set: masterauth {NEW_PASSWORD}
+      - on: all.servers
+        set: requirepass {NEW_PASSWORD}
+      - text: The Sentinels need the same password, or they will consider the servers down.
+        if: [in files, node.group]
+        on: node.sentinels
+        config: sentinel auth-pass {node.group} {NEW_PASSWORD}
 cases:
   sentinel:
     title: A Sentinel in protected mode refuses remote connections

@@ -41,11 +41,10 @@ fix:
       - text: >-
           If the change was not intended, restore the old value in the Secret "{secret}". The pods that have started
           since then need the old password too.
-      - text: To keep the new password, set masterauth and then requirepass on the remaining servers,
-          and auth-pass on
-          any Sentinels. Don't apply the change by restarting the pods, because a restarted replica can't sync from a
-          master with the
-          old password.
+      - text: >-
+          To keep the new password, save it in a file (PASSWORD_FILE) and add it to the running servers. Don't
+          restart the pods first, because a restarted replica can't sync from a master with the old password.
+        rcdoctor: password --new-password-file {PASSWORD_FILE}
 cases:
   pending:
     title: A Secret has a new password that the pods don't have yet
@@ -57,13 +56,9 @@ cases:
       - advice:
           - text: If the change was not intended, restore the old value in the Secret "{secret}".
           - text: >-
-              To keep the new password, set masterauth on all servers before a pod restarts. Replace NEW_PASSWORD with
-              the Secret's new value. Any Sentinels need that value as auth-pass.
-            on: all.servers
-            set: masterauth {NEW_PASSWORD}
-          - text: Then require that password on all nodes. Clients need it from this point on.
-            on: all.servers
-            set: requirepass {NEW_PASSWORD}
+              To keep the new password, save it in a file (PASSWORD_FILE) and add it to the running servers. Don't
+              restart the pods first, because a restarted replica can't sync from a master with the old password.
+            rcdoctor: password --new-password-file {PASSWORD_FILE}
 tests:
   - name: one of three pods has restarted since the change
     given:

@@ -33,8 +33,8 @@ acl-users-drift:
       title: 某个用户在不同节点上的密码不同
       message: "用户 {user} 在 {node:node} 上的密码与另外 {nodes:number} 个节点不同"
       fix:
-        - 在每个节点上添加 NEW_PASSWORD，即 {user} 应当使用的密码。旧密码仍然有效。
-        - 所有客户端都改用该密码后，在用户名后加上 resetpass 再执行一遍这些命令，以删除旧密码。
+        - 把 {user} 应当使用的密码写入文件 PASSWORD_FILE，并添加到每个节点。旧密码仍然有效。
+        - 所有客户端都改用该密码后，加上 --retire 再执行一次该命令，以删除旧密码。
 certificate-lacks-name:
   title: 证书中没有客户端被指向的主机
   message: "客户端通过 {endpoint} 访问 {node:node}，而它的证书只适用于 {addresses}"
@@ -69,10 +69,9 @@ default-user-open-and-exposed:
     常有人为了让从节点或容器连上来而关闭它；有了密码之后它不起作用，可以保持开启。顺序很重要：先给所有节点设置 \
     masterauth，再设置 requirepass，否则从节点就会失去主节点。"
   fix:
-    - 如果有 Sentinel 监控这些服务器，请改为扫描 Sentinel，因为它们也需要该密码。
-    - 把 NEW_PASSWORD 告诉各个 Sentinel，否则它们会认为服务器已下线。
-    - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
-    - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
+    - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
+    - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
+    - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
   cases:
     sentinel_file:
       title: Sentinel 无需密码即可接受来自网络的命令
@@ -84,10 +83,9 @@ default-user-open-and-exposed:
       title: 保护模式已关闭，而且没有密码
       message: "{node:node} 的 protected-mode 为 no，没有密码，监听 {bind}"
       fix:
-        - 如果有 Sentinel 监控这些服务器，请改为扫描 Sentinel，因为它们也需要该密码。
-        - 把 NEW_PASSWORD 告诉各个 Sentinel，否则它们会认为服务器已下线。
-        - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
-        - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
+        - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
+        - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
+        - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
         - 设置好密码之后再重新开启 protected-mode。没有密码时，保护模式会拒绝所有远程客户端和从节点。
     reported:
       title: 服务器跟随了互联网上的主节点
@@ -99,6 +97,7 @@ default-user-open-and-exposed:
     in_files:
       fix:
         - 为服务器设置 requirepass，或者只在 127.0.0.1 上发布它的端口。
+        - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
   message: "{nodes:number} 个节点运行 {flavour} {version}：攻击者可能使服务器崩溃或控制服务器（{cve}）"
@@ -127,8 +126,9 @@ password-differs-between-nodes:
     - "如果没有人知道该密码，更正配置文件中的 requirepass、masterauth 和“user default”行，然后重启节点。未开启持久化的\
       节点重启后会丢失数据。"
     - 删除或更正“user default”行，它会在启动时覆盖 requirepass。
-    - 先在所有节点上把 masterauth 设为同一个密码 NEW_PASSWORD，以免复制中断。
-    - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
+    - 把密码写入文件 PASSWORD_FILE，然后在所有服务器、从节点和 Sentinel 上设置它。
+    - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
+    - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
   cases:
     only_here:
       message: "{node:node} 要求密码，而其他节点不要求"
@@ -171,7 +171,9 @@ protected-mode-denied:
     很难发现。正确的做法是设置密码（以及 bind 地址），而不是关闭保护。"
   fix:
     - 通过回环接口设置密码 NEW_PASSWORD，服务器在那里仍接受命令。如果其他节点已有密码，请使用同一个。
-    - 把该密码配置给客户端，并在其他所有节点上把它设为 masterauth 和 requirepass。
+    - 所有服务器都能连接后，把该密码写入文件 PASSWORD_FILE，并设置到其他服务器和各个 Sentinel。客户端也需要它。
+    - 在所有服务器的这两项设置中使用同一个密码 NEW_PASSWORD，并把它配置给客户端。
+    - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
   cases:
     sentinel:
       title: 某个哨兵因保护模式而拒绝外部连接
@@ -420,8 +422,8 @@ secret-changed:
   fix:
     - 让所有节点使用相同的密码
     - 如果这次修改并非有意，恢复 Secret {secret} 中的旧值。此后启动的 Pod 也需要改回旧密码。
-    - "否则，在其余服务器上依次把 masterauth 和 requirepass 设为新值，并更新 Sentinel 的 auth-pass。不要用重启 Pod 来代\
-      替，因为重启后的从节点无法从使用旧密码的主节点同步。"
+    - "否则，把新密码写入文件 PASSWORD_FILE，并添加到运行中的服务器。不要先重启 Pod，因为重启后的从节点无法从\
+      使用旧密码的主节点同步。"
   cases:
     pending:
       title: Secret 中的新密码还没有被 Pod 使用
@@ -430,9 +432,8 @@ secret-changed:
       impact: 现在读取 Secret 的客户端会被拒绝，下一个重启的 Pod 将无法与其他节点复制。
       fix:
         - 如果这次修改并非有意，恢复 Secret {secret} 中的旧值。
-        - "否则，在任何 Pod 重启之前，在所有服务器上把 masterauth 设为新值 NEW_PASSWORD。Sentinel 也需要把它设为 \
-          auth-pass。"
-        - 然后让所有节点都要求该密码。从此刻起，客户端必须使用它。
+        - "否则，把新密码写入文件 PASSWORD_FILE，并添加到运行中的服务器。不要先重启 Pod，因为重启后的从节点无法从\
+          使用旧密码的主节点同步。"
 certificate-lacks-client-auth:
   title: 节点的证书不能用于连接其他节点
   message: "{node:node} 的证书缺少 {setting} 所需的扩展密钥用途 clientAuth"

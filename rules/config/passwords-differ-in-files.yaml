@@ -48,6 +48,10 @@ fix:
       - text: Set SHARED_PASSWORD to the password of the other nodes, and use it for both requirepass and masterauth.
         config: masterauth {SHARED_PASSWORD}
       - config: requirepass {SHARED_PASSWORD}
+      - text: The Sentinels need the same password, or they will consider the servers down.
+        if: [in files, node.group]
+        on: node.sentinels
+        config: sentinel auth-pass {node.group} {SHARED_PASSWORD}
 tests:
   - name: one of three has another masterauth, beside another deployment
     given:

@@ -187,6 +187,7 @@ passwords-differ-in-files:
     现 “Unable to AUTH to MASTER”。这里只比较密码，从不保存。"
   fix:
     - 在这两行中都使用其他节点的密码 SHARED_PASSWORD。
+    - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
 port-used-twice:
   title: 两个节点将监听同一个端口
   message: "{file} 和 {other_file} 都使用端口 {port}{how}"

@@ -75,8 +75,9 @@ fix:
         shell: nc -zv -w 3 {host} {port}
         read_only: true
       - text: Set a password on the server, and give that password to its Sentinels, replicas and clients. Protected
-          mode refuses other hosts only while no password is set.
+          mode refuses other hosts only while no password is set. PASSWORD_FILE is a file with the password.
         if: how = protected
+        rcdoctor: password {all.seed} {server} --new-password-file {PASSWORD_FILE}
       - text: Run this on a Sentinel's host to see which error the server returns.
         if: how = errors
         on: server

@@ -124,7 +124,7 @@ extension RuleReader {
         let text = context.string(node, key: "if")
         let all = arguments(in: text)
         let words = Array(all.dropFirst(all.first == "not" ? 1 : 0))
-        let isEnvironment = ["cluster", "container", "docker", "kubernetes"].contains { words == ["in", $0] }
+        let isEnvironment = ["cluster", "container", "docker", "kubernetes", "files"].contains { words == ["in", $0] }
         guard isEnvironment || words.count == 1 || words.count > 2 && words[1] == "=" else {
             context.report("'\(text)' is not a condition; write COLUMN, COLUMN = VALUE, or 'in cluster'", at: node)
             return nil

@@ -415,6 +415,7 @@ protected-mode:
       zh: 在应用所在的主机上查看服务器是否返回 DENIED。
       run: PING
   fix:
-    - text: Set a password on the server (masterauth first, then requirepass), and give it to the application. Do not
-        turn protected mode off on a network that others can reach.
-      zh: 在服务器上设置密码（先 masterauth，再 requirepass），并配置给应用。不要在他人可访问的网络中关闭保护模式。
+    - text: Save a password in a file (PASSWORD_FILE), set it from the server's own host, and give it to the
+        application. Do not turn protected mode off on a network that others can reach.
+      zh: 把密码写入文件 PASSWORD_FILE，在服务器所在主机上设置它，并配置给应用。不要在他人可访问的网络中关闭保护模式。
+      rcdoctor: password 127.0.0.1:{node.port} --new-password-file {PASSWORD_FILE}

@@ -19,6 +19,8 @@ struct AdviceFacts {
     /// The addresses of the nodes that responded.
     private(set) var running: [String] = []
     private var rows: [String: Row] = [:]
+    /// The rows of `sentinel_monitor`, if only files were examined.
+    private var monitors: [Row] = []
 
     init(_ examination: Examination, language: Language? = nil) {
         self.examination = examination
@@ -34,6 +36,11 @@ struct AdviceFacts {
             rows[node] = row
             if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
         }
+        guard examination.kind == .files else { return }
+        monitors =
+            withWarningOnFailure("the Sentinels could not be added to the advice") {
+                try examination.store.read { try Row.fetchAll($0, sql: Self.monitorQuery) }
+            } ?? []
     }
 
     /// A column of `query`; nil if it is NULL.
@@ -77,6 +84,10 @@ struct AdviceFacts {
         case .host: return endpoint(of: node)?.host
         case .port: return Endpoint(node).map { String($0.port) }
         case .busPort: return self[node, "bus_port"] ?? Endpoint(node).map { String($0.port + NodePorts.busOffset) }
+        case .group where examination.kind == .files: return monitors.first { $0["server"] == node }?["name"]
+        case .sentinels where examination.kind == .files:
+            return monitors.filter { node.isEmpty || $0["server"] == node }.map { $0["sentinel"] as String }
+                .withoutDuplicates.joined(separator: " ")
         case .group: return examination.copies.sentinels.first { $0.members.contains(node) }?.group
         case .id, .pid, .dir, .configFile, .master: return self[node, property.rawValue]
         case .flavour: return flavour(of: node)
@@ -111,6 +122,14 @@ struct AdviceFacts {
         guard let row = rows?.first else { return [] }
         return row.flatMap { name, value in Int.fromDatabaseValue(value).map { [name, String($0)] } ?? [] }
     }
+
+    /// Pairs each Sentinel with the servers of its deployment; the row of a server's own master name comes first.
+    private static let monitorQuery = """
+        SELECT m.node AS sentinel, m.name, f.node AS server FROM sentinel_monitor AS m
+        JOIN config_file AS f ON coalesce(f.deployment, '') = m.deployment
+        LEFT JOIN member AS r ON r.node = f.node
+        ORDER BY m.master = coalesce(r.master, f.node) DESC, m.node
+        """
 
     private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"
 

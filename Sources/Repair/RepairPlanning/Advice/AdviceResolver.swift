@@ -32,7 +32,8 @@ struct AdviceResolver {
         if needsCluster && step.kind != .config && !facts.isCluster || step.kind == .kubectl && platform == .docker {
             return false
         }
-        let environment = (facts.isCluster ? ["cluster"] : []) + (platform.map { ["container", $0.rawValue] } ?? [])
+        var environment = (facts.isCluster ? ["cluster"] : []) + (platform.map { ["container", $0.rawValue] } ?? [])
+        if facts.examination.kind == .files { environment.append("files") }
         return step.conditions.allSatisfy { condition in
             if condition.name == AdviceStep.Condition.environment {
                 return condition.values.contains(where: environment.contains) != condition.isNegated
