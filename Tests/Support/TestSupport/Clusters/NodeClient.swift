@@ -14,7 +14,13 @@ package struct NodeClient: ~Copyable {
     /// - Parameter password: sent by AUTH; that a server without a password refuses it does no harm.
     /// - Parameter address: in host byte order; one of loopback that is not 127.0.0.1.
     /// - Parameter source: likewise, the address that the server sees.
-    package init(port: Int, password: String? = nil, address: UInt32 = 0x7F00_0001, source: UInt32? = nil) throws {
+    package init(
+        port: Int,
+        user: String? = nil,
+        password: String? = nil,
+        address: UInt32 = 0x7F00_0001,
+        source: UInt32? = nil
+    ) throws {
         peer = "port \(port)"
         descriptor = LoopbackSocket.make()
         setTimeout()
@@ -24,7 +30,7 @@ package struct NodeClient: ~Copyable {
         guard LoopbackSocket.connect(descriptor, port: port, address: address) else {
             throw TestError("can't connect to port \(port)")
         }
-        if let password { _ = try send([["AUTH", password]]) }
+        if let password { _ = try send([["AUTH", user, password].compactMap(\.self)]) }
     }
 
     /// Connects to a Unix socket, which works whatever the server's ports and TLS settings are.

@@ -31,6 +31,7 @@ package struct TestServer: Sendable, Hashable {
     package let directory: TemporaryDirectory
     /// The default password for commands.
     var password: String?
+    private var user: String?
     private var command: [String] = []
     private let output = ServerLog()
 
@@ -100,6 +101,14 @@ package struct TestServer: Sendable, Hashable {
         unlink(directory.file("pid"))
     }
 
+    /// Returns the same server, with an ACL user for the test's own commands.
+    package func authenticating(as user: String, password: String = TestCluster.daemonPassword) -> TestServer {
+        var server = self
+        server.user = user
+        server.password = password
+        return server
+    }
+
     /// Sends one command over a connection of its own.
     @discardableResult
     package func ask(_ command: String..., password: String? = nil) throws -> RESPValue {
@@ -109,7 +118,7 @@ package struct TestServer: Sendable, Hashable {
     /// Sends several commands over one connection.
     @discardableResult
     package func askAll(_ commands: [[String]], password: String? = nil) throws -> [RESPValue] {
-        var client = try NodeClient(port: port, password: password ?? self.password)
+        var client = try NodeClient(port: port, user: user, password: password ?? self.password)
         return try client.send(commands)
     }
 
