@@ -1,4 +1,9 @@
 tests:
+  - name: a Sentinel denies the hello messages of its peers
+    given:
+      node: [{ node: "s:1", user: default, role: sentinel }]
+      acl_log: [{ node: "s:1", user: peer, reason: command, object: publish, count: 90, age_seconds: 1 }]
+    expect: []
   - name: GET was granted on another node, to another user, and in a file that is not loaded
     given:
       node: [{ node: "h:1", user: default }, { node: "h:2", user: default }]

@@ -20,7 +20,8 @@ sql: |
       -- The command that was refused most often.
       SUBSTR(MAX(PRINTF('%020d', l.count) || l.object), 21) AS command
     FROM acl_log AS l
-    JOIN node AS n ON n.node = l.node
+    -- Sentinels tolerate a denial of PUBLISH by their peers; sentinel/peer-refused reports what they need.
+    JOIN node AS n ON n.node = l.node AND n.role IS NOT 'sentinel'
     WHERE l.reason <> 'auth' AND l.age_seconds < 600 AND l.user IS NOT n.user
       -- Replicas without permissions are replication-user-noperm. Libraries survive the refusal of the last two.
       AND COALESCE(l.object, '') NOT IN ('psync', 'sync', 'replconf', 'client|setinfo', 'client|capa')

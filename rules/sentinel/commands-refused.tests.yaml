@@ -1,12 +1,17 @@
 tests:
-  - name: the permissions are lacking only in a file, before a selector, or on a server without Sentinels
+  - name: the permissions are lacking only in a file, on a stopped server, or for another purpose
     given:
-      node: [{ node: "h:1", version_num: 70015 }, { node: "h:2", version_num: 70015 }, { node: "g:1" }]
-      client: [{ node: "h:1", sentinel: aa, user: sentinel }, { node: "h:2", sentinel: aa, user: sentinel }]
-      acl_user:
-        - { node: "h:1", origin: /users.acl, user: sentinel, missing_for_sentinels: +slaveof }
-        - { node: "h:2", origin: live, user: sentinel, missing_for_sentinels: +slaveof, selectors: 1 }
-        - { node: "g:1", origin: live, user: sentinel, missing_for_sentinels: +slaveof }
+      node:
+        - { node: "h:1", state: answered }
+        - { node: "h:2", state: refused }
+        - { node: "g:1", state: answered, origin: predicted }
+      client: [{ node: "h:1", sentinel: aa }, { node: "g:1" }]
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running, result: accepted }
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: saved, result: no_permission }
+        - { origin: "s:1", target: "h:1", purpose: client, variant: running, result: no_permission }
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running, result: no_permission }
+        - { origin: "s:1", target: "g:1", purpose: sentinel_server, variant: running, result: no_permission }
       missing_command: [{ node: "h:1", command: migrate }, { node: "g:1", command: config }]
     expect: []
   - name: a Sentinel's file names no new commands

@@ -13,25 +13,26 @@ sql: |
       AND c.command NOT IN ('psync', 'replconf', 'migrate')
     GROUP BY c.node
   ),
-  login AS (
-    SELECT c.node AS node, MAX(c.user) AS user FROM client AS c WHERE c.sentinel IS NOT NULL GROUP BY c.node
-  ),
+  login AS (SELECT DISTINCT c.node AS node FROM client AS c WHERE c.sentinel IS NOT NULL),
+  -- Sentinels of different versions need different permissions; the longest list counts.
   lacking AS (
-    SELECT v.node AS node, v.user AS user, TRIM(COALESCE(u.missing_for_sentinels, '')
-      || CASE WHEN u.hears_sentinels = 0 AND n.version_num >= 60200 THEN ' allchannels' ELSE '' END) AS permissions
-    FROM login AS v
-    JOIN acl_user AS u ON u.node = v.node AND u.user = v.user AND u.origin = 'live' AND COALESCE(u.selectors, 0) = 0
-    JOIN node AS n ON n.node = v.node
+    SELECT a.target AS node, a.user AS user, a.missing AS permissions, MAX(LENGTH(a.missing)) AS length
+    FROM authentication AS a
+    JOIN node AS n ON n.node = a.target AND n.state = 'answered' AND n.origin IS NOT 'predicted'
+    WHERE a.purpose = 'sentinel_server' AND a.variant = 'running' AND a.result = 'no_permission'
+    GROUP BY a.target
   )
   SELECT n.node AS server, COALESCE(MIN(m.name), MIN(r.name)) AS name, COALESCE(MIN(b.master), n.node) AS master,
     l.user AS user, l.permissions AS permissions, g.command AS command, g.commands AS commands,
+    (SELECT GROUP_CONCAT(o.node, ' ') FROM lacking AS o
+      WHERE o.user = l.user AND o.permissions = l.permissions) AS servers,
     -- Only its config file shows whether a Sentinel has been told.
     IIF(l.node IS NULL AND NOT EXISTS (SELECT 1 FROM config_file AS f WHERE f.node IN (m.node, r.node)), 'warning',
       NULL) AS severity,
     CASE WHEN g.node IS NOT NULL THEN 'renamed' WHEN l.permissions = 'allchannels' THEN 'no_channels' END AS "case"
   FROM node AS n
   LEFT JOIN gone AS g ON g.node = n.node
-  LEFT JOIN lacking AS l ON l.node = n.node AND l.permissions <> ''
+  LEFT JOIN lacking AS l ON l.node = n.node
   LEFT JOIN login AS v ON v.node = n.node
   LEFT JOIN sentinel_master AS m ON m.master = n.node
   LEFT JOIN sentinel_replica AS r ON r.replica = n.node
@@ -45,6 +46,8 @@ explain: |
   To promote a replica, a Sentinel sends MULTI, SLAVEOF NO ONE, CONFIG REWRITE, CLIENT KILL and EXEC. If any of these
   commands is rejected, the replica is not promoted. Sentinels find each other through the channel __sentinel__:hello on
   the monitored servers. Since Redis 7.0, a new user has no channel access by default.
+  A Sentinel of Valkey 9.0.0 also sends FAILOVER in that transaction, so its user needs +failover. Valkey 9.0.3 and
+  9.1.0 do not need that permission. +replicaof does not permit SLAVEOF (Redis 6.2 to 8.8, Valkey 9.1).
   To check manually: run ACL GETUSER, ACL LOG and COMMAND INFO SLAVEOF on the server, and look for
   "-failover-abort-slave-timeout" in a Sentinel's log.
 breaks: [sentinel_discovery]
@@ -58,9 +61,9 @@ references:
 fix:
   - advice:
       - text: Grant the missing permissions to the Sentinels' user.
-        on: server
+        on: servers
         run: ACL SETUSER {user} {permissions:words}
-      - on: server
+      - on: servers
         run: ACL SAVE
 cases:
   no_channels:
@@ -85,9 +88,10 @@ cases:
 tests:
   - name: a user without channels
     given:
-      node: [{ node: "h:1", version_num: 80203 }]
-      client: [{ node: "h:1", host: h, sentinel: aabbccdd, user: sentinel }]
-      acl_user: [{ node: "h:1", origin: live, user: sentinel, hears_sentinels: 0 }]
+      node: [{ node: "h:1", state: answered }]
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            user: sentinel, result: no_permission, missing: allchannels }
       sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
     expect: [{ server: "h:1", master: "h:1", name: main, user: sentinel, permissions: allchannels, case: no_channels }]
   - name: Sentinels were told the new name
@@ -96,19 +100,26 @@ tests:
       missing_command: [{ node: "h:1", command: slaveof }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
     expect: []
-  - name: before 6.2 there are no permissions for channels
+  - name: one Sentinel runs Valkey 9.0.0, and the advice covers all servers that lack the same permissions
     given:
-      node: [{ node: "h:1", version_num: 60016 }]
-      client: [{ node: "h:1", host: h, sentinel: aabbccdd, user: sentinel }]
-      acl_user: [{ node: "h:1", origin: live, user: sentinel, hears_sentinels: 0 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
-    expect: []
-  - name: another user lacks it
-    given:
-      node: [{ node: "h:1", version_num: 80203 }]
-      client: [{ node: "h:1", host: h, sentinel: aabbccdd, user: sentinel }, { node: "h:1", host: h, user: app }]
-      acl_user:
-        - { node: "h:1", origin: live, user: sentinel, hears_sentinels: 1 }
-        - { node: "h:1", origin: live, user: app, hears_sentinels: 0, missing_for_sentinels: +slaveof }
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
-    expect: []
+      node:
+        - { node: "h:1", state: answered }
+        - { node: "h:2", state: answered }
+        - { node: "h:3", state: answered }
+        - { node: "h:4", state: answered }
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            user: sentinel, result: no_permission, missing: +failover }
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            user: sentinel, result: no_permission, missing: +failover }
+        - { origin: "s:2", target: "h:3", purpose: sentinel_server, variant: running,
+            user: sentinel, result: no_permission, missing: +exec }
+        - { origin: "s:1", target: "h:3", purpose: sentinel_server, variant: running,
+            user: sentinel, result: no_permission, missing: +exec +failover }
+        - { origin: "s:1", target: "h:4", purpose: sentinel_server, variant: running,
+            user: other, result: no_permission, missing: +failover }
+    expect:
+      - { server: "h:1", permissions: +failover, servers: "h:1 h:2" }
+      - { server: "h:2" }
+      - { server: "h:3", permissions: +exec +failover, servers: "h:3" }
+      - { server: "h:4" }

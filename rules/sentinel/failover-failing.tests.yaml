@@ -128,3 +128,19 @@ tests:
         - { server: "m:1", handshake: answered, first_frame: 3 }
         - { server: "m:1", handshake: refused, first_frame: 60 }
     expect: [{ master: "m:1", sentinels: 2, reason: election }]
+  - name: every replica rejects the Sentinels
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", agreed_down: 1, down_ms: 40000, down_after_ms: 5000 }]
+      authentication:
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            name: main, result: no_permission, failing: 0 }
+        - { origin: "s:1", target: "h:3", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 1 }
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, result: accepted, failing: 0 }
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: saved,
+            name: main, result: accepted, failing: 0 }
+        - { origin: "s:1", target: "s:2", purpose: client, variant: running, name: main, result: accepted, failing: 0 }
+        - { origin: "s:1", target: "g:2", purpose: sentinel_server, variant: running,
+            name: cart, result: accepted, failing: 0 }
+    expect: [{ name: main, rejected: 1 }]

@@ -16,7 +16,11 @@ sql: |
     (SELECT o.node FROM member AS o LEFT JOIN replication AS p ON p.node = o.node
       WHERE o.master = m.master AND o.answered = 1
       ORDER BY p.applied_offset DESC, o.node LIMIT 1) AS replica,
-    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes
+    REPLACE(GROUP_CONCAT(DISTINCT m.node), ',', ' ') AS nodes,
+    -- A forced failover fails in the same way if every replica rejects the Sentinels.
+    (SELECT MIN(a.result = 'no_permission' OR a.failing) FROM authentication AS a
+      WHERE a.purpose = 'sentinel_server' AND a.variant = 'running' AND a.name = m.name
+        AND a.target <> m.master) AS rejected
   FROM sentinel_master AS m
   LEFT JOIN log_event AS l ON l.node = m.node AND l.kind = 'sentinel-failover-aborted' AND l.age_seconds < 900
   -- A failover takes a few seconds.
@@ -61,14 +65,14 @@ fix:
       - text: Check that no ACL rule or rename-command line on the replicas blocks SLAVEOF, CONFIG or CLIENT.
         if: why = not_promoted
       - text: Force a failover, which needs no election. Writes that were not yet replicated will be lost.
-        if: not why = no_replica
+        if: [not why = no_replica, not rejected]
         run: SENTINEL FAILOVER {name}
       - text: Shorten the delay between failover attempts.
         if: impatient
         on: nodes
         run: SENTINEL SET {name} failover-timeout 60000
       - text: If the Sentinels still can't replace the master, review the plan to promote a replica.
-        if: replica
+        if: [replica, not rejected]
         rcdoctor: fix {node} --gone {master}
 cases:
   capture:

@@ -1,48 +1,50 @@
 tests:
-  - name: masters that can't save answer PING with errors, and a replica has another password
-    given:
-      node:
-        - { node: "a:1", state: answered, auth_required: 1 }
-        - { node: "b:1", state: answered, auth_required: 1 }
-        - { node: "c:2", state: answered, auth_required: 1 }
-      persistence: [{ node: "a:1", save_status: err }, { node: "b:1", aof_write_status: err }]
-      sentinel_master:
-        - { node: "s:1", name: cart, master: "a:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }
-        - { node: "t:1", name: main, master: "b:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }
-        - { node: "s:1", name: main, master: "c:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
-      sentinel_replica: [{ node: "s:1", name: main, replica: "c:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }]
-    expect: [{ server: "c:2" }]
-  - name: one server has their user only in its file, one refuses the password, one hides its users
+  - name: the masters of other groups and other Sentinels do not hide a replica
     given:
       node: &nodes
         - { node: "a:1", state: answered, role: master, auth_required: 1 }
         - { node: "b:1", state: answered, role: master, auth_required: 1 }
         - { node: "c:1", state: answered, role: master, auth_required: 1 }
-      sentinel_master:
-        - { node: "s:1", name: a, master: "a:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }
-        - { node: "s:1", name: b, master: "b:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }
-        - { node: "s:1", name: c, master: "c:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }
-      acl_log: &log
+      sentinel_master: &monitored
+        - { node: "s:1", name: cart, master: "a:1" }
+        - { node: "t:1", name: main, master: "b:1" }
+        - { node: "s:1", name: main, master: "d:1" }
+      authentication:
+        - { origin: "s:1", target: "a:1", purpose: sentinel_server, variant: running,
+            name: cart, user: sentinel, result: unknown_user }
+        - { origin: "t:1", target: "b:1", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password }
+        - { origin: "s:1", target: "c:1", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password }
+    expect:
+      - { server: "a:1", user: sentinel, teach: null, case: no_user }
+      - { server: "b:1", master: "b:1" }
+      - { server: "c:1", master: "d:1" }
+  - name: missing permissions, saved settings and other purposes
+    given:
+      node: *nodes
+      sentinel_master: *monitored
+      authentication:
+        - { origin: "s:1", target: "a:1", purpose: sentinel_server, variant: running,
+            name: cart, result: no_permission, failing: 1 }
+        - { origin: "t:1", target: "b:1", purpose: sentinel_server, variant: saved, name: main, result: wrong_password }
+        - { origin: "s:1", target: "c:1", purpose: client, variant: running, name: main, result: wrong_password }
+    expect: []
+  - name: no Sentinel is known, and only clients that behave like one are counted
+    given:
+      node: *nodes
+      acl_log:
         - { node: "a:1", reason: auth, user: sentinel, age_seconds: 1.0 }
         - { node: "a:1", reason: auth, user: old, age_seconds: 9000.0 }
         - { node: "a:1", reason: command, user: deleted, age_seconds: 1.0 }
         - { node: "a:1", reason: auth, user: default, age_seconds: 1.0 }
         - { node: "b:1", reason: auth, user: sentinel, age_seconds: 1.0 }
         - { node: "c:1", reason: auth, user: sentinel, age_seconds: 1.0 }
-      acl_user: &users
+      acl_user:
         - { node: "a:1", origin: live, user: default }
         - { node: "a:1", origin: /users.acl, user: sentinel }
         - { node: "b:1", origin: live, user: sentinel }
         - { node: "c:1", origin: /users.acl, user: default }
-    expect:
-      - { server: "a:1", user: sentinel, teach: null, case: no_user }
-      - { server: "b:1", user: null }
-      - { server: "c:1", user: null }
-  - name: no Sentinel is known, and only clients that behave like one are counted
-    given:
-      node: *nodes
-      acl_log: *log
-      acl_user: *users
       command_stat:
         - { node: "a:1", command: ping, rejected: 38 }
         - { node: "a:1", command: info, rejected: 24 }

@@ -7,41 +7,29 @@ key: [server]
 subjects: { server: node, master: shard }
 confirm: 2s
 sql: |
-  WITH seen AS (
-    SELECT m.node AS node, m.name AS name, m.master AS server, m.master AS master, 'master' AS role,
-      m.reply_age_ms AS reply_age_ms, m.ok_reply_age_ms AS ok_reply_age_ms
-    FROM sentinel_master AS m
-    UNION ALL
-    SELECT r.node, r.name, r.replica, w.master, 'replica', r.reply_age_ms, r.ok_reply_age_ms
-    FROM sentinel_replica AS r
-    JOIN sentinel_master AS w ON w.node = r.node AND w.name = r.name
-  ),
-  -- Each PING is answered, and never with PONG.
-  refused AS (SELECT s.* FROM seen AS s WHERE s.ok_reply_age_ms - s.reply_age_ms > 3000),
-  lost AS (
-    SELECT l.node AS node, MIN(l.user) AS user
-    FROM acl_log AS l
-    -- Where the users are known, and this one is not among them.
-    JOIN acl_user AS o ON o.node = l.node AND o.origin = 'live'
-    LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
-    WHERE l.reason = 'auth' AND l.age_seconds < 600 AND u.node IS NULL
-    GROUP BY l.node
+  WITH refused AS (
+    SELECT a.origin AS node, a.name AS name, a.target AS server, m.master AS master, a.user AS user,
+      a.result AS result, a.failing AS failing, IIF(a.target = m.master, 'master', 'replica') AS role,
+      -- While the master is down, the Sentinels need the password of the replica that they are to promote.
+      a.target = m.master OR m.down IS 1 AS is_reference
+    FROM authentication AS a
+    JOIN sentinel_master AS m ON m.node = a.origin AND m.name = a.name
+    JOIN node AS n ON n.node = a.target AND n.state IN ('answered', 'no_password', 'wrong_password')
+    WHERE a.purpose = 'sentinel_server' AND a.variant = 'running'
+      AND (a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')
+        OR a.result = 'unknown' AND a.failing = 1)
   )
-  SELECT s.server AS server, MIN(s.name) AS name, MIN(s.master) AS master, MIN(s.role) AS role,
-    COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node, MAX(s.ok_reply_age_ms) / 1000 AS seconds,
-    REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, u.user AS user,
-    CASE WHEN MIN(s.role) = 'master' AND u.user IS NULL THEN s.server END AS teach,
-    CASE WHEN MIN(s.role) = 'replica' THEN s.server END AS replica, IIF(u.user IS NULL, NULL, 'no_user') AS "case"
+  SELECT s.server AS server, s.name AS name, s.master AS master, s.role AS role, s.user AS user, s.result AS result,
+    COUNT(DISTINCT s.node) AS sentinels, MIN(s.node) AS node,
+    REPLACE(GROUP_CONCAT(DISTINCT s.node), ',', ' ') AS nodes, NULLIF(s.user, 'default') AS own_user,
+    IIF(s.is_reference AND s.result NOT IN ('unknown_user', 'user_off'), s.server, NULL) AS teach,
+    IIF(s.role = 'replica', s.server, NULL) AS replica, IIF(s.failing, s.node, NULL) AS observer,
+    CASE WHEN s.result = 'unknown_user' THEN 'no_user' WHEN s.result = 'user_off' THEN 'user_off'
+      WHEN TOTAL(s.failing) = 0 THEN 'predicted' END AS "case"
   FROM refused AS s
-  JOIN node AS n ON n.node = s.server AND n.state IN ('answered', 'no_password', 'wrong_password')
-    AND n.auth_required = 1
-  LEFT JOIN persistence AS p ON p.node = s.server
-  LEFT JOIN lost AS u ON u.node = s.server
-  -- A master that can't save answers PING with MISCONF.
-  WHERE COALESCE(p.save_status, 'ok') <> 'err' AND COALESCE(p.aof_write_status, 'ok') <> 'err'
-    -- They have one password for a master and its replicas.
-    AND (s.role = 'master'
-      OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master'))
+  -- A Sentinel has one password for a master and its replicas.
+  WHERE s.role = 'master'
+    OR NOT EXISTS (SELECT 1 FROM refused AS m WHERE m.node = s.node AND m.name = s.name AND m.role = 'master')
   GROUP BY s.server
 message: "{sentinels:plural(Sentinel)} cannot authenticate to the {role} {server:node}"
 cause: "the password is wrong, or permissions are missing"
@@ -55,13 +43,14 @@ explain: |
   A Sentinel authenticates with sentinel auth-pass, and since Redis 6.2 with sentinel auth-user. Without these settings,
   or with an old password, every PING fails with NOAUTH, and after down-after-milliseconds the server is considered
   down. The password must be the same on the master and all replicas, because roles change.
+  Open connections survive a change of password, so the errors begin only at the next reconnect, which every failover
+  causes. SENTINEL SET is not passed on to the other Sentinels (Redis 6.2 to 8.8, Valkey 9.1).
   To check manually: SENTINEL MASTER NAME shows a recent last-ping-reply and an old last-ok-ping-reply. ACL LOG on the
   server shows the user.
 breaks: [sentinel_discovery]
 explains: [auth/logins-refused, auth/acl-not-persisted]
 evidence:
-  - source: "{node:node} SENTINEL MASTERS and REPLICAS"
-    text: "last PONG {seconds} s ago, only errors since then"
+  - { source: "{observer:node} SENTINEL MASTERS and REPLICAS", text: "{server} replies to each PING with an error" }
 falsepositives:
   - "A server that replies with LOADING or MASTERDOWN is still considered up."
 references:
@@ -72,25 +61,51 @@ fix:
     procedure: tell-sentinels
   - advice:
       - text: >-
-          Give the Sentinels the master's password (MASTER_PASSWORD in the command). If the default user is disabled,
-          set auth-user in the same way.
-        if: role = master
+          Give the Sentinels the password of their user on {teach:node} (MASTER_PASSWORD in the command). If the default
+          user is disabled, set auth-user in the same way.
+        if: teach
         on: nodes
         run: SENTINEL SET {name} auth-pass {MASTER_PASSWORD}
       - text: >-
           Give the replica the master's password (MASTER_PASSWORD in the command), because Sentinels use the same
           password for a master and its replicas. The replica's clients will need that password, too.
-        if: role = replica
+        if: [not teach, not own_user]
         on: server
         set: masterauth {MASTER_PASSWORD}
       - on: server
         set: requirepass {MASTER_PASSWORD}
+      - text: Add the Sentinels' password (AUTH_PASS in the command) to their user on the replica.
+        if: [not teach, own_user]
+        on: server
+        run: ACL SETUSER {user} >{AUTH_PASS}
+      - on: server
+        run: ACL SAVE
 cases:
+  predicted:
+    message: "{sentinels:plural(Sentinel)} cannot authenticate new connections to the {role} {server:node}"
+    cause: "auth-pass is missing or does not match the server's password"
+    impact: "After the next reconnect or failover, the Sentinels will consider a healthy server down."
+    evidence: [{ source: "{node:node} auth-pass {name}", text: "not a password of the user {user} on {server}" }]
+  user_off:
+    message: "{sentinels:plural(Sentinel)} cannot authenticate to the {role} {server:node}"
+    cause: "the user \"{user}\" is disabled on that server"
+    evidence: [{ source: "{server:node} ACL LIST", text: "user {user} off" }]
+    fix:
+      - advice:
+          - text: Give the Sentinels an enabled user and its password (AUTH_USER and AUTH_PASS in the command).
+            on: nodes
+            run: SENTINEL SET {name} auth-user {AUTH_USER} auth-pass {AUTH_PASS}
+          - text: If the user was disabled by mistake, enable the user instead.
+            on: server
+            run: ACL SETUSER {user} on
+            optional: true
+          - on: server
+            run: ACL SAVE
   no_user:
     message: "{sentinels:plural(Sentinel)} cannot authenticate to the {role} {server:node}"
     cause: "the Sentinel user does not exist on that server"
     evidence:
-      - { source: "{server:node} ACL LOG and ACL LIST", text: "user {user} was rejected and does not exist" }
+      - { source: "{server:node} ACL LIST", text: "user {user} does not exist" }
     fix:
       - advice:
           - text: >-
@@ -147,42 +162,63 @@ cases:
       SELECT m.master AS server, m.master AS master, m.name AS name, COUNT(*) AS sentinels, MIN(m.node) AS node,
         m.source AS place
       FROM sentinel_monitor AS m
-      WHERE m.login IN ('no_password', 'wrong_password')
+      JOIN authentication AS a ON a.origin = m.node AND a.target = m.master AND a.name = m.name
+      WHERE a.variant = 'saved' AND a.result IN ('no_password', 'wrong_password')
       GROUP BY m.master, m.name
     message: >-
       The auth-pass setting of {sentinels:plural(Sentinel)} does not match the password of {server:node} (see {place})
-    evidence: [{ source: "{place}", text: "sentinel auth-pass {name} is missing or differs from requirepass" }]
+    evidence: [{ source: "{place}", text: "sentinel auth-pass {name} is missing or is not accepted" }]
     fix:
       - advice:
           - text: Add the master's password (MASTER_PASSWORD in the line below) to the config file of every Sentinel.
             config: sentinel auth-pass {name} {MASTER_PASSWORD}
 tests:
-  - name: NOAUTH for a minute
+  - name: the master replies with NOAUTH
     given:
-      node: [{ node: "h:1", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-    expect:
-      - { server: "h:1", name: main, master: "h:1", role: master, sentinels: 1, node: "s:1", seconds: 60, teach: "h:1",
-          replica: null }
+      node: &servers [{ node: "h:1", state: answered }, { node: "h:2", state: no_password }]
+      sentinel_master: &monitored [{ node: "s:1", name: main, master: "h:1", down: 0 }]
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, result: unknown, failing: 1 }
+    expect: [{ server: "h:1", role: master, sentinels: 1, teach: "h:1", replica: null, case: null }]
   - name: a replica with another password
     given:
-      node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }]
-      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }]
-    expect:
-      - { server: "h:2", name: main, master: "h:1", role: replica, sentinels: 1, node: "s:1", seconds: 9, teach: null,
-          replica: "h:2" }
-  - name: all refuse the old password, which is one problem
+      node: *servers
+      sentinel_master: *monitored
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, result: unknown, failing: 0 }
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 1 }
+    expect: [{ server: "h:2", master: "h:1", role: replica, teach: null, replica: "h:2" }]
+  - name: only the connection to the master has survived a change of password
     given:
-      node: [{ node: "h:1", state: answered, auth_required: 1 }, { node: "h:2", state: answered, auth_required: 1 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-      sentinel_replica: [{ node: "s:1", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 60100 }]
-    expect: [{ server: "h:1", nodes: "s:1", sentinels: 1 }]
-  - name: we don't have the password, either
+      node: *servers
+      sentinel_master: *monitored
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 0 }
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password, failing: 1 }
+    expect: [{ server: "h:1", nodes: "s:1", teach: "h:1", case: predicted }]
+  - name: the master is down, and the replica rejects the Sentinels
     given:
-      node: [{ node: "h:1", state: no_password, auth_required: 1 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-    expect: [{ server: "h:1" }]
+      node: [{ node: "h:1", state: refused }, { node: "h:2", state: answered }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down: 1 }]
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password }
+        - { origin: "s:1", target: "h:2", purpose: sentinel_server, variant: running,
+            name: main, result: wrong_password }
+    expect: [{ server: "h:2", teach: "h:2" }]
+  - name: the user is disabled
+    given:
+      node: *servers
+      sentinel_master: *monitored
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running,
+            name: main, user: default, result: user_off }
+    expect: [{ server: "h:1", teach: null, case: user_off }]
   - name: only the server was named, and the Sentinels are out of reach
     given:
       node: [{ node: "h:1", state: answered, role: master, auth_required: 1 }]
@@ -203,28 +239,13 @@ tests:
         - { node: "h:1", command: publish, calls: 9, rejected: 30 }
       client: [{ node: "h:1", host: a, command: publish, subscriptions: 0 }]
     expect: []
-  - name: no password is required, so the answer was another one
-    given:
-      node: [{ node: "h:1", state: answered, auth_required: 0 }]
-      sentinel_master: [{ node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 60200 }]
-    expect: []
-  - name: two groups with the same Sentinels, one server without its password
-    given:
-      node:
-        - { node: "h:1", state: answered, auth_required: 1 }
-        - { node: "h:2", state: answered, auth_required: 1 }
-        - { node: "h:3", state: busy, auth_required: 1 }
-      sentinel_master:
-        - { node: "s:1", name: main, master: "h:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
-        - { node: "s:1", name: cache, master: "g:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
-        - { node: "s:2", name: main, master: "a:1", reply_age_ms: 200, ok_reply_age_ms: 200 }
-      sentinel_replica:
-        - { node: "s:1", name: main, replica: "h:2", reply_age_ms: 100, ok_reply_age_ms: 9100 }
-        - { node: "s:1", name: main, replica: "h:3", reply_age_ms: 100, ok_reply_age_ms: 9100 }
-    expect: [{ server: "h:2", name: main, master: "h:1", role: replica, sentinels: 1 }]
   - name: files without auth-pass, and with the right one
     given:
-      sentinel_monitor:
-        - { node: "s:1", name: main, master: "h:1", login: no_password }
-        - { node: "s:2", name: main, master: "h:1", login: accepted }
+      sentinel_monitor: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "h:1" }]
+      authentication:
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: saved, name: main, result: no_password }
+        - { origin: "s:1", target: "h:1", purpose: sentinel_server, variant: running, name: main, result: no_password }
+        - { origin: "s:2", target: "h:1", purpose: sentinel_server, variant: saved, name: main, result: accepted }
+        - { origin: "s:2", target: "h:2", purpose: sentinel_server, variant: saved, name: main, result: wrong_password }
+        - { origin: "s:2", target: "h:1", purpose: sentinel_server, variant: saved, name: cart, result: no_password }
     expect: [{ case: in_files, server: "h:1", sentinels: 1 }]

@@ -42,10 +42,11 @@ sql: |
       ORDER BY o.offset DESC, o.replica LIMIT 1) AS stale,
     MIN(CASE WHEN r.stale = 1 AND r.down = 0 AND k.replica IS NULL THEN r.replica END) AS unexplained,
     MIN(CASE WHEN r.stale = 1 THEN k.replica END) AS shut_out, MAX(CASE WHEN r.stale = 1 THEN k.text END) AS text,
-    MAX(CASE WHEN r.stale = 1 THEN k.why END) AS obstacle, MAX(m.down) AS master_down
+    MAX(CASE WHEN r.stale = 1 AND a.result IS NOT 'accepted' THEN k.why END) AS obstacle, MAX(m.down) AS master_down
   FROM sentinel_master AS m
   LEFT JOIN candidate AS r ON r.node = m.node AND r.name = m.name
   LEFT JOIN kept AS k ON k.replica = r.replica
+  LEFT JOIN authentication AS a ON a.origin = k.replica AND a.target = m.master AND a.variant = 'running'
   LEFT JOIN replication AS p ON p.node = m.master
   GROUP BY m.name, m.master
   HAVING SUM(COALESCE(r.priority > 0 AND r.down = 0 AND r.stale = 0, 0)) = 0
@@ -184,6 +185,8 @@ tests:
       log_event:
         - { node: "h:2", file: /l, kind: master-refuses-password, age_seconds: 110,
             text: "Unable to AUTH to MASTER: -WRONGPASS" }
+      authentication:
+        - { origin: "h:2", target: "h:1", purpose: replication, variant: running, result: unknown }
     expect: [{ why: wrong_password, shut_out: "h:2", obstacle: wrong_password, unexplained: null }]
   - name: a replica that is not announced
     given:

@@ -5,20 +5,22 @@ key: [node]
 subjects: { node: node, master: shard }
 confirm: 2s
 sql: |
-  SELECT p.peer AS node, MIN(m.name) AS name, MIN(m.master) AS master, COUNT(DISTINCT p.node) AS observers,
-    MIN(p.node) AS observer,
-    IIF(n.state IN ('timed_out', 'unreachable'), 'blocked', 'password') AS why,
-    IIF(n.state IN ('timed_out', 'unreachable'), n.port, NULL) AS blocked,
-    IIF(n.auth_required = 1, MIN(p.node), NULL) AS refused,
+  SELECT p.peer AS node, m.name AS name, m.master AS master, COUNT(DISTINCT p.node) AS observers,
+    MIN(IIF(p.down, p.node, NULL)) AS observer, a.user AS user,
+    CASE WHEN a.target IS NULL THEN 'blocked' WHEN a.result IN ('unknown_user', 'user_off') THEN 'user'
+      ELSE 'password' END AS why,
+    IIF(a.target IS NULL, n.port, NULL) AS blocked, IIF(TOTAL(p.down) = 0, 'predicted', NULL) AS "case",
     REPLACE(GROUP_CONCAT(DISTINCT p.node), ',', ' ') AS observer_nodes
   FROM sentinel_peer AS p
   JOIN sentinel_master AS m ON m.node = p.node AND m.name = p.name
   JOIN node AS n ON n.node = p.peer
-    AND (n.state IN ('answered', 'no_password', 'wrong_password') AND n.auth_required = 1
+  LEFT JOIN authentication AS a ON a.origin = p.node AND a.target = p.peer AND a.variant = 'running'
+    AND n.state IN ('answered', 'no_password', 'wrong_password')
+  WHERE a.result IN ('no_password', 'wrong_password', 'unknown_user', 'user_off')
+    OR a.result = 'unknown' AND a.failing = 1
     -- Its hellos still arrive, through the servers that both watch.
-    OR n.state IN ('timed_out', 'unreachable') AND p.hello_age_ms < 5000
-    AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id))
-  WHERE p.down = 1
+    OR p.down = 1 AND n.state IN ('timed_out', 'unreachable') AND p.hello_age_ms < 5000
+      AND NOT EXISTS (SELECT 1 FROM sentinel AS s WHERE s.id = p.peer_id)
   GROUP BY p.peer
 message: "The Sentinel {node:node} is unreachable from {observers:plural(other Sentinel)}"
 cause: "{why}"
@@ -27,11 +29,15 @@ words:
   why:
     blocked: a firewall blocks its port, or it announces the wrong address
     password: the Sentinels use different passwords
+    user: the user "{user}" is missing or disabled on that Sentinel
 explain: |
   A Sentinel with its own requirepass requires that password from the other Sentinels, too. Sentinels authenticate to
   each other with sentinel sentinel-pass (and sentinel-user), or else their own requirepass. The simplest setup is one
   password on all Sentinels.
-  To check manually: SENTINEL SENTINELS NAME on another Sentinel shows s_down for a running Sentinel.
+  Their user needs +ping and +sentinel|is-master-down-by-addr, also in Valkey. Without the second permission, SENTINEL
+  CKQUORUM reports OK, but a failed master stays s_down and never becomes o_down (Redis 6.2 to 8.8, Valkey 9.1).
+  To check manually: SENTINEL SENTINELS NAME on another Sentinel shows s_down for a running Sentinel. ACL LOG on a
+  Sentinel shows the denied commands.
 breaks: [sentinel_quorum]
 explains: [sentinel/sentinel-down, sentinel/server-out-of-reach]
 evidence:
@@ -52,7 +58,61 @@ fix:
         if: why = password
         on: observer_nodes
         run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
+      - text: Give the other Sentinels a user that is enabled on all Sentinels, and its password (SENTINEL_USER and
+          SENTINEL_PASSWORD in the commands).
+        if: why = user
+        on: observer_nodes
+        run: SENTINEL CONFIG SET sentinel-user {SENTINEL_USER}
+      - on: observer_nodes
+        run: SENTINEL CONFIG SET sentinel-pass {SENTINEL_PASSWORD}
 cases:
+  predicted:
+    message: "The Sentinel {node:node} would reject new connections from {observers:plural(other Sentinel)}"
+    cause: "{why}"
+    impact: "After the next reconnect, that Sentinel cannot vote, so a failover may not get enough votes."
+    evidence: [{ source: "{node:node} ACL LIST", text: "the credentials of {observer_nodes} are not accepted" }]
+  no_permission:
+    title: Sentinels reject commands that other Sentinels need
+    key: [name, user, permissions]
+    sql: |
+      SELECT a.name AS name, a.user AS user, a.missing AS permissions, MIN(m.master) AS master, MIN(a.target) AS node,
+        COUNT(DISTINCT a.target) AS sentinels, REPLACE(GROUP_CONCAT(DISTINCT a.target), ',', ' ') AS nodes
+      FROM authentication AS a
+      JOIN sentinel_master AS m ON m.node = a.target AND m.name = a.name
+      WHERE a.variant = 'running' AND a.result = 'no_permission'
+      GROUP BY a.name, a.user, a.missing
+    message: "{sentinels:plural(Sentinel rejects|Sentinels reject)} commands from the other Sentinels"
+    cause: "the ACL user \"{user}\" lacks \"{permissions}\""
+    impact: "The Sentinels may be unable to agree that the master \"{name}\" is down, which prevents a failover."
+    evidence: [{ source: "{node:node} ACL LIST", text: "user {user} lacks {permissions}" }]
+    fix:
+      - advice:
+          - text: Grant the missing permissions on the Sentinels. If the master is down, the Sentinels can then fail
+              over.
+            on: nodes
+            run: ACL SETUSER {user} {permissions:words}
+          - on: nodes
+            run: ACL SAVE
+  votes_denied:
+    title: Sentinels reject commands that other Sentinels need
+    subjects: []
+    optional: [authentication]
+    sql: |
+      -- Pasted text may have the ACL LOG of a Sentinel, but no list of its peers.
+      SELECT l.node AS node, l.user AS user, l.object AS command, MAX(l.count) AS count
+      FROM acl_log AS l
+      WHERE l.object = 'sentinel|is-master-down-by-addr' AND l.age_seconds < 60
+        AND l.node NOT IN (SELECT a.target FROM authentication AS a)
+      GROUP BY l.node
+    message: "The Sentinel {node:node} rejects commands from the other Sentinels"
+    cause: "the ACL user \"{user}\" lacks \"+{command}\""
+    impact: "The Sentinels may be unable to agree that a master is down, which prevents a failover."
+    evidence: [{ source: "{node:node} ACL LOG", text: "{command} was denied {count:plural(time)}" }]
+    fix:
+      - advice:
+          - text: Grant the missing permission, and repeat these commands on the other Sentinels.
+            run: ACL SETUSER {user} +{command}
+          - run: ACL SAVE
   timeline:
     optional: [sentinel]
     title: A Sentinel gets no response from the other Sentinels
@@ -73,27 +133,31 @@ cases:
   in_files:
     subjects: [node, other]
     sql: |
-      SELECT m.node AS node, MIN(o.node) AS other, p.file || ':' || p.line AS place, f.file AS other_file
-      FROM sentinel_monitor AS m
-      JOIN secret AS p ON p.node = m.node AND p.name = 'requirepass' AND p.is_set = 1 AND p.value_no IS NOT NULL
-      JOIN sentinel_monitor AS o ON o.deployment = m.deployment AND o.name = m.name AND o.has_peer_password = 0
-      JOIN config_file AS f ON f.node = o.node AND f.complete = 1
-      LEFT JOIN secret AS q ON q.origin = f.file AND q.name = 'requirepass' AND q.is_set = 1
-      WHERE q.node IS NULL OR q.value_no <> p.value_no
-      GROUP BY m.node
+      SELECT a.target AS node, MIN(a.origin) AS other, a.user AS user, t.file AS file, f.file AS other_file
+      FROM authentication AS a
+      JOIN sentinel_monitor AS m ON m.node = a.target
+      JOIN config_file AS t ON t.node = a.target
+      JOIN config_file AS f ON f.node = a.origin
+      WHERE a.purpose = 'sentinel_peer' AND a.variant = 'saved' AND a.result IN ('no_password', 'wrong_password')
+      GROUP BY a.target
     message: "{node:node} requires a password that the Sentinel {other:node} does not have"
     evidence:
-      - { source: "{place}", text: "requirepass <set>" }
-      - { source: "{other_file}", text: "requirepass is missing or different, and sentinel-pass is not set" }
+      - { source: "{file}", text: "the user {user} has a password" }
+      - { source: "{other_file}", text: "sentinel-pass, or else requirepass, is missing or different" }
     fix:
       - advice:
-          - text: Use the same requirepass in the config files of all Sentinels.
+          - text: Use the same requirepass in the config files of all Sentinels. If sentinel-pass is set, that password
+              must be valid on all other Sentinels.
 tests:
   - name: the others reach it
     given:
       node: [{ node: "s:3", state: answered, auth_required: 1 }]
       sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
       sentinel_peer: [{ node: "s:1", name: main, peer: "s:3", down: 0 }]
+      authentication:
+        - { origin: "s:1", target: "s:3", purpose: sentinel_peer, variant: running, result: unknown, failing: 0 }
+        - { origin: "s:1", target: "s:3", purpose: sentinel_peer, variant: saved, result: wrong_password }
+        - { origin: "s:2", target: "s:3", purpose: sentinel_peer, variant: running, result: wrong_password }
     expect: []
   - name: only those that require it are named, ours or not, with the group that they share
     given:
@@ -109,6 +173,10 @@ tests:
         - { node: "s:1", name: main, peer: "s:3", down: 1 }
         - { node: "s:1", name: main, peer: "s:4", down: 1 }
         - { node: "s:1", name: main, peer: "s:5", down: 1 }
+      authentication:
+        - { origin: "s:1", target: "s:3", purpose: sentinel_peer, variant: running, result: wrong_password }
+        - { origin: "s:1", target: "s:4", purpose: sentinel_peer, variant: running, result: unknown, failing: 1 }
+        - { origin: "s:1", target: "s:5", purpose: sentinel_peer, variant: running, result: no_permission, failing: 1 }
     expect:
       - { node: "s:3", name: main, master: "h:1" }
       - { node: "s:4", name: main, master: "h:1",
@@ -127,39 +195,48 @@ tests:
         - { kind: tilt-loop, node: "s:4" }
       sentinel: [{ node: "s:3" }]
     expect: [{ case: timeline, node: "s:1" }]
-  - name: in files, one Sentinel of three lacks the password
+  - name: the connection has survived the disabling of its user, and another Sentinel is stopped
     given:
-      sentinel_monitor:
-        - { node: "s:1", deployment: d, name: a, has_peer_password: 0 }
-        - { node: "s:2", deployment: d, name: a, has_peer_password: 0 }
-        - { node: "s:3", deployment: d, name: a, has_peer_password: 0 }
-      config_file:
-        - { node: "s:1", file: /1, complete: 1 }
-        - { node: "s:2", file: /2, complete: 1 }
-        - { node: "s:3", file: /3, complete: 1 }
-      secret:
-        - { node: "s:1", origin: /1, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "s:2", origin: /2, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "s:3", origin: /3, name: requirepass, is_set: 0 }
-        - { node: "s:1", origin: /1, name: sentinel, is_set: 1, value_no: 2 }
-        - { node: "s:3", origin: /3, name: sentinel, is_set: 1, value_no: 2 }
-    expect: [{ case: in_files, node: "s:1", other: "s:3" }, { case: in_files, node: "s:2", other: "s:3" }]
-  - name: in files, peers of another deployment or master, with sentinel-pass, or with unknown settings
+      node: [{ node: "s:2", state: answered }, { node: "s:3", state: refused }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }]
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 0 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1, hello_age_ms: 900 }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running, user: peer, result: user_off }
+        - { origin: "s:1", target: "s:3", purpose: sentinel_peer, variant: running, user: peer, result: user_off }
+    expect: [{ case: predicted, node: "s:2", why: user }]
+  - name: the user may not ask for votes
     given:
-      sentinel_monitor:
-        - { node: "s:1", deployment: d, name: a, has_peer_password: 0 }
-        - { node: "s:2", deployment: e, name: a, has_peer_password: 0 }
-        - { node: "s:3", deployment: d, name: b, has_peer_password: 0 }
-        - { node: "s:4", deployment: d, name: a, has_peer_password: 1 }
-        - { node: "s:5", deployment: d, name: a, has_peer_password: 0 }
-        - { node: "s:6", deployment: e, name: a, has_peer_password: 0 }
-      config_file:
-        - { node: "s:2", file: /2, complete: 1 }
-        - { node: "s:3", file: /3, complete: 1 }
-        - { node: "s:4", file: /4, complete: 1 }
-        - { node: "s:5", file: /5, complete: 0 }
-      secret:
-        - { node: "s:1", origin: /1, name: requirepass, is_set: 1, value_no: 1 }
-        - { node: "s:3", origin: /3, name: requirepass, is_set: 0, value_no: 0 }
-        - { node: "s:6", origin: /6, name: requirepass, is_set: 1 }
-    expect: []
+      sentinel_master:
+        - { node: "s:1", name: main, master: "h:1" }
+        - { node: "s:2", name: main, master: "h:1" }
+        - { node: "s:2", name: cache, master: "a:1" }
+        - { node: "t:1", name: main, master: "b:1" }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +sentinel|is-master-down-by-addr }
+        - { origin: "s:2", target: "s:1", purpose: sentinel_peer, variant: saved,
+            name: main, user: peer, result: no_permission, missing: +sentinel|is-master-down-by-addr }
+        - { origin: "s:2", target: "s:1", purpose: sentinel_peer, variant: running, name: main, result: accepted }
+    expect: [{ case: no_permission, nodes: "s:2", master: "h:1", user: peer }]
+  - name: in files, one Sentinel lacks the password
+    given:
+      sentinel_monitor: [{ node: "s:1" }, { node: "s:2" }]
+      config_file: [{ node: "s:0", file: /0 }, { node: "s:1", file: /1 }, { node: "s:2", file: /2 }]
+      authentication:
+        - { origin: "s:2", target: "s:1", purpose: sentinel_peer, variant: saved, result: no_password }
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: saved, result: accepted }
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running, result: no_password }
+        - { origin: "s:1", target: "s:2", purpose: client, variant: saved, result: no_password }
+        - { origin: "s:1", target: "s:0", purpose: sentinel_peer, variant: saved, result: no_password }
+    expect: [{ case: in_files, node: "s:1", other: "s:2", file: /1, other_file: /2 }]
+  - name: only ACL LOG shows the denial
+    given:
+      acl_log:
+        - { node: "s:1", user: peer, object: sentinel|is-master-down-by-addr, count: 9, age_seconds: 1 }
+        - { node: "s:2", user: peer, object: sentinel|is-master-down-by-addr, count: 9, age_seconds: 1 }
+        - { node: "s:3", user: peer, object: sentinel|is-master-down-by-addr, count: 9, age_seconds: 900 }
+        - { node: "s:3", user: peer, object: publish, count: 9, age_seconds: 1 }
+      authentication: [{ origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running, result: accepted }]
+    expect: [{ case: votes_denied, node: "s:1" }]

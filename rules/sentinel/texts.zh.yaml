@@ -132,10 +132,22 @@ login-refused:
     LOG 会指明用户。"
   fix:
     - 把主节点的密码告诉 Sentinel
-    - 把主节点的密码 MASTER_PASSWORD 告知各 Sentinel。如果 default 用户已禁用，请用同样的方法设置 auth-user。
+    - "把 Sentinel 所用用户在 {teach:node} 上的密码 MASTER_PASSWORD 告知各 Sentinel。\
+      如果 default 用户已禁用，请用同样的方法设置 auth-user。"
     - "Sentinel 对主从节点使用同一个密码，因此请为从节点设置主节点的密码 MASTER_PASSWORD。从节点的客户端也需要改用该密\
       码。"
+    - 在从节点上为 Sentinel 使用的用户添加它们的密码 AUTH_PASS。
   cases:
+    predicted:
+      message: "{sentinels:number} 个 Sentinel 到 {server:node}（{role}）的新连接无法通过认证"
+      cause: "auth-pass 未设置，或与服务器的密码不符"
+      impact: 下次重连或故障转移之后，Sentinel 会把正常的服务器当作已宕机。
+    user_off:
+      message: "{sentinels:number} 个 Sentinel 无法向 {server:node} 认证（{role}）"
+      cause: "用户 {user} 在该服务器上已被禁用"
+      fix:
+        - 为 Sentinel 配置一个已启用的用户 AUTH_USER 及其密码 AUTH_PASS。
+        - 如果该用户是被误禁用的，则改为重新启用该用户。
     in_files:
       message: "{place}：{server:node} 要求密码，而 {sentinels:number} 个 Sentinel 没有这个密码"
       fix:
@@ -237,6 +249,7 @@ peer-refused:
     why:
       blocked: 在运行，但端口被防火墙阻断，或者它通告了错误的地址
       password: 要求另一个密码
+      user: 没有用户 {user}，或已禁用该用户
   explain: "设置了 requirepass 的 Sentinel 也会要求其他 Sentinel 提供密码。它们使用 sentinel sentinel-pass（以及 sentinel-user）；没有设置时，\
     则使用自己的 requirepass。所以最简单的办法是让所有 Sentinel 使用同一个密码。手动查看：另一个 Sentinel 的 SENTINEL SENTINELS NAME 把正在运行的 Sentinel 显示为 \
     s_down。"
@@ -244,11 +257,30 @@ peer-refused:
     - 确认该 Sentinel 通告的地址正确，然后以 root 身份向其他 Sentinel 开放它的端口。
     - "让所有 Sentinel 使用相同的 requirepass。在 6.2 及以上版本中，还要把该密码 SENTINEL_PASSWORD 用于 Sentinel 之间\
       的连接。"
+    - 为其他 Sentinel 配置一个在所有 Sentinel 上都已启用的用户 SENTINEL_USER 及其密码 SENTINEL_PASSWORD。
   cases:
+    predicted:
+      message: "Sentinel {node:node} 会拒绝其他 {observers:number} 个 Sentinel 的新连接"
+      cause: "它{why}"
+      impact: 下次重连之后，该 Sentinel 将无法投票，故障转移可能得不到足够的票数。
+    no_permission:
+      title: Sentinel 拒绝其他 Sentinel 所需的命令
+      message: "{sentinels:number} 个 Sentinel 拒绝其他 Sentinel 的命令"
+      cause: "ACL 用户 {user} 缺少 {permissions}"
+      impact: Sentinel 可能无法就主节点 {name} 已宕机达成一致，因而无法进行故障转移。
+      fix:
+        - 在各 Sentinel 上授予缺少的权限。如果主节点已宕机，Sentinel 随后即可进行故障转移。
+    votes_denied:
+      title: Sentinel 拒绝其他 Sentinel 所需的命令
+      message: "Sentinel {node:node} 拒绝其他 Sentinel 的命令"
+      cause: "ACL 用户 {user} 缺少 +{command}"
+      impact: Sentinel 可能无法就主节点已宕机达成一致，因而无法进行故障转移。
+      fix:
+        - 授予缺少的权限，并在其他 Sentinel 上重复这些命令。
     in_files:
       message: "{node:node} 要求的密码是 Sentinel {other:node} 所没有的"
       fix:
-        - 在所有 Sentinel 的配置文件中使用相同的 requirepass。
+        - 在所有 Sentinel 的配置文件中使用相同的 requirepass。如果设置了 sentinel-pass，其他 Sentinel 都必须接受该密码。
     timeline:
       title: Sentinel 得不到其他 Sentinel 的应答
       message: "Sentinel {node:node} 发现了 Sentinel {peer}，但似乎从未收到它的应答"

@@ -4,15 +4,15 @@ applies: ">=8.4"
 for: cluster
 key: [source, target]
 subjects: { source: from, target: to }
-optional: [acl_log, config]
+optional: [acl_log, authentication]
 sql: |
   WITH move AS (
     SELECT m.name AS name, m.slots AS slots, m.age_seconds AS age_seconds, m.text AS text, m.node AS reporter,
-      -- The target refuses a command that the user may not run, and the source takes that reply for garbage.
+      -- The target reports a denied command as a malformed stream.
       CASE WHEN m.cause = 'stream' AND EXISTS (
-          SELECT 1 FROM acl_log AS a
-          WHERE a.node IN (m.node, p.node) AND a.reason = 'command' AND ABS(a.age_seconds - m.age_seconds) < 60
-            AND a.user IN (SELECT c.value FROM config AS c WHERE c.name = 'masteruser')
+          SELECT 1 FROM acl_log AS l
+          WHERE l.node IN (m.node, p.node) AND l.reason <> 'auth' AND ABS(l.age_seconds - m.age_seconds) < 60
+            AND l.user IN (SELECT a.user FROM authentication AS a WHERE a.purpose = 'migration')
         ) THEN 'right'
         -- Redis authenticates with the cluster's internal secret, which older servers take for a wrong password.
         WHEN m.cause = 'login' AND i.node IS NOT NULL THEN 'version'
@@ -38,10 +38,13 @@ sql: |
   )
   SELECT m.source AS source, m.target AS target, m.slots AS slots, m.text AS text, m.reporter AS reporter,
     m.age_seconds AS age_seconds, m.age_seconds + 1 AS since_seconds, COUNT(DISTINCT m.name) AS times,
-    m.importer AS importer, m.name AS task, IIF(m.importer IS NULL, NULL, 'retrying') AS "case", m.cause AS cause,
+    m.importer AS importer, m.name AS task, IIF(m.importer IS NULL, NULL, 'retrying') AS "case",
+    IIF(a.missing IS NULL, m.cause, 'permissions') AS cause, a.user AS user, a.missing AS permissions,
     -- The newest entry counts, and of both ends the one that knows the cause.
     MIN(m.age_seconds + IIF(m.cause IN ('disconnected', 'other'), 60, 0)) AS first
   FROM move AS m
+  LEFT JOIN authentication AS a ON a.origin = m.source AND a.target = m.target AND a.purpose = 'migration'
+    AND a.variant = 'running' AND m.cause IN ('right', 'stream')
   GROUP BY m.source, m.target
 message: "The migration of slots {slots:slots} from {source:node} to {target:node} failed"
 cause: "{cause}"
@@ -52,7 +55,8 @@ words:
     silent: "one of the nodes did not respond in time"
     login: "the source could not authenticate to the target"
     version: "the source does not support CLUSTER MIGRATION"
-    right: "the ACL user for the migration lacks a required permission"
+    right: "the ACL user for the migration lacked a required permission"
+    permissions: "the ACL user \"{user}\" lacks \"{permissions}\" on the target"
     secret: "the two nodes have different internal secrets"
     command: "one of the nodes does not support CLUSTER SYNCSLOTS"
     memory: "one of the nodes ran out of memory"
@@ -64,6 +68,8 @@ explain: |
   Valkey 9 (CLUSTER MIGRATESLOTS) and Redis 8.4 (CLUSTER MIGRATION) migrate slots on the server side, in a way similar
   to replication. If an error occurs, both nodes abort the migration and no data is lost. Redis then retries. Both nodes
   record the reason, but the node that aborted first has more detail.
+  In Valkey 9.0 and 9.1, the source authenticates to the target with masteruser and masterauth. That user needs
+  +cluster|syncslots +select +@write ~* and access to each database with keys. Redis 8.8 needs no ACL permissions.
   To check manually: CLUSTER GETSLOTMIGRATIONS (Valkey) or CLUSTER MIGRATION STATUS ALL (Redis) on both nodes.
 explains: [auth/logins-refused]
 evidence:
@@ -81,8 +87,14 @@ fix:
       - text: Upgrade the source to Redis 8.4 or later, or cancel the import and reshard key by key. The passwords are
           not at fault.
         if: cause = version
-      - text: See which commands were refused. On every node, grant those commands and CLUSTER SYNCSLOTS to the user
-          named in masteruser.
+      - text: Grant the missing permissions on every node. A migration requires write access to all keys.
+        if: permissions
+        on: target.servers
+        run: ACL SETUSER {user} {permissions:words}
+      - on: target.servers
+        run: ACL SAVE
+      - text: See which commands, keys or databases were denied. If the user named in masteruser still lacks those
+          permissions, grant them on every node.
         if: cause = right
         on: target
         run: ACL LOG 10

@@ -59,6 +59,7 @@ migration-failed:
       login: 它拒绝另一个节点认证
       version: 源节点不支持 CLUSTER MIGRATION
       right: 另一个节点的用户在那里缺少权限
+      permissions: ACL 用户 {user} 在目标节点上缺少 {permissions}
       secret: 两者的内部密钥不同
       command: 其中一个不认识 CLUSTER SYNCSLOTS
       memory: 它的内存不足
@@ -72,7 +73,8 @@ migration-failed:
   fix:
     - 把源节点的 masterauth 设为目标节点的密码 TARGET_PASSWORD。所有节点的 masterauth 和 masteruser 应当一致。
     - 把源节点升级到 Redis 8.4 或更高版本，或取消导入并改用逐键迁移的 reshard。问题与密码无关。
-    - 查看哪些命令被拒绝。在每个节点上把这些命令以及 +cluster|syncslots 授予 masteruser 指定的用户。
+    - 在每个节点上授予缺少的权限。迁移需要对所有键的写权限。
+    - 查看哪些命令、键或数据库被拒绝。如果 masteruser 指定的用户仍缺少这些权限，请在每个节点上授予。
     - 修复两个节点之间的集群总线连接，内部密钥通过它共享。
     - 升级较旧的节点，或从其配置文件中删除针对 CLUSTER 的 rename-command 行。
     - 调大内存不足的节点的 maxmemory，或减少迁移的槽数。

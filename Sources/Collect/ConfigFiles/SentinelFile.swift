@@ -226,7 +226,6 @@ extension SentinelMonitorFact {
                         sentinels: max(sentinels, monitor.peers.count + 1),
                         allKnown: (sentinels > 1 || isSingle) && master?.container?.isDescribed == true
                             && config.container != nil,
-                        login: master.flatMap { login(monitor, of: config, at: $0) },
                         looksAtItself: isLoopback && master == nil && config.container?.isDescribed == true
                             && !group.contains { $0.host == config.host && !$0.isSentinel && $0.port == nil },
                         fileMountedAlone: config.isFileMountedAlone,
@@ -237,21 +236,9 @@ extension SentinelMonitorFact {
                         address: announced?.description,
                         isAddressClosed: announced.map { config.isUnreachable(at: $0, among: group) },
                         myID: settings["myid"].flatMap { NodeID($0.reveal()) }?.text,
-                        admitsAll: config.admitsAll,
-                        hasPeerPassword: settings["sentinel-pass"] != nil
+                        admitsAll: config.admitsAll
                     )
                 }
         }
-    }
-
-    private static func login(_ monitor: SentinelFile.Monitor, of config: ConfigSample, at master: ConfigSample)
-        -> String?
-    {
-        guard config.isComplete, master.isComplete, monitor.user == nil, master.last("user") == nil,
-            master.text("aclfile") == nil, let required = master.secret("requirepass")
-        else { return nil }
-        guard let password = monitor.password else { return required.reveal().isKnown ? "no_password" : nil }
-        guard password.reveal().isKnown, required.reveal().isKnown else { return nil }
-        return password == required ? "accepted" : "wrong_password"
     }
 }

@@ -127,6 +127,7 @@ import Testing
                 okReplyAgeMilliseconds: 60_000
             )
         ])
+        try store.add(store.read(AuthenticationDerivation.derive))
         try store.add(store.read(ConnectionAttemptDerivation.derive))
         return try store.read(BrokenConnectionDerivation.derive).first { $0.purpose == .watch }
     }

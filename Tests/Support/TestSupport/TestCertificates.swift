@@ -8,7 +8,7 @@ package struct TestCertificates {
     package var key: String { directory.file("server.key") }
 
     /// Creates two CAs, and a certificate signed by the first.
-    package init(hosts: String, days: Int) async throws {
+    package init(hosts: String, days: Int, commonName: String = "Test server") async throws {
         directory = try TemporaryDirectory("tls")
         let curve = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
         for (name, subject) in [("ca", "/CN=Test authority"), ("other", "/CN=Other authority")] {
@@ -18,7 +18,7 @@ package struct TestCertificates {
             )
         }
         try await openssl(
-            ["req"] + curve + ["-subj", "/CN=Test server", "-keyout", key, "-out", directory.file("server.csr")]
+            ["req"] + curve + ["-subj", "/CN=\(commonName)", "-keyout", key, "-out", directory.file("server.csr")]
         )
         try await issue(certificate, days: days, extensions: ["subjectAltName=\(hosts)"])
         try await SpawnedProcess.run("mkdir", arguments: [authorityDirectory], in: directory)

@@ -1,5 +1,6 @@
 # Passwords, users and permissions.
 # ACL LOG lists the refusals of all clients. Unless the user is known, all entries must be for the same user.
+# Sentinels have their own users, and mostly log each other's refusals, so they are left out.
 
 wrong-password:
   title:
@@ -12,11 +13,12 @@ wrong-password:
         FROM acl_log AS l
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND u.is_on = 1
+          AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND (:error = 'WRONGPASS' OR l.count >= 3)
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
           AND NOT EXISTS (SELECT 1 FROM acl_user AS v WHERE v.user = u.user AND v.origin = 'live'
-            AND v.password_no IS NOT u.password_no)
+            AND v.password_no IS NOT u.password_no AND v.node NOT IN (SELECT node FROM node WHERE role = 'sentinel'))
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
       text: reason=auth, user "{user}", from {client}, {count:plural(time)}, most recently {ago:duration} ago
@@ -27,6 +29,7 @@ wrong-password:
         FROM acl_log AS l
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND u.is_on = 1
+          AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth'
             AND o.age_seconds < l.age_seconds AND o.user <> l.user)
         ORDER BY l.age_seconds
@@ -76,6 +79,7 @@ user-missing:
         FROM collection AS c
         LEFT JOIN acl_user AS u ON u.node = c.node AND u.user = :user AND u.origin = 'live'
         WHERE c.collector = 'ACL LIST' AND c.status = 'ok' AND :user IS NOT NULL AND u.is_on IS NOT 1
+          AND c.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
       source: "{node} ACL LIST"
       text: "user \"{user}\": {state}"
     - sql: |
@@ -84,6 +88,7 @@ user-missing:
         FROM acl_log AS l
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND u.is_on IS NOT 1
+          AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND l.user <> '<secret>' AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
@@ -99,6 +104,7 @@ user-missing:
         FROM acl_log AS l
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND u.is_on IS NOT 1
+          AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND l.user <> '<secret>' AND l.node IN (SELECT a.node FROM acl_user AS a WHERE a.origin = 'live')
         ORDER BY l.age_seconds
       source: "{node} ACL LOG"
@@ -225,7 +231,9 @@ password-differs:
         FROM acl_log AS l
         JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live' AND u.is_on = 1
         JOIN acl_user AS v ON v.user = u.user AND v.origin = 'live' AND v.password_no IS NOT u.password_no
+          AND v.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
         WHERE l.reason = 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user)
+          AND l.node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
           AND NOT EXISTS (SELECT 1 FROM acl_log AS o WHERE :user IS NULL AND o.reason = 'auth' AND o.age_seconds < 600
             AND o.user <> l.user)
           -- A client that both nodes refuse has neither password.
@@ -239,10 +247,11 @@ password-differs:
     - sql: |
         SELECT COUNT(*) AS nodes
         FROM node AS n
-        LEFT JOIN secret AS s ON s.node = n.node AND s.name = 'requirepass' AND s.origin IS NULL
-        HAVING MIN(s.node IS NOT NULL) AND COUNT(DISTINCT COALESCE(s.value_no, -1)) = 1
-      source: CONFIG GET
-      text: "requirepass is the same on {nodes:plural(node)}"
+        LEFT JOIN authentication AS a ON a.target = n.node AND a.purpose = 'client' AND a.variant = 'running'
+        WHERE n.role IS NOT 'sentinel'
+        HAVING MIN(a.result IS 'accepted')
+      source: ACL LIST
+      text: "the same credentials of the default user are valid on {nodes:plural(node)}"
   check:
     - text: Try to authenticate to each node with the application's password.
       zh: 用应用的密码逐个向各节点认证。
@@ -298,7 +307,7 @@ permission-missing:
         WITH refused AS (
           SELECT l.node AS node, l.user AS user, l.reason AS reason, l.object AS object, l.age_seconds AS age
           FROM acl_log AS l
-          JOIN node AS n ON n.node = l.node
+          JOIN node AS n ON n.node = l.node AND n.role IS NOT 'sentinel'
           WHERE l.reason <> 'auth' AND l.age_seconds < 600 AND l.user = COALESCE(:user, l.user) AND (l.user IS NOT
             n.user OR l.object = :command) AND COALESCE(l.object, '') NOT IN ('client|setinfo', 'client|capa', 'psync',
             'sync', 'replconf') AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user
@@ -321,6 +330,7 @@ permission-missing:
         SELECT node, user, reason, CAST(age_seconds AS INTEGER) AS ago
         FROM acl_log
         WHERE reason <> 'auth' AND age_seconds < 600 AND :error = 'NOPERM' AND user = COALESCE(:user, user)
+          AND node NOT IN (SELECT node FROM node WHERE role = 'sentinel')
         ORDER BY age_seconds
       source: "{node} ACL LOG"
       text: user "{user}" was denied access to a {reason}, most recently {ago:duration} ago

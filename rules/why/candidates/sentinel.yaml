@@ -50,6 +50,14 @@ sentinel-refused:
     - sentinel/commands-refused
   ruled_out_by:
     - *in_cluster
+  unlikely_if:
+    - sql: |
+        SELECT COUNT(DISTINCT target) AS servers
+        FROM authentication
+        WHERE purpose = 'sentinel_server' AND variant = 'running'
+        HAVING MIN(result = 'accepted')
+      source: ACL LIST
+      text: "the Sentinels' credentials and permissions are valid on {servers:plural(server)}"
   check:
     - text: Compare sentinel auth-pass with the password of each server. SLAVEOF, CONFIG and CLIENT must be neither
         renamed nor denied.

@@ -447,10 +447,18 @@ replica-login:
         HAVING MIN(status = 'up')
       source: INFO replication
       text: "master_link_status:up on {replicas:plural(replica)}"
+  unlikely_if:
+    - sql: |
+        SELECT COUNT(*) AS replicas
+        FROM authentication
+        WHERE purpose = 'replication' AND variant = 'running' AND relation = 'current'
+        HAVING MIN(result = 'accepted')
+      source: ACL LIST, CONFIG GET
+      text: "masteruser and masterauth are valid on {replicas:plural(replica)}"
   check:
-    - text: Check that masterauth on each node matches requirepass on the other nodes. The replica's log shows the
+    - text: Check that the other nodes accept the masteruser and masterauth of each node. The replica's log shows the
         master's reply.
-      zh: 每个节点的 masterauth 都必须等于其他节点的 requirepass。主节点的应答见从节点的日志。
+      zh: 每个节点的 masteruser 和 masterauth 都必须被其他节点接受。主节点的应答见从节点的日志。
 
 sync-fails:
   title:

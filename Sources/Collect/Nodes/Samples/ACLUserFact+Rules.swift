@@ -12,7 +12,6 @@ extension ACLUserFact {
         numbers: inout SecretOrdinals,
         ruleOrdinals: inout SecretOrdinals
     ) {
-        let missing = rules.missingForSentinels
         let dependsOnDefaultChannels = rules.keepsDefaultChannels && !rules.allowsSentinelChannel
         self.init(
             node: node,
@@ -29,7 +28,6 @@ extension ACLUserFact {
             selectors: rules.selectors.count,
             rulesNo: ruleOrdinals.ordinal(of: rules.canonicalForm) ?? 0,
             canReplicate: rules.canReplicate,
-            missingForSentinels: missing.isEmpty ? nil : missing.joined(separator: " "),
             hearsSentinels: dependsOnDefaultChannels ? nil : rules.allowsSentinelChannel,
             dangerous: rules.allowsDangerous
         )

@@ -4,11 +4,6 @@ extension ACLRules {
     /// Whether the user has the permissions that every replica needs.
     package var canReplicate: Bool { RequiredPermissions.replication().missing(from: self).isEmpty }
 
-    /// Rules that the user lacks for Sentinel, in ACL SETUSER syntax: `+slaveof +exec`.
-    package var missingForSentinels: [String] {
-        RequiredPermissions.monitoring(by: nil).missing(from: self).filter { $0.hasPrefix("+") }
-    }
-
     /// Whether the user may use the channel on which Sentinels find each other (6.2 on).
     package var allowsSentinelChannel: Bool {
         channels.contains { fnmatch(String($0.dropFirst()), "__sentinel__:hello", 0) == 0 }

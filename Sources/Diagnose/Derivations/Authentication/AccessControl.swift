@@ -11,6 +11,8 @@ struct AccessControl: Sendable, Hashable {
         var passwords: Set<PasswordValue>
         /// The rules of ACL SETUSER for commands, keys and channels; nil if they are not known.
         var permissions: String?
+        /// The databases that the user may select (Valkey 9.1); nil for all.
+        var databases: Set<Int>?
         var hasSelectors = false
 
         var acceptsAnyPassword: Bool { passwords == [.unset] }
@@ -89,5 +91,22 @@ struct AccessControl: Sendable, Hashable {
         // A selector may grant what the other rules don't.
         if user.hasSelectors { return Answer(result: .unknown, user: name) }
         return Answer(result: .noPermission, user: name, missing: missing)
+    }
+
+    /// Adds the check of database permissions to an earlier outcome.
+    func authorize(_ answer: Answer, forDatabases needed: Set<Int>) -> Answer {
+        guard !answer.result.isRefusal || answer.result == .noPermission, let user = answer.user.flatMap({ users[$0] }),
+            user.databases?.isSuperset(of: needed) == false
+        else { return answer }
+        if user.hasSelectors { return Answer(result: .unknown, user: answer.user) }
+        return Answer(result: .noPermission, user: answer.user, missing: answer.missing + ["alldbs"])
+    }
+
+    /// Whether both servers are known to decide alike about a connection of this user, or of any user if nil.
+    func treats(_ name: String?, like other: AccessControl) -> Bool {
+        guard let name, let user = users[name] else { return hasAllUsers && self == other }
+        // A connection whose AUTH fails continues as the default user, or as the user of its certificate.
+        return user == other.users[name] && user.passwords.isDisjoint(with: [.incomparable, .unknown])
+            && admit(.unknown).result.isRefusal
     }
 }

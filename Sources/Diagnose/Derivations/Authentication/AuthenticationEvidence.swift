@@ -20,6 +20,8 @@ struct AuthenticationEvidence: Sendable {
     private(set) var rejectedUsers: [String: Set<String>] = [:]
     /// By node and user, the commands that were denied in the last minute.
     private(set) var deniedCommands: [String: [String: Set<String>]] = [:]
+    /// By node, the databases with keys, which a slot migration selects on its target.
+    private(set) var usedDatabases: [String: Set<Int>] = [:]
 
     init(_ db: Database) throws {
         func pair(_ row: Row) -> Pair { Pair(origin: row["origin"], target: row["target"]) }
@@ -31,6 +33,9 @@ struct AuthenticationEvidence: Sendable {
                 ProbeResult(rawValue: result) == .passwordNeeded ? .noPassword : AuthenticationResult(rawValue: result)
         }
         for row in try db.rows(Self.sentinelClients) { sentinelUsers[pair(row)] = row.text("user") }
+        for row in try db.rows("SELECT * FROM keyspace WHERE keys > 0") {
+            usedDatabases[row["node"], default: []].insert(row["database"])
+        }
         failing = Set(try db.rows(Self.failingConnections).map(pair))
         unchangedServers = try Set(sentinelUsers.keys.map(\.target)).filter {
             try !RuntimeChanges(of: $0, in: db).mayIncludePasswords

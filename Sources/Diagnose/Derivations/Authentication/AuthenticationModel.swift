@@ -96,6 +96,9 @@ package struct AuthenticationModel: Sendable {
                 answer = Self.reconcile(answer, withProbe: probe)
             }
             answer = target.authorize(answer, for: required)
+            if link.purpose == .migration {
+                answer = target.authorize(answer, forDatabases: evidence.usedDatabases[link.origin] ?? [])
+            }
         case .sentinelServer, .sentinelPeer:
             let sent = link.purpose == .sentinelPeer ? origin.toSentinels : sentCredentials(on: link, by: origin)
             answer = Self.connectSentinel(with: sent, certificate: origin.certificate, to: target, needing: required)
@@ -252,9 +255,9 @@ package struct AuthenticationModel: Sendable {
                 for: .monitoring(by: sentinel.version)
             )
             if open.result.isRefusal { return open }
-            // A server with the same users as one that rejects the Sentinel would reject a new connection, too.
+            // A server with the same user as one that rejects the Sentinel would reject a new connection, too.
             let rejecting = siblings(of: link).filter(evidence.failing.contains).first {
-                $0 == pair || target.hasAllUsers && credentials(of: $0.target, in: .running).access == target
+                $0 == pair || target.treats(predicted.user, like: credentials(of: $0.target, in: .running).access)
             }
             guard let rejecting else { return predicted }
             let strangers = evidence.rejectedUsers[rejecting.target]?.subtracting(target.users.keys)

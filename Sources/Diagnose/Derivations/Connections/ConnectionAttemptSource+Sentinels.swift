@@ -20,7 +20,8 @@ extension ConnectionAttemptSource {
                         WHEN coalesce(w.ok_reply_age_ms - w.reply_age_ms, 0) <= 3000 THEN 'silent'
                         -- A master that can't save answers PING with MISCONF.
                         WHEN 'err' IN (d.save_status, d.aof_write_status) THEN 'refused_step'
-                        WHEN n.auth_required = 1 THEN 'no_password'
+                        WHEN a.failing AND a.result IN ('wrong_password', 'unknown_user', 'user_off') THEN a.result
+                        WHEN a.failing THEN 'no_password'
                         WHEN n.state = 'busy' THEN 'busy'
                         WHEN p.value = 'yes' AND w.origin NOT LIKE '127.%' THEN 'protected'
                         ELSE 'refused_step' END AS result,
@@ -29,6 +30,7 @@ extension ConnectionAttemptSource {
                     CASE w.down WHEN 1 THEN w.target || ' s_down' END AS text
                 FROM (\(watched)) AS w
                 LEFT JOIN node AS n ON n.node = w.target
+                LEFT JOIN authentication AS a ON a.origin = w.origin AND a.target = w.target AND a.variant = 'running'
                 LEFT JOIN persistence AS d ON d.node = w.target
                 LEFT JOIN config AS p ON p.node = w.target AND p.origin = 'live' AND p.name = 'protected-mode'
                 GROUP BY w.origin, w.target

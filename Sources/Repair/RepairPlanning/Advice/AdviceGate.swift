@@ -107,8 +107,14 @@ struct AdviceGate {
         let entries = actions.compactMap(\.serverAction).flatMap(\.changedEntries)
         return actions.compactMap { action in
             var action = action
-            if action.serverAction == .saveUsers, facts[action.nodes.first, "aclfile"] == "" {
-                action.arguments = ["CONFIG", "REWRITE"]
+            if action.serverAction == .saveUsers {
+                let aclFile = facts[action.nodes.first, "aclfile"]
+                // A Sentinel has no CONFIG command, so only its config file shows an aclfile.
+                if facts[action.nodes.first, "role"] == "sentinel", aclFile?.isEmpty != false {
+                    action.arguments = ["SENTINEL", "FLUSHCONFIG"]
+                } else if aclFile == "" {
+                    action.arguments = ["CONFIG", "REWRITE"]
+                }
             }
             guard let rewrite = action.serverAction, rewrite.rewritesFile, !action.nodes.isEmpty else { return action }
             action.nodes = action.nodes.filter { node in

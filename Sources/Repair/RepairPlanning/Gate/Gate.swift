@@ -199,7 +199,11 @@ package struct Gate: Sendable {
             verdict.reasons.append(
                 language.localized("rcdoctor does not know what \(name) does.")
             )
-        case .setUser, .sentinelSet, .sentinelReset:
+        case .setUser:
+            // The users of a replica have no effect on its link to a master that is down.
+            let isMasterDown = copies[node].master.map { copies[$0].place != .memory } ?? false
+            evaluateReconnect(node, asMaster: true, onlyRunning: isMasterDown, into: &verdict)
+        case .sentinelSet, .sentinelReset:
             evaluateReconnect(node, asMaster: true, into: &verdict)
         case .sentinelRemove, .sentinelMonitor:
             verdict.risk = .disruptive

@@ -2,10 +2,12 @@ import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
+import Facts
 import Hosts
 package import Localization
 import Nodes
 import RuleFormat
+import Rules
 
 /// Chooses the one recommendation for running nodes.
 ///
@@ -38,6 +40,7 @@ struct NextStepChooser {
             { safe.steps.contains { $0.restoresNodes == true } ? apply(safe) : nil },
             { guessedServers },
             { passwords },
+            { causes.first(where: deniesFailover).map(manualStep) },
             { requests.first(where: \.endsOutage)?.step },
             { recovery.outages.isEmpty ? nil : apply(plan) },
             { apply(safe) },
@@ -62,6 +65,12 @@ struct NextStepChooser {
     private static let settling = ["service", "replication", "redundancy", "failover"]
 
     private func hasSteps(_ finding: Finding) -> Bool { plan.steps.contains { $0.findings.contains(finding.id) } }
+
+    /// Whether the finding names ACL permissions that the Sentinels need to replace a master that is down.
+    private func deniesFailover(_ finding: Finding) -> Bool {
+        !recovery.outages.isEmpty && !finding.consequenceIDs.isEmpty && finding.row["permissions"]?.text != nil
+            && finding.rule.breaks.contains { $0.hasPrefix("sentinel_") }
+    }
 
     private func apply(_ plan: RepairPlan) -> NextStep? {
         guard !plan.steps.isEmpty else { return nil }

@@ -74,8 +74,25 @@ struct Election {
         else { return nil }
         // The Sentinels may not have noticed yet that some of them are down, too.
         let majority = (entry.integer("num-other-sentinels") ?? 0).plus(1) / 2 + 1
-        guard sentinels.count >= max(majority, entry.integer("quorum") ?? 1) else { return nil }
-        return (replica, sentinel.downAfterMilliseconds.minus(silence))
+        let neededVotes = max(majority, entry.integer("quorum") ?? 1)
+        let model = examination.authentication
+        let canSucceed = sentinels.map(\.node).contains { leader in
+            let votes = sentinels.count {
+                $0.node == leader || model?.check(.sentinelPeer, from: leader, to: $0.node).preventsFailover != true
+            }
+            return votes >= neededVotes
+                && model?.check(.sentinelServer, from: leader, to: replica).preventsFailover != true
+        }
+        return canSucceed ? (replica, sentinel.downAfterMilliseconds.minus(silence)) : nil
+    }
+}
+
+extension AuthenticationFact {
+    /// Whether a Sentinel can't get a vote or promote a replica, even over a connection that is already open.
+    fileprivate var preventsFailover: Bool {
+        guard let missing else { return failing }
+        // A failover can still happen without these permissions (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
+        return !Set(missing.split(separator: " ")).isSubset(of: ["+ping", "+multi", "+publish"])
     }
 }
 

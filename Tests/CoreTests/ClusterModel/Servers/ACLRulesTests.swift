@@ -86,12 +86,12 @@ import Testing
     func sentinels() throws {
         let rules = "+multi +slaveof +ping +exec +subscribe +config|rewrite +role +publish +info +client|kill"
         let old = try #require(ACLRules("user s on >p resetchannels -@all \(rules)"))
-        #expect(old.missingForSentinels.isEmpty && !old.allowsSentinelChannel)
+        let required = RequiredPermissions.monitoring(by: nil)
+        #expect(required.missing(from: old) == ["allchannels"])
         let tame = try #require(ACLRules("user s on >p &__sent* +@all -@dangerous"))
-        #expect(
-            tame.missingForSentinels == ["+info", "+slaveof", "+config|rewrite", "+client|kill"]
-                && tame.allowsSentinelChannel
-        )
+        #expect(required.missing(from: tame) == ["+info", "+slaveof", "+config|rewrite", "+client|kill"])
+        let withFailover = RequiredPermissions.monitoring(by: ServerVersion(.valkey, major: 9, minor: 0, patch: 0))
+        #expect(withFailover.missing(from: old) == ["+failover", "allchannels"])
     }
 
     @Test("a rule that changes nothing does not make users differ")

@@ -16,8 +16,6 @@ package struct SentinelMonitorFact: Fact {
     package var sentinels: Int
     /// 1 if a compose file or manifest starts the master and its Sentinels, so that there are no others.
     package var allKnown: Bool
-    /// accepted, no_password or wrong_password: the predicted result of authenticating to the master.
-    package var login: String?
     /// 1 if it looks for the master at a loopback address, in a container in which no such server runs.
     package var looksAtItself: Bool
     /// 1 if its config file is mounted as a single file, which can't be replaced.
@@ -34,6 +32,4 @@ package struct SentinelMonitorFact: Fact {
     package var myID: String?
     /// 1 if it accepts commands from other hosts without a password.
     package var admitsAll: Bool?
-    /// 1 if sentinel-pass is set; otherwise it authenticates to other Sentinels with its own requirepass.
-    package var hasPeerPassword: Bool?
 }

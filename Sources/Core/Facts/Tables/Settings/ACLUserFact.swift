@@ -36,8 +36,6 @@ package struct ACLUserFact: Fact {
     package var rulesNo: Int
     /// 1 if its command rules allow what every replica needs; see the table authentication for a specific replica.
     package var canReplicate: Bool?
-    /// Rules that it lacks for use by Sentinels, in ACL SETUSER syntax; NULL if none.
-    package var missingForSentinels: String?
     /// 1 if its channel patterns cover the channel on which Sentinels find each other (6.2+).
     ///
     /// NULL if that depends on acl-pubsub-default.
