@@ -57,18 +57,7 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
     ///
     /// - Parameter steps: the steps that have run, and were not undone.
     package func requireSamePassword(asIn steps: [RepairStep], in examination: Examination) throws(PlanningError) {
-        let password = examination.vault[newWord] ?? Secret("")
-        let matches = steps.compactMap { step -> Bool? in
-            guard let server = examination.member(step.node) else { return nil }
-            return switch step.action {
-            case .set(let name, newWord): examination.vault[step.node, name] == password
-            case .setUser where retires: server.hasPassword(password, for: user)
-            case .setUser: server.rules(of: user)?.newestHash == ACLRules.hash(of: password)
-            default: nil
-            }
-        }
-        // Some servers may have restarted before they saved the password.
-        if matches.isEmpty || matches.contains(true) { return }
+        if hasSamePassword(asIn: steps, in: examination) { return }
         throw PlanningError(
             description: examination.language.localized(
                 """
@@ -77,6 +66,25 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
                 """
             )
         )
+    }
+
+    private func hasSamePassword(asIn steps: [RepairStep], in examination: Examination) -> Bool {
+        let password = examination.vault[newWord] ?? Secret("")
+        let additions = steps.filter { $0.action == .setUser(user, rules: [newWord.marked(">")]) && $0.risk == .safe }
+        let users = additions.compactMap { examination.member($0.node)?.rules(of: user) }
+        // A server that restarted before it saved the password has fewer passwords, and lists an older one last.
+        if let most = users.map(\.passwordCount).max() {
+            return users.contains { $0.passwordCount == most && $0.newestHash == ACLRules.hash(of: password) }
+        }
+        let matches = steps.compactMap { step -> Bool? in
+            guard let server = examination.member(step.node) else { return nil }
+            return switch step.action {
+            case .set(let name, newWord): examination.vault[step.node, name] == password
+            case .setUser: server.hasPassword(password, for: user)
+            default: nil
+            }
+        }
+        return matches.isEmpty || matches.contains(true)
     }
 
     /// Throws if the undo of these steps would lock out a client, a replica or a Sentinel.
