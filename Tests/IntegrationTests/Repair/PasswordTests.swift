@@ -263,6 +263,36 @@ extension RealClusters {
             }
         }
 
+        @Test("a rejected replica that no server lists blocks the change")
+        func unlistedReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try await group[1].lockOut()
+                try await wait(for: "a rejection") { try group[0].info("errorstat_NOAUTH") != nil }
+                try await group.expectRefusal("An unknown replica", options: "--no-host")
+            }
+        }
+
+        @Test("--retire is refused for a mistyped old password, and if a replica has stopped since the first run")
+        func incompleteRetirement() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try await group.applyPassword()
+                let file = try group.file("old", holding: "mistyped")
+                try await group.expectRefusal("Check that file", options: "--retire", "--old-password-file", file)
+                group[1].kill()
+                try await group.expectRefusal("needs every member", options: "--retire")
+            }
+        }
+
+        @Test("fix prefers the password that all servers accept")
+        func halfRetired() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                try group[0].execute("ACL", "SETUSER", "default", ">\(new)")
+                try group[1].execute("ACL", "SETUSER", "default", ">\(new)", "<\(old)")
+                let fix = try await group.doctor("fix", group[0].name, "--apply", "--yes", password: new)
+                #expect(try group.settings("masterauth", password: new).first == new, "\(fix.text)")
+            }
+        }
+
         @Test("fix never sets a retired password that requirepass still shows")
         func staleRequirepass() async throws {
             try await TestCluster.withDaemons(

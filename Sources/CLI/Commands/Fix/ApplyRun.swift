@@ -159,8 +159,10 @@ struct ApplyRun {
         let state = try JournalFinder.state(journal, commandLine: scanner.access.commandLine)
         let seeds = state.targets.compactMap { Endpoint($0) }
         scanner.lost = state.plan.lost.map { Set($0.addresses) }
+        if passwordRequest != nil { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         let examination = try await scanner.examine(seeds)
-        try state.cluster.requireMatch(in: examination, for: journal.path)
+        // A password change recognizes restarted servers by the password that it has set.
+        if passwordRequest == nil { try state.cluster.requireMatch(in: examination, for: journal.path) }
         let replacement = try passwordRequest.map { request in
             try RepairSession.refusing {
                 try request.requireSamePassword(asIn: try RepairUndo(journal).executedSteps, in: examination)

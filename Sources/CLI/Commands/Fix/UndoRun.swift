@@ -45,9 +45,11 @@ struct UndoRun {
         }
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
         var examining = ExaminationRun(access: access)
+        if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var examination = try await examining.rescan(seeds)
         // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
-        if named.isEmpty || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
+        // A password change recognizes them by the password that it has set.
+        if named.isEmpty && passwordRequest == nil || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
             try undo.cluster.requireMatch(in: examination, for: journal.path)
         }
         if let request = passwordRequest {

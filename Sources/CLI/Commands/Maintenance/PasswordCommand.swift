@@ -99,15 +99,18 @@ struct PasswordCommand: RepairCommand {
     func run() async throws {
         if undo || resume { return try await continueJournal() }
         var request = request(for: changedUser ?? "default", retires: retire)
-        let scanner = try await scanner(targets, for: request)
+        var scanner = try await scanner(targets, for: request)
         let named = try connection.endpoints(targets)
         guard let seeds = named.isEmpty ? scanner.access.containers?.seeds : named else {
             throw CommandError(.usage, "specify a node: rcdoctor password HOST:PORT --new-password-file FILE")
         }
+        // Outside a cluster, no server lists a stopped replica or Sentinel.
+        scanner.knownMembers = Set(ScanStore.neighbours(of: seeds))
         let examination = try await scanner.examine(seeds)
         request.unsavedRuns = JournalFinder.passwordRequests(for: request.user).flatMap(\.unsavedRuns)
         let plan = try RepairSession.refusing { try Maintenance.password(request).plan(in: examination) }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
+        try SnapshotWriter.remember(examination, planned: plan)
         try present(plan, of: examination, with: scanner)
         guard apply, !plan.steps.isEmpty else { return try exit(leaving: plan, of: examination) }
         try await run.apply(plan, in: examination, seeds: seeds)

@@ -87,6 +87,8 @@ package struct LiveSample: Sendable {
     /// Whether a node whose clients have had errors is receiving requests now.
     package var needsRates: Bool {
         nodes.contains { node in
+            // A rejected replica is listed nowhere, and is connected only for a moment each second.
+            if !newPasswords.isEmpty, node.hasRejectedReplica { return true }
             // The acknowledgements of two replicas stay below this.
             let hasInput = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
             let hasClient = node.details?.clients.contains {

@@ -334,6 +334,12 @@ extension NodeSample {
 }
 
 extension NodeSample {
+    /// Whether the server has rejected the handshake of a replica since its start (6.2 and later).
+    var hasRejectedReplica: Bool {
+        let stats = details?.commandStats.first { $0.field == "cmdstat_replconf" }
+        return stats.flatMap { InfoPairs($0.value).integer("rejected_calls") } ?? 0 > 0
+    }
+
     /// The hosts of the Sentinels that have sent this server a command in the last five seconds.
     package var hostsOfActiveSentinels: Set<String> {
         let commandConnections = (details?.clients ?? []).filter { $0.sentinel != nil && $0.kind == "normal" }

@@ -41,7 +41,17 @@ struct PasswordAlignment {
         let locked = examination.lockedNodes.map(\.endpoint)
         guard !examination.slotOwners.contains(where: { $0.endpoint.map(locked.contains) == true }) else { return nil }
         guard masters.allSatisfy(examination.requiresPassword) else { return areAllOpen ? .text("") : nil }
-        return examination.acceptedPassword(at: masters.sorted { $0.name < $1.name })
+        let sorted = masters.sorted { $0.name < $1.name }
+        // During a rotation the masters accept two passwords, and a replica may have retired one of them.
+        if let common = examination.acceptedPassword(at: sorted + servers.filter(examination.requiresPassword)) {
+            return common
+        }
+        if let word = reference?.word, let password = examination.vault[word],
+            masters.allSatisfy({ $0.hasPassword(password, for: "default") })
+        {
+            return word
+        }
+        return examination.acceptedPassword(at: sorted)
     }
 
     private var areAllOpen: Bool { examination.sample.nodes.allSatisfy { $0.isSentinel || $0.isOpen(to: "default") } }
@@ -73,7 +83,7 @@ struct PasswordAlignment {
         let requiring = change.require(on: servers.filter { !$0.hasApplicationClients })
         let closing = Set(requiring.map(\.node))
         let senders = servers.filter { mayBeRefused($0) || !closing.isDisjoint(with: peers(of: $0)) }
-        let steps = send(word, from: senders) + requiring
+        let steps = send(word, from: senders.filter { !wouldLoseAccess($0, sending: change.password) }) + requiring
         return steps + change.saves(after: steps, on: servers)
     }
 
@@ -139,6 +149,16 @@ struct PasswordAlignment {
             examination.vault[word] == examination.vault[server.name, "masterauth"]
         else { return "default" }
         return usualUser
+    }
+
+    /// Whether a peer accepts the server now and would reject this password; a broken link to the master matters more.
+    private func wouldLoseAccess(_ server: NodeSample, sending password: Secret) -> Bool {
+        guard let authentication, user(of: server) == "default" else { return false }
+        if let master = copies[server.name].master, authentication.isRefused(server.name, by: master) { return false }
+        return peers(of: server).compactMap(examination.member).contains { peer in
+            examination.requiresPassword(peer) && !peer.hasPassword(password, for: "default")
+                && authentication.check(.replication, from: server.name, to: peer.name).result == .accepted
+        }
     }
 
     private func peers(of server: NodeSample) -> [String] {

@@ -83,6 +83,17 @@ extension PasswordPlanner {
         ]
     }
 
+    /// Objects to an `--old-password-file` that matches none of the remaining passwords.
+    var unknownOldPassword: [String] {
+        guard let file = request.oldPasswordFile, let old = examination.vault[request.oldWord], !otherHashes.isEmpty
+        else { return [] }
+        let hashes = otherHashes.union(servers.flatMap { saved($0.name)?.passwordHashes(of: user) ?? [] })
+        if hashes.contains(ACLRules.hash(of: old)) { return [] }
+        return [
+            language.localized("No server accepts the password in \(file), and the user has others. Check that file.")
+        ]
+    }
+
     private func isInMainFile(_ server: NodeSample) -> Bool {
         canSave(by: .rewriteConfig, on: server.name) && saved(server.name)?.includedFile(setting: "masterauth") == nil
     }
@@ -166,9 +177,12 @@ extension PasswordPlanner {
             if isAsStarted, running == change.password { return false }
             if !canSave(by: .rewriteConfig, on: node) { return true }
             if examination.hosts.containers[node]?.start.settingNames?.contains(name) == true { return true }
-            // A file with the new password has been edited for this change.
-            guard isAsStarted, let written = saved(node)?.password(name) else { return false }
-            return written != running && written != change.password
+            guard let written = saved(node)?.password(name), written != running else { return false }
+            // The counters don't show which setting CONFIG SET has changed.
+            guard isAsStarted else { return written.isEmpty && running != change.password }
+            // The operator may have put the new password into the file after the server's start.
+            return written != change.password || !request.unsavedRuns.isEmpty
+                || !ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node)
         }
     }
 

@@ -110,6 +110,7 @@ struct PasswordPlanner {
 
     private func retirement() throws(PlanningError) -> [[RepairStep]] {
         try PlanningError.requireNone(of: unfinishedRotation)
+        try PlanningError.requireNone(of: unknownOldPassword)
         let removals = retired.map { change.retire($0, on: servers) } ?? []
         let changed = servers.filter { server in removals.contains { $0.node == server.name } }
         let unsaved = servers.filter { server in changed.contains { $0.name == server.name } || !hasSavedUser(server) }

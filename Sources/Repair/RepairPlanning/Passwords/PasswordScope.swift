@@ -3,6 +3,7 @@ import ConfigFiles
 import Derivations
 import Examination
 import Facts
+import GRDB
 import Hosts
 import Localization
 import Nodes
@@ -28,7 +29,8 @@ struct PasswordScope {
         }
         let own = Set((seeds + groups.map(\.master)).flatMap { examination.copies.shard(of: $0).map(\.node) })
         let foreign = Set(all.flatMap { examination.copies.shard(of: $0.master).map(\.node) }).subtracting(own)
-        servers = examination.servers.filter { !foreign.contains($0.name) }
+        let isCluster = !examination.isOutsideCluster
+        servers = examination.servers.filter { isCluster || own.contains($0.name) }
         sentinels = all.filter { own.contains($0.master) }
 
         let silent = examination.sample.nodes.filter { $0.state != .answered || $0.sentinel?.refusal != nil }
@@ -39,12 +41,16 @@ struct PasswordScope {
                 description: language.localized(
                     """
                     A password change needs every member, but rcdoctor could not examine \(language.names(absent)). \
-                    Run rcdoctor fix first.
+                    Start each stopped member, or supply its password with --node-password. If you have removed a \
+                    member permanently, run rcdoctor scan first.
                     """
                 )
             )
         }
-        if sentinels.isEmpty, servers.contains(where: { !$0.hostsOfActiveSentinels.isEmpty }) {
+        let isMonitored =
+            examination.sample.guessedServers.contains { $0.sought == .sentinel }
+            || servers.contains { !$0.hostsOfActiveSentinels.isEmpty || $0.details?.refusedSentinels.isEmpty == false }
+        if sentinels.isEmpty, isMonitored {
             throw PlanningError(
                 description: language.localized(
                     "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
@@ -54,6 +60,30 @@ struct PasswordScope {
         if servers.isEmpty {
             throw PlanningError(description: language.localized("rcdoctor found no master that is serving clients."))
         }
+        if !isCluster { try requireNoUnlistedReplica(in: examination) }
+    }
+
+    /// The new password may let a rejected replica sync, and the gate can't protect a dataset that it has not seen.
+    private func requireNoUnlistedReplica(in examination: Examination) throws(PlanningError) {
+        let sql = """
+            SELECT node FROM rate WHERE name = 'cmdrejected_replconf' AND difference > 0
+                AND node NOT IN (SELECT master FROM replica_link WHERE status = 'down' AND master IS NOT NULL)
+            """
+        let masters: Set<String>
+        do {
+            masters = try examination.store.read { try String.fetchSet($0, sql: sql) }
+        } catch {
+            throw PlanningError(description: "The command counters can't be read: \(error)")
+        }
+        guard let master = servers.first(where: { masters.contains($0.name) }) else { return }
+        throw PlanningError(
+            description: examination.language.localized(
+                """
+                An unknown replica fails to authenticate to \(master.name), and a sync could overwrite its data. Add \
+                that replica to the targets. ACL LOG shows its host.
+                """
+            )
+        )
     }
 }
 
