@@ -215,9 +215,10 @@ package struct UndoStep: Sendable {
                 let reply = try await connections.sendTransaction(commands, to: node)
                 // If the step may never have run, an error reply means that there is nothing to undo.
                 guard isKnownToHaveRun, let error = reply.error, !error.text.contains("Unknown node"),
-                    !error.text.contains("already unassigned"),
-                    !error.text.contains("remove from the user does not exist")
+                    !error.text.contains("already unassigned")
                 else { continue }
+                // A restart may have removed an unsaved password already.
+                if case .marked("<", _, _, _)? = argv.last, error.text.contains("does not exist") { continue }
                 return "\(node) replied: \(error)"
             }
             return nil

@@ -145,7 +145,11 @@ struct PasswordChange {
             step.first = [.set("requirepass", word)]
             step.action = .setUser(user, rules: [.passwordHashes(node: server.name, user: user)] + rules)
         }
-        if let oldWord { step.undo = removed.isEmpty ? nil : .setUser(user, rules: [oldWord.marked(">")]) }
+        if let oldWord {
+            // The new password must stay the last one, because the undo of the first run recognizes it by that.
+            let restoring = [oldWord.marked(">"), word.marked("<"), word.marked(">")]
+            step.undo = removed.isEmpty ? nil : .setUser(user, rules: restoring)
+        }
         step.risk = .disruptive
         step.loses = examination.language.localized(
             "applications that still use the old password will fail at their next reconnect"
