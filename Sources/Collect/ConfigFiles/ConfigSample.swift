@@ -83,6 +83,16 @@ package struct ConfigSample: Sendable {
         return secret("requirepass") != nil || isLocked || text("aclfile") != nil
     }
 
+    /// The users that the files define, and the default user if they don't define that one.
+    ///
+    /// A `user default` line overrides requirepass, and so does any aclfile (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
+    func usersAtStartup(defined users: [ACLRules]) -> [ACLRules] {
+        guard !users.contains(where: { $0.user == "default" }) else { return users }
+        let password = text("aclfile") == nil ? secret("requirepass") : nil
+        let access = password.map { ACLRules.hash(of: $0).reveal() } ?? "nopass"
+        return users + [ACLRules(user: "default", rules: ["on", access, "~*", "&*", "+@all"])]
+    }
+
     /// Whether the server would send a password to a master.
     package var hasMasterPassword: Bool { secret("masterauth") != nil }
 

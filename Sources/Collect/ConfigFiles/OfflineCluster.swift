@@ -55,7 +55,7 @@ package struct OfflineCluster {
                 Server(
                     config: config,
                     endpoint: endpoint,
-                    users: Self.users(config, written: users[config.node]),
+                    users: config.usersAtStartup(defined: users[config.node] ?? []),
                     aofBytes: data[config.node] ?? 0,
                     view: isCluster ? Self.view(config) : []
                 )
@@ -149,18 +149,9 @@ package struct OfflineCluster {
     }
 }
 
-// MARK: - Users and passwords
+// MARK: - Replication
 
 extension OfflineCluster {
-    /// Without an aclfile or a `user default` line, requirepass is the password of the default user.
-    private static func users(_ config: ConfigSample, written: [ACLRules]?) -> [ACLRules] {
-        let users = written ?? []
-        guard !users.contains(where: { $0.user == "default" }) else { return users }
-        let password = config.text("aclfile") == nil ? config.secret("requirepass") : nil
-        let login = password.map { "#" + SHA256.hex($0.reveal().utf8) } ?? "nopass"
-        return users + [ACLRules("user default on \(login) ~* &* +@all")].compactMap(\.self)
-    }
-
     /// Predicts what would keep each node from connecting as a replica to the other nodes in its shard.
     private mutating func predictReplication(_ servers: [Server]) {
         let shards = Dictionary(grouping: nodes) { $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0) }

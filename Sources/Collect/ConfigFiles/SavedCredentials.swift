@@ -12,7 +12,7 @@ package struct SavedCredentials: Sendable {
             aclFile?.failure == nil
         else { return nil }
         self.config = config
-        users = aclFile?.rules ?? []
+        users = config.usersAtStartup(defined: aclFile?.rules ?? [])
     }
 
     /// The value of masteruser; nil if it is not set.
@@ -22,15 +22,7 @@ package struct SavedCredentials: Sendable {
     package func password(_ setting: String) -> Secret { config.secret(setting) ?? Secret("") }
 
     /// The hashes of a user's passwords.
-    ///
-    /// A `user default` line overrides requirepass, and so does any aclfile (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
-    package func passwordHashes(of user: String) -> Set<Secret> {
-        if let rules = users.last(where: { $0.user == user }) { return rules.hashes }
-        guard user == "default", config.text("aclfile") == nil, let password = config.secret("requirepass") else {
-            return []
-        }
-        return [ACLRules.hash(of: password)]
-    }
+    package func passwordHashes(of user: String) -> Set<Secret> { users.last { $0.user == user }?.hashes ?? [] }
 
     /// The auth-user and auth-pass of a Sentinel; nil if the file does not monitor that group.
     package func sentinelCredentials(for group: String) -> (user: String?, password: Secret?)? {
