@@ -57,7 +57,8 @@ import Testing
     @Test("facts begins with an index; a table has its columns")
     func facts() async throws {
         let index = try await run(["facts"]).output
-        #expect(index.split(separator: "\n").count < 300 && index.contains("\n  replica_link "), "\(index)")
+        #expect(index.split(separator: "\n").count < 320, "\(index)")
+        #expect(index.contains("\n  replica_link "))
         #expect(!index.contains("master_port"))
         #expect(try await run(["facts", "replica_link"]).output.contains("down_seconds"))
         #expect(try await run(["facts", "--all"]).output.contains("down_seconds"))

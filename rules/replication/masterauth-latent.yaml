@@ -17,7 +17,7 @@ sql: |
   GROUP BY a.origin
 message: >-
   {node:node} would fail to replicate from {target:node}, because its masterauth does not match that node's password
-impact: "Nothing is failing yet. The node will stop replicating after the next failover or restart."
+impact: "Nothing is failing yet. The node will stop replicating after the next failover or reconnect."
 words:
   result:
     no_password: requires a password

@@ -167,7 +167,7 @@ master-restart-wipes-replicas:
 masterauth-latent:
   title: 节点将无法认证到新的主节点
   message: "{node:node} 的 masterauth 与 {target:node} 的密码不匹配，将无法从该节点复制"
-  impact: 现在还没有失败；下次故障转移或重启之后，这个节点的副本就不再跟随主节点。
+  impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随主节点。
   words:
     result:
       no_password: 需要密码

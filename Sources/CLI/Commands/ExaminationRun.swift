@@ -153,6 +153,9 @@ struct ExaminationRun {
     private static func passwordHint(for nodes: [NodeSample], arguments: ConnectionArguments) -> String {
         let language = Language.current
         if nodes.contains(where: \.isLockedSentinel) {
+            if let file = arguments.sentinelPasswordFile {
+                return language.localized("Correct the password in \(file), or name its user with --sentinel-user.")
+            }
             return language.localized("Pass the Sentinels' password with --sentinel-password-file FILE.")
         }
         return arguments.passwordFile.map { language.localized("Correct the password in \($0), or use --askpass.") }

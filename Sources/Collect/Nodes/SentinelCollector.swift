@@ -118,7 +118,7 @@ package struct SentinelEntry: Sendable {
     }
 
     /// Whether the last reply to a PING was an error; nil if the entry lacks the times.
-    var repliesWithError: Bool? {
+    package var repliesWithError: Bool? {
         guard let reply = integer("last-ping-reply"), let validReply = integer("last-ok-ping-reply") else { return nil }
         // The Sentinel reads its clock once for each of the two ages, which are in milliseconds.
         return validReply.minus(reply) > 50

@@ -68,6 +68,23 @@ extension RealClusters {
             }
         }
 
+        @Test("a drain does not succeed if the Sentinels' password is outdated", arguments: [true, false])
+        func outdatedSentinels(readsFiles: Bool) async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                for node in group.members {
+                    try node.execute("CONFIG", "SET", "masterauth", Self.new)
+                    try node.execute("CONFIG", "SET", "requirepass", Self.new)
+                    try node.execute("CONFIG", "REWRITE", password: Self.new)
+                }
+                let command = ["fix", group.sentinels[0].name, "--drain", group[0].name, "--apply", "--yes"]
+                let drain = try await group.doctor(command + (readsFiles ? [] : ["--no-host"]), password: Self.new)
+                #expect(drain.exit != 0, "\(drain.text)")
+                #expect(drain.text.contains("auth-pass"))
+                let roles = try group.members.map { try $0.info("role", password: Self.new) }
+                #expect(roles == (readsFiles ? ["master", "slave"] : ["slave", "master"]), "\(drain.text)")
+            }
+        }
+
         @Test("a password that ACL SETUSER has added to the default user is reported until it is saved")
         func unsavedPassword() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

@@ -57,7 +57,7 @@ package struct DetailFacts: Sendable {
     }
 
     /// The hosts of Sentinels that fail to authenticate, recognized by rejections of four commands typical of them.
-    package var refusedSentinels: Set<String> {
+    var refusedSentinels: Set<String> {
         let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in
             commandStats.contains { $0.field == field && InfoPairs($0.value).integer("rejected_calls") ?? 0 > 0 }
         }

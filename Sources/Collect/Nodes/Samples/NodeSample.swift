@@ -340,6 +340,12 @@ extension NodeSample {
         return stats.flatMap { InfoPairs($0.value).integer("rejected_calls") } ?? 0 > 0
     }
 
+    /// Whether a Sentinel is connected to this server, even one that fails to authenticate.
+    package var hasSentinelClients: Bool {
+        guard let details else { return false }
+        return details.clients.contains { $0.sentinel != nil } || !details.refusedSentinels.isEmpty
+    }
+
     /// The hosts of the Sentinels that have sent this server a command in the last five seconds.
     package var hostsOfActiveSentinels: Set<String> {
         let commandConnections = (details?.clients ?? []).filter { $0.sentinel != nil && $0.kind == "normal" }

@@ -215,9 +215,7 @@ struct CredentialReader {
             // The patterns of channels may be anonymized.
             let hasChannel = !hasChannelRules || (row["hears_sentinels"] as Bool? ?? grantsChannels)
             user.permissions = row.text("commands").map { "\($0) \(row.text("keys") ?? "") \(hasChannel ? "&*" : "")" }
-            user.databases = row.text("databases").map { rule in
-                Set(rule.split { !$0.isNumber }.compactMap { Int($0) })
-            }
+            user.databases = row.text("databases").flatMap { ACLRules(user: name, rules: [$0]).databases }
             user.hasSelectors = (row.number("selectors") ?? 0) > 0
             users[name] = user
         }

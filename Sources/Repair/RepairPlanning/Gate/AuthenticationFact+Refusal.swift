@@ -2,6 +2,13 @@ import Facts
 import Localization
 
 extension AuthenticationFact {
+    /// Whether a Sentinel can't get a vote or promote a replica, even over a connection that is already open.
+    var preventsFailover: Bool {
+        guard let missing else { return failing }
+        // A failover can still happen without these permissions (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
+        return !Set(missing.split(separator: " ")).isSubset(of: ["+ping", "+multi", "+publish"])
+    }
+
     /// Which connection would fail and what to correct, as sentences; nil unless the connection is known to fail.
     func refusal(in language: Language) -> String? {
         guard let remedy = remedy(in: language) else { return nil }

@@ -514,7 +514,7 @@ package struct Gate: Sendable {
     private func deniedPromotion(of replica: String, by sentinel: String) -> String? {
         guard !newLogins.accepted.contains(replica),
             let answer = authentication?.check(.sentinelServer, from: sentinel, to: replica),
-            answer.result == .noPermission
+            answer.result == .noPermission, answer.preventsFailover
         else { return nil }
         return answer.refusal(in: language)
     }

@@ -260,7 +260,12 @@ struct HandoverPlanner {
         // A failover closes the connections of all Sentinels to the servers whose role changes.
         let servers = [master.name] + rewritten
         let links = state.authentication.links.filter { $0.purpose == .sentinelServer && servers.contains($0.target) }
-        obstacles += links.compactMap { state.authentication.check($0).refusal(in: language) }.prefix(1)
+        let answers = links.map { state.authentication.check($0) }
+        obstacles += answers.compactMap { $0.refusal(in: language) }.prefix(1)
+        let unverified = state.copies.sentinels.filter { monitor in
+            monitor.master == master.name
+                && answers.contains { $0.origin == monitor.node && $0.target == master.name && $0.result == .unknown }
+        }
         obstacles += rewritten.compactMap { obstacle(toRewritingFileOf: $0, files: files) }
         try PlanningError.requireNone(of: obstacles)
         var editedFiles: [String: String] = [:]
@@ -282,6 +287,13 @@ struct HandoverPlanner {
                 )
             )
         }
+        if !unverified.isEmpty, !examination.sample.commandLine.hasRemoteShell {
+            notes.append(
+                language.localized(
+                    "The Sentinels will have to authenticate again. Add --ssh to verify their auth-pass beforehand."
+                )
+            )
+        }
         var step = step(
             on: sentinel.node,
             title: language.localized("pause writes on \(master.name), and promote a fully synced replica"),
@@ -297,6 +309,7 @@ struct HandoverPlanner {
         step.guards = [Condition(master.name, kind: .isMaster)]
         let switches = state.copies.sentinels.filter { $0.master == master.name }.map(examination.endOfFailover)
         step.checks = switches + [Condition(master.name, kind: .linkUp)]
+        step.checks += unverified.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
         return editedFiles[master.name] == nil ? [step, persistRole(of: master.name)] : [step]
     }
 

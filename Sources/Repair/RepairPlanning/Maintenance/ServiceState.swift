@@ -33,7 +33,6 @@ struct ServiceState {
     private let slotCount: Int
     private let suspectedMasters: [String]
     private let migratingNodes: [String]
-    private let hasSentinelClients: Bool
 
     var language: Language { examination.language }
     var isCluster: Bool { examination.sample.nodes.contains { $0.nodes != nil } }
@@ -58,7 +57,6 @@ struct ServiceState {
             $0[$1["node"] as String] = $1["user"] as String
         }
         migratingNodes = try examination.migratingNodes()
-        hasSentinelClients = try !rows("SELECT 1 FROM client WHERE sentinel IS NOT NULL LIMIT 1").isEmpty
     }
 
     /// Versions phrase the same permissions differently, so between versions only passwords and databases are compared.
@@ -105,13 +103,7 @@ struct ServiceState {
     }
 
     private var sentinelObstacles: [String] {
-        if hasSentinelClients, copies.sentinels.isEmpty {
-            return [
-                language.localized(
-                    "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
-                )
-            ]
-        }
+        if copies.sentinels.isEmpty { return examination.obstacles(fromUnqueriedSentinelsOf: examination.servers) }
         let unsettled = copies.sentinels.first {
             examination.entry(of: $0)?.text("flags") != "master" || !masters.contains($0.master)
         }

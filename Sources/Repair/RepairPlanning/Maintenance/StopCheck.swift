@@ -46,6 +46,10 @@ package struct StopCheck {
             $0.severity >= .error || reasons.contains($0.sentence)
         }
         if !isSafe, next == nil, needsRepair || hasRefusedLink { next = RepairPlanner.plan(examination).next }
+        if next == nil, hasRefusedLink {
+            let text = language.localized("Repair the credentials, then run ok-to-stop again:")
+            next = NextStep(text, command: examination.command(adding: []))
+        }
     }
 
     /// Refusing to stop any master with slots also preserves the majority of masters.
@@ -131,6 +135,7 @@ package struct StopCheck {
     private mutating func checkQuorum(of group: String) {
         func remains(_ node: String) -> Bool { examination.member(node) != nil && !selection.nodes.contains(node) }
         let sentinels = state.copies.sentinels.filter { $0.group == group }.compactMap { examination.member($0.node) }
+        var denials: [String] = []
         let counts = sentinels.compactMap { sentinel -> (votes: Int, needed: Int)? in
             guard let view = sentinel.sentinel?.masters.first(where: { $0.line.text("name") == group }) else {
                 return nil
@@ -138,9 +143,9 @@ package struct StopCheck {
             let peers = view.sentinels.filter { !$0.hasFlag("s_down") }.compactMap(\.endpoint).map {
                 state.copies.node(at: $0.advertised(by: sentinel.endpoint).description)
             }
-            let voters = peers.filter {
-                state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0).result != .noPermission
-            }
+            let answers = peers.map { state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0) }
+            denials += answers.filter(\.preventsFailover).compactMap { $0.refusal(in: language) }
+            let voters = answers.filter { !$0.preventsFailover }.map(\.target)
             let votes = remains(sentinel.name) ? Set(voters + [sentinel.name]).count(where: remains) : 0
             return (votes, max(view.line.integer("quorum") ?? 0, (view.sentinels.count + 1) / 2 + 1))
         }
@@ -151,7 +156,9 @@ package struct StopCheck {
             \(best.needed).
             """
         )
-        if best.votes < best.needed {
+        if best.votes < best.needed, let denial = denials.first {
+            reasons.append(denial)
+        } else if best.votes < best.needed {
             reasons.append(
                 language.sentences([text, language.localized("Stop fewer Sentinels, or start another one first.")])
             )

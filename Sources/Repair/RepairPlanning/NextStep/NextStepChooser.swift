@@ -150,9 +150,14 @@ struct NextStepChooser {
             FILE with its path:
             """
         )
-        let stopped = recovery.unrestored.filter { $0.absence == .stopped }
+        let warnings = recovery.unrestored.filter { $0.absence == .stopped }.compactMap(recovery.wipeWarning)
+        if asksForSentinels, let file = examination.sample.commandLine.sentinelPasswordFile {
+            let failure = language.localized("rcdoctor can't authenticate to the Sentinels.")
+            let remedy = language.localized("Correct the password in \(file), or name its user with --sentinel-user.")
+            return NextStep(language.sentences(warnings + [failure, remedy]))
+        }
         return NextStep(
-            language.sentences(stopped.compactMap(recovery.wipeWarning) + [request]),
+            language.sentences(warnings + [request]),
             command: examination.command(
                 adding: asksForSentinels
                     ? ["--sentinel-password-file=FILE"]

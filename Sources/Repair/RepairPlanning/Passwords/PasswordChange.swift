@@ -102,7 +102,7 @@ struct PasswordChange {
     /// Sets the password on the servers that require none.
     func require(on servers: [NodeSample]) -> [RepairStep] {
         servers.filter { $0.isOpen(to: user) && !password.isEmpty }.map { server in
-            let title = "require the same password as the other nodes"
+            let title = "require the password from all new connections"
             var step = step(on: server.name, title: title, action: .setUser(user, rules: [word.marked(">")]))
             step.undo = .setUser(user, rules: .plain("nopass"))
             // From Redis 7.0 on, setting requirepass to its current value does nothing.

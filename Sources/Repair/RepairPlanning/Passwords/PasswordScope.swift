@@ -41,21 +41,14 @@ struct PasswordScope {
                 description: language.localized(
                     """
                     A password change needs every member, but rcdoctor could not examine \(language.names(absent)). \
-                    Start each stopped member, or supply its password with --node-password. If you have removed a \
-                    member permanently, run rcdoctor scan first.
+                    Start each stopped member, or supply its password with --sentinel-password-file or \
+                    --node-password. If you have removed a member permanently, run rcdoctor scan first.
                     """
                 )
             )
         }
-        let isMonitored =
-            examination.sample.guessedServers.contains { $0.sought == .sentinel }
-            || servers.contains { !$0.hostsOfActiveSentinels.isEmpty || $0.details?.refusedSentinels.isEmpty == false }
-        if sentinels.isEmpty, isMonitored {
-            throw PlanningError(
-                description: language.localized(
-                    "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
-                )
-            )
+        if sentinels.isEmpty {
+            try PlanningError.requireNone(of: examination.obstacles(fromUnqueriedSentinelsOf: servers))
         }
         if servers.isEmpty {
             throw PlanningError(description: language.localized("rcdoctor found no master that is serving clients."))

@@ -164,7 +164,10 @@ extension Condition {
                 entry.integer("last-ok-ping-reply") ?? 0
             )
             return margin.map { timeLeft >= $0 } ?? true
-        case .reachesMaster: return SentinelEntry(reply)?.text("flags") == "master"
+        case .reachesMaster:
+            // A Sentinel flags a master that rejects its PINGs only after down-after-milliseconds.
+            let master = SentinelEntry(reply)
+            return master?.text("flags") == "master" && master?.repliesWithError != true
         case .failoverEnded(_, let master):
             guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
                 return false

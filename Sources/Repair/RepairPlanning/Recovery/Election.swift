@@ -87,15 +87,6 @@ struct Election {
     }
 }
 
-extension AuthenticationFact {
-    /// Whether a Sentinel can't get a vote or promote a replica, even over a connection that is already open.
-    fileprivate var preventsFailover: Bool {
-        guard let missing else { return failing }
-        // A failover can still happen without these permissions (Redis 6.2.6 to 8.8.0, Valkey 9.1.0).
-        return !Set(missing.split(separator: " ")).isSubset(of: ["+ping", "+multi", "+publish"])
-    }
-}
-
 /// The masters that would vote for a replica.
 struct Voters {
     /// A ping that has waited for longer shows a broken bus link.

@@ -73,3 +73,16 @@ struct UnqueriedMembers: Sendable {
         )
     }
 }
+
+extension Examination {
+    /// Why planned work must wait if there is any sign of a Sentinel, given that no Sentinel of the servers was queried.
+    func obstacles(fromUnqueriedSentinelsOf servers: [NodeSample]) -> [String] {
+        let isGuessed = sample.guessedServers.contains { $0.sought == .sentinel }
+        guard isGuessed || servers.contains(where: \.hasSentinelClients) else { return [] }
+        return [
+            language.localized(
+                "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
+            )
+        ]
+    }
+}
