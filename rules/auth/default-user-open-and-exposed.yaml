@@ -6,11 +6,14 @@ replaces: [auth/protected-mode-off-no-auth]
 proved_by_files: true
 key: [node]
 subjects: [node]
+optional: [acl_password]
 sql: |
   SELECT n.node AS node, n.host AS host
   FROM node AS n
   JOIN placement AS p ON p.node = n.node AND p.loopback = 0
   WHERE n.state = 'answered' AND n.auth_required = 0
+    -- A client certificate may have authenticated this scan.
+    AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
 message: "{node:node} accepts commands from the network without a password"
 impact: >-
   Anyone who can reach the address can read or delete all data, change the configuration, and write files as the
@@ -49,13 +52,14 @@ fix:
 cases:
   protected_mode_off:
     title: Protected mode is off and there is no password
+    optional: [acl_password]
     sql: |
       SELECT n.node AS node, IIF(b.value = '', '*', b.value) AS bind
       FROM node AS n
       JOIN config AS m ON m.node = n.node AND m.name = 'protected-mode' AND m.origin = 'live' AND m.value = 'no'
       JOIN config AS b ON b.node = n.node AND b.name = 'bind' AND b.origin = 'live'
-      JOIN secret AS s ON s.node = n.node AND s.name = 'requirepass' AND s.origin IS NULL AND s.is_set = 0
       WHERE n.state = 'answered' AND n.auth_required = 0
+        AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
         -- What listens on loopback only can't be reached from elsewhere.
         AND b.value NOT IN ('127.0.0.1 ::1', '127.0.0.1 -::1', '::1', 'localhost')
         AND NOT (b.value LIKE '127.%' AND b.value NOT LIKE '% %')
@@ -159,7 +163,6 @@ tests:
       config:
         - { node: "h:1", name: protected-mode, value: "no", origin: live }
         - { node: "h:1", name: bind, value: "* -::*", origin: live }
-      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
     expect: [{ node: "h:1", bind: "* -::*", case: protected_mode_off }]
   - name: protected mode is off on loopback
     given:
@@ -167,7 +170,6 @@ tests:
       config:
         - { node: "h:1", name: protected-mode, value: "no", origin: live }
         - { node: "h:1", name: bind, value: "127.0.0.1", origin: live }
-      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
     expect: []
   - name: a password guards it
     given:
@@ -177,11 +179,7 @@ tests:
         - { node: "h:1", name: bind, value: "", origin: live }
         - { node: "h:2", name: protected-mode, value: "no", origin: live }
         - { node: "h:2", name: bind, value: "", origin: live }
-      secret:
-        - { node: "h:1", name: requirepass, is_set: 0 }
-        - { node: "h:1", name: masterauth, is_set: 0 }
-        - { node: "h:2", name: requirepass, is_set: 1 }
-        - { node: "h:2", name: requirepass, is_set: 0, origin: /c/redis.conf }
+      acl_password: [{ node: "h:2", origin: live, user: default }]
     expect: []
   - name: protected mode is on
     given:
@@ -191,7 +189,6 @@ tests:
         - { node: "h:1", name: protected-mode, value: "no", origin: /c/redis.conf }
         - { node: "h:1", name: lazyfree-lazy-expire, value: "no", origin: live }
         - { node: "h:1", name: bind, value: "", origin: live }
-      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
     expect: []
   - name: the file binds another address than the running server
     given:
@@ -201,7 +198,6 @@ tests:
         - { node: "h:1", name: bind, value: "127.0.0.1", origin: live }
         - { node: "h:1", name: bind, value: "", origin: /c/redis.conf }
         - { node: "h:1", name: bind-source-addr, value: "", origin: live }
-      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
     expect: []
   - name: a busy node did not answer
     given:
@@ -209,7 +205,6 @@ tests:
       config:
         - { node: "h:1", name: protected-mode, value: "no", origin: live }
         - { node: "h:1", name: bind, value: "", origin: live }
-      secret: [{ node: "h:1", name: requirepass, is_set: 0 }]
     expect: []
   - name: stated in pasted text or a log (follows-internet)
     given:
@@ -231,3 +226,20 @@ tests:
       sentinel_monitor: [{ node: "s:1", admits_all: 1 }, { node: "s:2", admits_all: 0 }]
       config_file: [{ node: "s:1", file: /2 }, { node: "s:2", file: /1 }]
     expect: [{ case: sentinel_file, node: "s:1", file: /2 }]
+  - name: only a running password of the default user protects a node that has accepted this scan's certificate
+    given:
+      node:
+        - { node: a, state: answered, auth_required: 0 }
+        - { node: b, state: answered, auth_required: 0 }
+        - { node: c, state: answered, auth_required: 0 }
+      placement: [{ node: a, loopback: 0 }, { node: b, loopback: 0 }]
+      config:
+        - { node: c, name: protected-mode, value: "no", origin: live }
+        - { node: c, name: bind, value: "", origin: live }
+      acl_password:
+        - { node: a, origin: live, user: default }
+        - { node: b, origin: live, user: app }
+        - { node: b, origin: /users.acl, user: default }
+        - { node: c, origin: live, user: app }
+        - { node: c, origin: /users.acl, user: default }
+    expect: [{ node: b }, { node: c, case: protected_mode_off }]

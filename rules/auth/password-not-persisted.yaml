@@ -6,7 +6,11 @@ blocks_restart: cluster
 applies: ">=3.0"
 key: [node, name]
 subjects: [node]
+optional: [acl_password]
 sql: |
+  WITH accepted AS (
+    SELECT p.node AS node, p.value_no AS value_no FROM acl_password AS p WHERE p.origin = 'live' AND p.user = 'default'
+  )
   SELECT d.node AS node, d.name AS name, r.file AS file, COALESCE(d.file || ':' || d.line, r.file) AS place,
     CASE WHEN live.is_set = 0 THEN 'only_in_file' WHEN written.is_set = 1 THEN 'different' END AS "case",
     live.is_set = 1 AND written.is_set = 0 AS is_new
@@ -15,6 +19,9 @@ sql: |
   JOIN secret AS live ON live.node = d.node AND live.name = d.name AND live.origin IS NULL
   JOIN secret AS written ON written.node = d.node AND written.name = d.name AND written.origin = r.origin
   WHERE d.name IN ('requirepass', 'masterauth')
+    -- After a rotation with ACL SETUSER, the running requirepass is obsolete, and the file may be right.
+    AND (d.name = 'requirepass' AND (d.node, written.value_no) IN accepted
+      AND (d.node, live.value_no) NOT IN accepted) IS NOT TRUE
 message: "{name} is set on {node:node} but not in its config file, so the setting will be lost at the next restart"
 impact: >-
   After a restart, clients or replicas may be locked out, or the server may be open to anyone. Replication can stop
@@ -94,3 +101,24 @@ tests:
         - { node: "i:1", name: requirepass, is_set: 1 }
         - { node: "i:1", name: requirepass, is_set: 1, origin: /r.conf }
     expect: [{ node: "h:1", name: requirepass, case: only_in_file }]
+  - name: the file has the only password that the default user still accepts
+    given:
+      config_difference:
+        - { node: a, name: requirepass }
+        - { node: a, name: masterauth }
+        - { node: b, name: requirepass }
+      runs_from: [{ node: a, file: /r.conf, origin: /r.conf }, { node: b, file: /r.conf, origin: /r.conf }]
+      secret:
+        - { node: a, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: a, name: requirepass, is_set: 1, value_no: 2, origin: /r.conf }
+        - { node: a, name: masterauth, is_set: 1, value_no: 1 }
+        - { node: a, name: masterauth, is_set: 1, value_no: 2, origin: /r.conf }
+        - { node: b, name: requirepass, is_set: 1, value_no: 1 }
+        - { node: b, name: requirepass, is_set: 1, value_no: 2, origin: /r.conf }
+      acl_password:
+        - { node: a, origin: live, user: default, value_no: 2 }
+        - { node: a, origin: live, user: app, value_no: 1 }
+        - { node: a, origin: /old.conf, user: default, value_no: 1 }
+        - { node: b, origin: live, user: default, value_no: 1 }
+        - { node: b, origin: live, user: default, value_no: 2 }
+    expect: [{ node: a, name: masterauth }, { node: b, name: requirepass }]
