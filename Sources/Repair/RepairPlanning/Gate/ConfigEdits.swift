@@ -24,6 +24,8 @@ package struct ConfigEdits: Sendable {
 
     /// The files that were read, and whether each may have been edited since its server started.
     private var mayBeEdited: [File: Bool] = [:]
+    /// The files that are no newer than their servers, within the resolution of one second.
+    private var asOldAsServer: Set<File> = []
     private var differences: [File: [Difference]] = [:]
     private var language: Language
 
@@ -39,7 +41,9 @@ package struct ConfigEdits: Sendable {
     private init(_ db: Database, language: Language) throws {
         self.language = language
         for row in try Row.fetchAll(db, sql: Self.configFiles) {
-            mayBeEdited[File(node: row["node"], action: .rewriteConfig)] = row["may_be_edited"] as Bool
+            let file = File(node: row["node"], action: .rewriteConfig)
+            mayBeEdited[file] = row["may_be_edited"] as Bool
+            if row["is_as_old"] { asOldAsServer.insert(file) }
         }
         var userFiles: [String: File] = [:]
         for row in try Row.fetchAll(db, sql: Self.aclFiles) {
@@ -92,12 +96,15 @@ package struct ConfigEdits: Sendable {
         return FileRewrite(
             changes: Set(entries + defaultUser).sorted(),
             adds: missing.sorted(),
-            wasRead: hasReadFile(of: node, for: action)
+            wasRead: hasReadFile(of: node, for: action),
+            wasUnedited: mayBeEdited[File(node: node, action: action)] == false ? true : nil
         )
     }
 
     /// Why the action must not run; nil if it changes only what `rewrite` permits.
     package func objection(to action: Action, on node: String, permitting rewrite: FileRewrite) -> String? {
+        // Two scans can judge a file differently if it was written just before the server's start.
+        if rewrite.wasUnedited == true, asOldAsServer.contains(File(node: node, action: action)) { return nil }
         let edits = possibleEdits(of: node, for: action).filter {
             !rewrite.changes.contains($0.entry) && !($0.line == nil && rewrite.adds.contains($0.entry))
         }
@@ -141,7 +148,9 @@ package struct ConfigEdits: Sendable {
 
     /// A file that was last modified before its server started has no pending edits.
     private static let configFiles = """
-        SELECT r.node, coalesce(f.age_seconds <= n.uptime_seconds + 1, 1) AS may_be_edited FROM runs_from AS r
+        SELECT r.node, coalesce(f.age_seconds <= n.uptime_seconds + 1, 1) AS may_be_edited,
+            coalesce(f.age_seconds + 1 >= n.uptime_seconds, 0) AS is_as_old
+        FROM runs_from AS r
         JOIN config_file AS f ON f.file = r.origin AND f.node = r.node AND f.readable JOIN node AS n ON n.node = r.node
         """
 
@@ -187,6 +196,8 @@ package struct FileRewrite: Sendable, Hashable, Codable {
     var adds: [String] = []
     /// Whether the file was readable during planning; if not, the plan warns that pending edits will be lost.
     package var wasRead = false
+    /// True if the file was older than its server during planning; otherwise nil.
+    var wasUnedited: Bool?
 
     /// Permits no change.
     package static let nothing = FileRewrite()
