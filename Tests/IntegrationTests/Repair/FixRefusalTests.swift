@@ -70,16 +70,15 @@ extension RealClusters {
                 try await wait(for: "the link to break") {
                     try cluster.linkStatus(of: replica, password: password) == "down"
                 }
-                // The repair changes the password of the seed node.
-                try cluster.directory.write("\(password)\n", to: "usual")
-                let others = cluster.names.filter { $0 != odd.name }
-                let passwords = others.flatMap { ["--node-password", "\($0)=\(cluster.directory.file("usual"))"] }
+                // The repair changes the password of the seed node to the one that the operator uses for the others.
+                try cluster.directory.write("of-last-year\n", to: "odd")
+                let passwords = ["--node-password", "\(odd.name)=\(cluster.directory.file("odd"))"]
                 let argv = ["fix", odd.name, "--apply", "--yes"] + passwords
                 // A master's password changes only on request.
-                let unasked = try await cluster.doctor(argv, password: "of-last-year")
+                let unasked = try await cluster.doctor(argv, password: password)
                 #expect(try odd.ask("PING", password: "of-last-year").string == "PONG", "\(unasked.text)")
                 let choice = try #require(unasked.choices.first, "\(unasked.text)")
-                let again = try await cluster.doctor(argv + ["--only", choice], password: "of-last-year")
+                let again = try await cluster.doctor(argv + ["--only", choice], password: password)
                 #expect(again.exit == 0, "\(again.text)")
                 #expect(try odd.ask("PING", password: password).string == "PONG", "\(again.text)")
                 // The replica retries once a second, and the repair may end sooner.

@@ -413,7 +413,8 @@ extension TestCluster {
             try await sentinel.start()
         }
         try await wait(for: "a failover to begin") { try sentinels[0].ask("SENTINEL", "FAILOVER", "main").isOK }
-        try await wait(for: "the promotion") { try self[1].info("role", password: new) == "master" }
+        // The promotion closes the connections of all clients, which may include this query.
+        try await wait(for: "the promotion") { (try? self[1].info("role", password: new)) == "master" }
     }
 
     fileprivate func expectNoSecrets(in runs: [ProcessRun]) async throws {

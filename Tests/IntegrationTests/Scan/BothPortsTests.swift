@@ -90,11 +90,14 @@ extension RealClusters {
                     try group.ask(replica, "REPLICAOF", group.host, "\(group.port(of: 0, tls: !tls))")
                     try await group.waitForLink(of: replica, toBe: "up")
                 }
-                let report = try await group.scan(tls: tls, options: "--no-host")
-                #expect(
-                    report.cluster.nodes == 3 && report.cluster.reachable == 3 && report.serious.isEmpty,
-                    "\(report.overview)"
-                )
+                // The master lists only the replicas' other ports, and a guessed port gets no password.
+                let replicas = (1...2).map { group.address(of: $0, tls: tls) }
+                let guessed = try await group.scan(tls: tls, options: "--no-host")
+                #expect(guessed.subjects(of: "auth/guessed-address") == replicas.sorted())
+                let report = try await group.scan(tls: tls, options: "--no-host", replicas[0], replicas[1])
+                #expect(report.cluster.nodes == 3, "\(report.overview)")
+                #expect(report.cluster.reachable == 3)
+                #expect(report.serious == [])
 
                 group.servers[0].kill()
                 let arguments = [
