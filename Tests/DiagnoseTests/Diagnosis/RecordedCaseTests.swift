@@ -27,7 +27,7 @@ import Testing
     }
 
     @Suite(.integration) struct Integration {
-        @Test func allRules() async throws { try await mutate(StockRules.all, maxUntested: 286) }
+        @Test func allRules() async throws { try await mutate(StockRules.all, maxUntested: 270) }
     }
 
     /// - Parameter maxUntested: lower it when tests cover more; never raise it.
