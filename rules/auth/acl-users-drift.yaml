@@ -36,8 +36,7 @@ sql: |
         THEN 'rotating' ELSE 'different' END AS how
     FROM held AS h JOIN counted AS c ON c.user = h.user AND c.place = 1
     -- Other rules report the password of the default user.
-    WHERE h.rules_no <> c.rules_no
-      AND NOT (h.user = 'default' AND COALESCE(h.passwords, 0) <= 1 AND h.access IS c.access)
+    WHERE h.rules_no <> c.rules_no AND NOT (h.user = 'default' AND IFNULL(h.passwords, 0) < 2 AND h.access IS c.access)
   )
   SELECT d.node AS node, d.user AS user, d.nodes AS nodes, d.example AS example, d.how AS how,
     (SELECT COUNT(*) FROM asked) AS asked, IIF(d.how = 'rotating', 'warning', NULL) AS severity,
