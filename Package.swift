@@ -1,210 +1,23 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-let settings: [SwiftSetting] = [
-    .swiftLanguageMode(.v6),
+let languageSettings: [SwiftSetting] = [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("InternalImportsByDefault"),
-]
-
-/// Modules that work byte by byte.
-///
-/// Debug builds optimize them too, or they would slow down most tests.
-let parsers: Set = ["ClusterModel", "RESP", "ClusterBus", "Keyspace", "Replication"]
-
-/// Modules that leave most of their work to servers, other tools, SQLite or the modules that they use.
-///
-/// Release builds don't optimize them, which makes them five times faster to compile.
-let unoptimized: Set = [
-    "HostAccess", "RuleCompiler", "Symptoms", "RepairPlanning", "History", "HTTP", "Watch", "MCP", "Lab",
-    "Commands",
 ]
 
 /// Set by `scripts/fuzz`, to instrument this package's modules but not its dependencies and build tools.
 let isFuzzing = Context.environment["RCDOCTOR_FUZZ"] != nil
 let sanitizers = ["-sanitize=fuzzer,address"]
 
-func compilerOptions(module: String) -> [SwiftSetting] {
-    let needsSpeed = parsers.contains(module) || module == "Capture"
-    var options: [SwiftSetting] = []
-    // `scripts/swift` passes -Osize for all modules, which only a frontend option can override.
-    if needsSpeed { options.append(.unsafeFlags(["-Xfrontend", "-O"], .when(configuration: .release))) }
-    if unoptimized.contains(module) {
-        options.append(.unsafeFlags(["-Xfrontend", "-Onone"], .when(configuration: .release)))
-    }
-    if isFuzzing ? needsSpeed : parsers.contains(module) {
-        options.append(.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug)))
-    }
-    if isFuzzing { options.append(.unsafeFlags(sanitizers)) }
-    return options
-}
+let settings = languageSettings + (isFuzzing ? [.unsafeFlags(sanitizers)] : [])
 
-func name(of path: String) -> String { path.split(separator: "/").last.map(String.init) ?? path }
+/// Debug builds optimize the modules that work byte by byte, because most tests depend on their speed.
+let parserSettings = settings + [.unsafeFlags(["-Osize", "-assert-config", "Debug"], .when(configuration: .debug))]
 
-/// A module below `Sources`.
-///
-/// - Parameter uses: the direct dependencies; the module may also import their dependencies.
-func module(_ path: String, uses: [Target.Dependency] = [], plugins: [Target.PluginUsage] = []) -> Target {
-    .target(
-        name: name(of: path),
-        dependencies: uses,
-        path: "Sources/\(path)",
-        swiftSettings: settings + compilerOptions(module: name(of: path)),
-        plugins: plugins
-    )
-}
-
-func executable(_ path: String, uses: [Target.Dependency] = []) -> Target {
-    .executableTarget(name: name(of: path), dependencies: uses, path: path, swiftSettings: settings)
-}
-
-func tests(_ layer: String, uses: [Target.Dependency]) -> Target {
-    .testTarget(name: "\(layer)Tests", dependencies: uses, swiftSettings: settings)
-}
-
-func testSupport(_ name: String, uses: [Target.Dependency]) -> Target {
-    .target(name: name, dependencies: uses, path: "Tests/Support/\(name)", swiftSettings: settings)
-}
-
-let nioCore: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
-let nioPosix: Target.Dependency = .product(name: "NIOPosix", package: "swift-nio")
-let nioTLS: Target.Dependency = .product(name: "NIOTLS", package: "swift-nio")
-let nioHTTP: Target.Dependency = .product(name: "NIOHTTP1", package: "swift-nio")
-let nioSSL: Target.Dependency = .product(name: "NIOSSL", package: "swift-nio-ssl")
-let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
-let sqlite: Target.Dependency = .product(name: "GRDBSQLite", package: "GRDB.swift")
-let yams: Target.Dependency = .product(name: "Yams", package: "Yams")
-let logging: Target.Dependency = .product(name: "Logging", package: "swift-log")
-let arguments: Target.Dependency = .product(name: "ArgumentParser", package: "swift-argument-parser")
-
-/// Each module depends only on those above it; docs/architecture.md describes them.
-let modules: [Target] = [
-    .target(
-        name: "CBuild",
-        path: "Sources/Core/CBuild",
-        cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
-    ),
-    .systemLibrary(name: "CCrypto", path: "Sources/Core/CCrypto", providers: [.apt(["libssl-dev"])]),
-    .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
-    .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
-
-    module("Core/ClusterModel", uses: ["CCrypto"]),
-    module("Core/Platform", uses: ["ClusterModel"]),
-    module("Core/Localization", plugins: ["EmbedFiles"]),
-    module("Core/Facts", uses: ["ClusterModel", grdb, sqlite], plugins: ["GenerateFacts"]),
-
-    module("Protocols/RESP"),
-    module("Protocols/ClusterBus", uses: ["ClusterModel"]),
-    module("Protocols/Keyspace", uses: ["ClusterModel", "RESP"]),
-    module("Protocols/Replication", uses: ["Keyspace"]),
-    module("Protocols/ServerConnection", uses: ["ClusterModel", "RESP", nioCore, nioPosix, nioTLS, nioSSL, logging]),
-
-    module("Collect/HostAccess", uses: ["Platform", "Facts", "ServerConnection"]),
-    module("Collect/Nodes", uses: ["Keyspace", "HostAccess"]),
-    module("Collect/Deployments", uses: ["Platform", "Keyspace", yams]),
-    module("Collect/PastedText", uses: ["ClusterModel", "RESP"]),
-    module("Collect/ConfigFiles", uses: ["Nodes", "Deployments", "PastedText"]),
-    module("Collect/Hosts", uses: ["ConfigFiles"]),
-    module("Collect/Capture", uses: ["CPcap", "Platform", "Facts", "ClusterBus", "Replication"]),
-
-    module("Diagnose/Derivations", uses: ["Facts"]),
-    module("Diagnose/RuleFormat", uses: ["Localization", yams]),
-    module("Diagnose/StockRules", uses: ["RuleFormat", .target(name: "RuleEmbedder")], plugins: ["EmbedRules"]),
-    module("Diagnose/Rules", uses: ["Platform", "Facts", "RuleFormat"]),
-    module("Diagnose/RuleCompiler", uses: ["Rules"]),
-    module("Diagnose/Diagnosis", uses: ["Rules"]),
-    module("Diagnose/Symptoms", uses: ["Diagnosis"]),
-    module("Diagnose/Examination", uses: ["CSQLite", "Hosts", "Capture", "Derivations", "Diagnosis"]),
-    module("Diagnose/RuleLoading", uses: ["StockRules", "RuleCompiler", "Examination"]),
-
-    module("Repair/RepairPlanning", uses: ["Examination"]),
-    module("Repair/RepairExecution", uses: ["RepairPlanning"]),
-
-    module("Present/Reports", uses: ["Symptoms", "Nodes"], plugins: ["EmbedFiles"]),
-    module("Present/History", uses: ["Platform", "Facts", "RuleFormat"]),
-    module("Present/HTTP", uses: ["Platform", "ServerConnection", nioHTTP]),
-    module("Present/Watch", uses: ["Examination", "Reports", "History", "HTTP"], plugins: ["EmbedFiles"]),
-    module("Present/MCP", uses: ["Reports"]),
-
-    module("Lab", uses: ["Platform", "ServerConnection"]),
-
-    module(
-        "CLI/Commands",
-        uses: ["CBuild", "CSQLite", "RuleLoading", "RepairExecution", "Watch", "MCP", "Lab", arguments]
-    ),
-    executable("Sources/CLI/rcdoctor", uses: ["Commands"]),
-]
-
-let plugins: [Target] = [
-    executable("Plugins/RuleEmbedder", uses: ["RuleFormat"]),
-    // SwiftPM notices added and removed files only below a target, so this one has a symbolic link to `rules`.
-    .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"], exclude: ["rules"]),
-    executable("Plugins/FileEmbedder"),
-    .plugin(name: "EmbedFiles", capability: .buildTool(), dependencies: ["FileEmbedder"]),
-    executable("Plugins/FactGenerator"),
-    .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
-]
-
-let testTargets: [Target] = [
-    .target(name: "CTestSetup", path: "Tests/Support/CTestSetup", publicHeadersPath: "."),
-    testSupport("TestSupport", uses: ["Platform", "RESP", nioCore, nioPosix]),
-    testSupport("SampleCluster", uses: ["Nodes", "RuleFormat"]),
-    testSupport("CommandSupport", uses: ["Commands", "TestSupport"]),
-
-    tests("Core", uses: ["Localization", "Hosts", "TestSupport"]),
-    tests("Protocols", uses: ["ClusterBus", "Replication", "TestSupport"]),
-    tests("Collect", uses: ["Capture", "Hosts", "PastedText", "TestSupport", "SampleCluster"]),
-    tests(
-        "Diagnose",
-        uses: ["StockRules", "RuleCompiler", "RepairPlanning", "Reports", "TestSupport", "SampleCluster"]
-    ),
-    tests("Repair", uses: ["RepairExecution", "StockRules", "TestSupport", "SampleCluster"]),
-    tests("Present", uses: ["Watch", "TestSupport", "SampleCluster"]),
-    tests("CLI", uses: ["CommandSupport"]),
-    tests("Plugins", uses: ["ClusterModel", "FactGenerator"]),
-    tests("Integration", uses: ["CTestSetup", "CommandSupport", "SampleCluster"]),
-]
-
-let fuzzed: [Target.Dependency] = ["RepairExecution", "RuleCompiler", "Reports"]
-
-/// Without libFuzzer, the fuzz targets are compiled with the tests.
-let fuzzTargets: [Target] =
-    isFuzzing
-    ? [
-        .target(
-            name: "Fuzzing",
-            dependencies: fuzzed,
-            path: "Tests/Fuzzing",
-            swiftSettings: settings + compilerOptions(module: "Fuzzing")
-        ),
-        .executableTarget(
-            name: "Fuzzer",
-            dependencies: ["Fuzzing"],
-            path: "Tests/Support/Fuzzer",
-            linkerSettings: [.unsafeFlags(sanitizers)]
-        ),
-    ] : [.testTarget(name: "Fuzzing", dependencies: fuzzed, swiftSettings: settings)]
-
-let benchmarks: [Target] = [
-    executable("Benchmarks/CaptureBench", uses: ["Capture", arguments]),
-    executable("Benchmarks/FaultBench", uses: ["Lab", "TestSupport", arguments]),
-    executable("Benchmarks/RuleTimes", uses: ["StockRules", "RuleCompiler", arguments]),
-    executable("Benchmarks/Simulator", uses: ["History", "TestSupport", arguments]),
-]
-
-/// SwiftPM compiles a module again only if a direct dependency has changed, so the indirect ones are made direct.
-func withIndirectDependencies(_ targets: [Target]) -> [Target] {
-    var used: [String: Set<String>] = [:]
-    for target in targets where target.type != .plugin {
-        let direct = target.dependencies.compactMap { if case .byNameItem(let name, _) = $0 { name } else { nil } }
-        let all = direct.reduce(Set(direct)) { $0.union(used[$1] ?? []) }
-        used[target.name] = all
-        target.dependencies += all.subtracting(direct).sorted().map { .byName(name: $0) }
-    }
-    return targets
-}
-
+// A target lists the modules that it imports, and after "Indirect" the modules that those import: SwiftPM 6.3 recompiles
+// a target only when a listed module changes. `make lint` checks the lists; docs/architecture.md describes the modules.
 let package = Package(
     name: "rcdoctor",
     products: [.executable(name: "rcdoctor", targets: ["rcdoctor"])],
@@ -213,8 +26,611 @@ let package = Package(
         .package(url: "https://github.com/apple/swift-log", exact: "1.16.2"),
         .package(url: "https://github.com/apple/swift-nio", exact: "2.101.2"),
         .package(url: "https://github.com/apple/swift-nio-ssl", exact: "2.37.6"),
+        .package(url: "https://github.com/apple/swift-system", exact: "1.8.1"),
         .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
         .package(url: "https://github.com/jpsim/Yams", exact: "6.2.2"),
+        .package(url: "https://github.com/swiftlang/swift-subprocess", exact: "1.0.2", traits: []),
     ],
-    targets: withIndirectDependencies(modules + plugins + testTargets + fuzzTargets + benchmarks)
+    targets: [
+        // MARK: Core
+
+        .target(
+            name: "CBuild",
+            path: "Sources/Core/CBuild",
+            cSettings: [.define("RCDOCTOR_COMMIT", to: "\"\(Context.environment["RCDOCTOR_COMMIT"] ?? "")\"")]
+        ),
+        .systemLibrary(name: "CCrypto", path: "Sources/Core/CCrypto", providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(name: "CSQLite", path: "Sources/Core/CSQLite", providers: [.apt(["libsqlite3-dev"])]),
+        .target(
+            name: "ClusterModel",
+            dependencies: ["CCrypto"],
+            path: "Sources/Core/ClusterModel",
+            swiftSettings: parserSettings
+        ),
+        .target(
+            name: "Platform",
+            dependencies: [
+                "ClusterModel",
+                .product(name: "Subprocess", package: "swift-subprocess"),
+                .product(name: "SystemPackage", package: "swift-system"),
+            ],
+            path: "Sources/Core/Platform",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Localization",
+            path: "Sources/Core/Localization",
+            swiftSettings: settings,
+            plugins: ["EmbedFiles"]
+        ),
+        .target(
+            name: "Facts",
+            dependencies: [
+                "ClusterModel",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                .product(name: "GRDBSQLite", package: "GRDB.swift"),
+            ],
+            path: "Sources/Core/Facts",
+            swiftSettings: settings,
+            plugins: ["GenerateFacts"]
+        ),
+
+        // MARK: Protocols
+
+        .target(name: "RESP", path: "Sources/Protocols/RESP", swiftSettings: parserSettings),
+        .target(
+            name: "ClusterBus",
+            dependencies: ["ClusterModel"],
+            path: "Sources/Protocols/ClusterBus",
+            swiftSettings: parserSettings
+        ),
+        .target(
+            name: "Keyspace",
+            dependencies: ["ClusterModel", "RESP"],
+            path: "Sources/Protocols/Keyspace",
+            swiftSettings: parserSettings
+        ),
+        .target(
+            name: "Replication",
+            dependencies: [
+                "Keyspace",
+                // Indirect
+                "ClusterModel", "RESP",
+            ],
+            path: "Sources/Protocols/Replication",
+            swiftSettings: parserSettings
+        ),
+        .target(
+            name: "ServerConnection",
+            dependencies: [
+                "ClusterModel", "Platform", "RESP",
+                .product(name: "Logging", package: "swift-log"),
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+                .product(name: "NIOSSL", package: "swift-nio-ssl"),
+                .product(name: "NIOTLS", package: "swift-nio"),
+            ],
+            path: "Sources/Protocols/ServerConnection",
+            swiftSettings: settings
+        ),
+
+        // MARK: Collect
+
+        .systemLibrary(name: "CPcap", path: "Sources/Collect/CPcap", providers: [.apt(["libpcap-dev"])]),
+        .target(
+            name: "HostAccess",
+            dependencies: ["ClusterModel", "Facts", "Platform", "RESP", "ServerConnection"],
+            path: "Sources/Collect/HostAccess",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Nodes",
+            dependencies: [
+                "ClusterModel", "Facts", "HostAccess", "Keyspace", "Platform", "RESP", "ServerConnection",
+                .product(name: "GRDB", package: "GRDB.swift"),
+            ],
+            path: "Sources/Collect/Nodes",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Deployments",
+            dependencies: [
+                "ClusterModel", "Keyspace", "Platform",
+                .product(name: "Yams", package: "Yams"),
+                // Indirect
+                "RESP",
+            ],
+            path: "Sources/Collect/Deployments",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "PastedText",
+            dependencies: ["ClusterModel", "RESP"],
+            path: "Sources/Collect/PastedText",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "ConfigFiles",
+            dependencies: [
+                "ClusterModel", "Deployments", "Facts", "HostAccess", "Keyspace", "Nodes", "PastedText", "Platform",
+                "RESP", "ServerConnection",
+            ],
+            path: "Sources/Collect/ConfigFiles",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Hosts",
+            dependencies: [
+                "ClusterModel", "ConfigFiles", "Facts", "HostAccess", "Nodes", "Platform",
+                // Indirect
+                "Deployments", "Keyspace", "PastedText", "RESP", "ServerConnection",
+            ],
+            path: "Sources/Collect/Hosts",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Capture",
+            dependencies: [
+                "CPcap", "ClusterBus", "ClusterModel", "Facts", "Platform", "RESP", "Replication",
+                // Indirect
+                "Keyspace",
+            ],
+            path: "Sources/Collect/Capture",
+            swiftSettings: settings
+        ),
+
+        // MARK: Diagnose
+
+        .target(
+            name: "Derivations",
+            dependencies: ["ClusterModel", "Facts", .product(name: "GRDB", package: "GRDB.swift")],
+            path: "Sources/Diagnose/Derivations",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "RuleFormat",
+            dependencies: ["Localization", .product(name: "Yams", package: "Yams")],
+            path: "Sources/Diagnose/RuleFormat",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "StockRules",
+            dependencies: [
+                "Localization", "RuleFormat",
+                // Run by the plugin
+                .target(name: "RuleEmbedder"),
+            ],
+            path: "Sources/Diagnose/StockRules",
+            swiftSettings: settings,
+            plugins: ["EmbedRules"]
+        ),
+        .target(
+            name: "Rules",
+            dependencies: [
+                "ClusterModel", "Facts", "Localization", "Platform", "RuleFormat",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                .product(name: "GRDBSQLite", package: "GRDB.swift"),
+            ],
+            path: "Sources/Diagnose/Rules",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "RuleCompiler",
+            dependencies: [
+                "ClusterModel", "Facts", "RuleFormat", "Rules",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Localization", "Platform",
+            ],
+            path: "Sources/Diagnose/RuleCompiler",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Diagnosis",
+            dependencies: [
+                "ClusterModel", "Facts", "Localization", "RuleFormat", "Rules",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Platform",
+            ],
+            path: "Sources/Diagnose/Diagnosis",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Symptoms",
+            dependencies: [
+                "ClusterModel", "Diagnosis", "Facts", "Localization", "RuleFormat", "Rules",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Platform",
+            ],
+            path: "Sources/Diagnose/Symptoms",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Examination",
+            dependencies: [
+                "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Facts", "HostAccess",
+                "Hosts", "Nodes", "Platform", "RuleFormat", "Rules",
+                // Indirect
+                "ClusterBus", "Deployments", "Keyspace", "Localization", "PastedText", "RESP", "Replication",
+                "ServerConnection",
+            ],
+            path: "Sources/Diagnose/Examination",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "RuleLoading",
+            dependencies: [
+                "Diagnosis", "Examination", "Facts", "Localization", "Platform", "RuleCompiler", "RuleFormat", "Rules",
+                "StockRules",
+                // Indirect
+                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Deployments", "Derivations", "HostAccess",
+                "Hosts", "Keyspace", "Nodes", "PastedText", "RESP", "Replication", "ServerConnection",
+            ],
+            path: "Sources/Diagnose/RuleLoading",
+            swiftSettings: settings
+        ),
+
+        // MARK: Repair
+
+        .target(
+            name: "RepairPlanning",
+            dependencies: [
+                "ClusterModel", "ConfigFiles", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess",
+                "Hosts", "Localization", "Nodes", "Platform", "RESP", "RuleFormat", "Rules", "ServerConnection",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Capture", "ClusterBus", "Deployments", "Keyspace", "PastedText", "Replication",
+            ],
+            path: "Sources/Repair/RepairPlanning",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "RepairExecution",
+            dependencies: [
+                "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts", "Keyspace",
+                "Localization", "Nodes", "Platform", "RESP", "RepairPlanning", "RuleFormat", "Rules",
+                "ServerConnection",
+                // Indirect
+                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "PastedText", "Replication",
+            ],
+            path: "Sources/Repair/RepairExecution",
+            swiftSettings: settings
+        ),
+
+        // MARK: Present
+
+        .target(
+            name: "Reports",
+            dependencies: [
+                "ClusterModel", "Diagnosis", "Facts", "Keyspace", "Localization", "Nodes", "Platform", "RuleFormat",
+                "Rules", "Symptoms",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "HostAccess", "RESP", "ServerConnection",
+            ],
+            path: "Sources/Present/Reports",
+            swiftSettings: settings,
+            plugins: ["EmbedFiles"]
+        ),
+        .target(
+            name: "History",
+            dependencies: [
+                "Facts", "Platform", "RuleFormat",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "ClusterModel", "Localization",
+            ],
+            path: "Sources/Present/History",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "HTTP",
+            dependencies: [
+                "Platform", "ServerConnection",
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOHTTP1", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+                .product(name: "NIOSSL", package: "swift-nio-ssl"),
+                // Indirect
+                "ClusterModel", "RESP",
+            ],
+            path: "Sources/Present/HTTP",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "Watch",
+            dependencies: [
+                "Capture", "ClusterModel", "Diagnosis", "Examination", "Facts", "HTTP", "History", "Localization",
+                "Nodes", "Platform", "Reports", "RuleFormat", "Rules", "Symptoms",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "ClusterBus", "ConfigFiles", "Deployments", "Derivations", "HostAccess", "Hosts", "Keyspace",
+                "PastedText", "RESP", "Replication", "ServerConnection",
+            ],
+            path: "Sources/Present/Watch",
+            swiftSettings: settings,
+            plugins: ["EmbedFiles"]
+        ),
+        .target(
+            name: "MCP",
+            dependencies: [
+                "Localization", "Platform", "Reports",
+                // Indirect
+                "ClusterModel", "Diagnosis", "Facts", "HostAccess", "Keyspace", "Nodes", "RESP", "RuleFormat", "Rules",
+                "ServerConnection", "Symptoms",
+            ],
+            path: "Sources/Present/MCP",
+            swiftSettings: settings
+        ),
+
+        // MARK: Lab
+
+        .target(
+            name: "Lab",
+            dependencies: ["ClusterModel", "Platform", "RESP", "ServerConnection"],
+            swiftSettings: settings
+        ),
+
+        // MARK: CLI
+
+        .target(
+            name: "Commands",
+            dependencies: [
+                "CBuild", "CSQLite", "Capture", "ClusterModel", "ConfigFiles", "Deployments", "Derivations",
+                "Diagnosis", "Examination", "Facts", "HTTP", "History", "HostAccess", "Hosts", "Keyspace", "Lab",
+                "Localization", "MCP", "Nodes", "Platform", "RepairExecution", "RepairPlanning", "Reports",
+                "RuleCompiler", "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules", "Symptoms",
+                "Watch",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                .product(name: "Logging", package: "swift-log"),
+                .product(name: "Yams", package: "Yams"),
+                // Indirect
+                "ClusterBus", "PastedText", "RESP", "Replication",
+            ],
+            path: "Sources/CLI/Commands",
+            swiftSettings: settings
+        ),
+        .executableTarget(
+            name: "rcdoctor",
+            dependencies: [
+                "Commands",
+                // Indirect
+                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Deployments", "Derivations", "Diagnosis",
+                "Examination", "Facts", "HTTP", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization",
+                "MCP", "Nodes", "PastedText", "Platform", "RESP", "RepairExecution", "RepairPlanning", "Replication",
+                "Reports", "RuleCompiler", "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules",
+                "Symptoms", "Watch",
+            ],
+            path: "Sources/CLI/rcdoctor",
+            swiftSettings: settings
+        ),
+
+        // MARK: Plugins
+
+        .executableTarget(name: "FactGenerator", path: "Plugins/FactGenerator", swiftSettings: languageSettings),
+        .executableTarget(name: "FileEmbedder", path: "Plugins/FileEmbedder", swiftSettings: languageSettings),
+        .executableTarget(
+            name: "RuleEmbedder",
+            dependencies: [
+                "RuleFormat",
+                // Indirect
+                "Localization",
+            ],
+            path: "Plugins/RuleEmbedder",
+            swiftSettings: languageSettings
+        ),
+        .plugin(name: "GenerateFacts", capability: .buildTool(), dependencies: ["FactGenerator"]),
+        .plugin(name: "EmbedFiles", capability: .buildTool(), dependencies: ["FileEmbedder"]),
+        // SwiftPM notices added and removed files only below a target, so this one has a symbolic link to `rules`.
+        .plugin(name: "EmbedRules", capability: .buildTool(), dependencies: ["FileEmbedder"], exclude: ["rules"]),
+
+        // MARK: Tests
+
+        .target(name: "CTestSetup", path: "Tests/Support/CTestSetup", publicHeadersPath: "."),
+        .target(
+            name: "TestSupport",
+            dependencies: [
+                "ClusterModel", "Platform", "RESP",
+                .product(name: "NIOCore", package: "swift-nio"),
+                .product(name: "NIOPosix", package: "swift-nio"),
+            ],
+            path: "Tests/Support/TestSupport",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "SampleCluster",
+            dependencies: [
+                "ClusterModel", "Facts", "Nodes", "RuleFormat",
+                // Indirect
+                "HostAccess", "Keyspace", "Localization", "Platform", "RESP", "ServerConnection",
+            ],
+            path: "Tests/Support/SampleCluster",
+            swiftSettings: settings
+        ),
+        .target(
+            name: "CommandSupport",
+            dependencies: [
+                "Commands", "Platform", "TestSupport",
+                // Indirect
+                "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Deployments", "Derivations", "Diagnosis",
+                "Examination", "Facts", "HTTP", "History", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization",
+                "MCP", "Nodes", "PastedText", "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports",
+                "RuleCompiler", "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules", "Symptoms",
+                "Watch",
+            ],
+            path: "Tests/Support/CommandSupport",
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "CoreTests",
+            dependencies: [
+                "ClusterModel", "Facts", "Hosts", "Localization", "Platform", "TestSupport",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "ConfigFiles", "Deployments", "HostAccess", "Keyspace", "Nodes", "PastedText", "RESP",
+                "ServerConnection",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "ProtocolsTests",
+            dependencies: [
+                "ClusterBus", "ClusterModel", "Keyspace", "RESP", "Replication", "TestSupport",
+                // Indirect
+                "Platform",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "CollectTests",
+            dependencies: [
+                "Capture", "ClusterModel", "ConfigFiles", "Facts", "HostAccess", "Hosts", "Keyspace", "Nodes",
+                "PastedText", "Platform", "RESP", "SampleCluster", "ServerConnection", "TestSupport",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "ClusterBus", "Deployments", "Localization", "Replication", "RuleFormat",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "DiagnoseTests",
+            dependencies: [
+                "Capture", "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts",
+                "Keyspace", "Localization", "Nodes", "RepairPlanning", "Reports", "RuleCompiler", "RuleFormat", "Rules",
+                "SampleCluster", "StockRules", "Symptoms", "TestSupport",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                .product(name: "GRDBSQLite", package: "GRDB.swift"),
+                // Indirect
+                "ClusterBus", "ConfigFiles", "Deployments", "PastedText", "Platform", "RESP", "Replication",
+                "ServerConnection",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "RepairTests",
+            dependencies: [
+                "ClusterModel", "Derivations", "Diagnosis", "Examination", "Facts", "HostAccess", "Hosts",
+                "Localization", "Nodes", "Platform", "RESP", "RepairExecution", "RepairPlanning", "RuleFormat", "Rules",
+                "SampleCluster", "ServerConnection", "StockRules", "TestSupport",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "Keyspace", "PastedText", "Replication",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "PresentTests",
+            dependencies: [
+                "ClusterModel", "Diagnosis", "Facts", "HTTP", "History", "Localization", "Nodes", "Platform", "Reports",
+                "RuleFormat", "Rules", "SampleCluster", "TestSupport", "Watch",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "Derivations", "Examination", "HostAccess",
+                "Hosts", "Keyspace", "PastedText", "RESP", "Replication", "ServerConnection", "Symptoms",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(
+            name: "CLITests",
+            dependencies: [
+                "ClusterModel", "CommandSupport", "Commands", "History", "TestSupport", "Watch",
+                // Indirect
+                "Capture", "ClusterBus", "ConfigFiles", "Deployments", "Derivations", "Diagnosis", "Examination",
+                "Facts", "HTTP", "HostAccess", "Hosts", "Keyspace", "Lab", "Localization", "MCP", "Nodes", "PastedText",
+                "Platform", "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleCompiler",
+                "RuleFormat", "RuleLoading", "Rules", "ServerConnection", "StockRules", "Symptoms",
+            ],
+            swiftSettings: settings
+        ),
+        .testTarget(name: "PluginsTests", dependencies: ["FactGenerator"], swiftSettings: settings),
+        .testTarget(
+            name: "IntegrationTests",
+            dependencies: [
+                "ClusterModel", "CommandSupport", "Diagnosis", "Examination", "Facts", "HTTP", "History", "Hosts",
+                "Lab", "Localization", "Nodes", "Platform", "RESP", "Reports", "RuleFormat", "RuleLoading",
+                "SampleCluster", "ServerConnection", "TestSupport", "Watch",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "Capture", "ClusterBus", "Commands", "ConfigFiles", "Deployments", "Derivations", "HostAccess",
+                "Keyspace", "MCP", "PastedText", "RepairExecution", "RepairPlanning", "Replication", "RuleCompiler",
+                "Rules", "StockRules", "Symptoms",
+                // Only linked
+                .target(name: "CTestSetup"),
+            ],
+            swiftSettings: settings
+        ),
+
+        // MARK: Benchmarks
+
+        .executableTarget(
+            name: "CaptureBench",
+            dependencies: [
+                "Capture", "Facts",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                // Indirect
+                "ClusterBus", "ClusterModel", "Keyspace", "Platform", "RESP", "Replication",
+            ],
+            path: "Benchmarks/CaptureBench",
+            swiftSettings: settings
+        ),
+        .executableTarget(
+            name: "FaultBench",
+            dependencies: [
+                "ClusterModel", "Lab", "RESP", "TestSupport",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                // Indirect
+                "Platform", "ServerConnection",
+            ],
+            path: "Benchmarks/FaultBench",
+            swiftSettings: settings
+        ),
+        .executableTarget(
+            name: "RuleTimes",
+            dependencies: [
+                "Facts", "RuleCompiler", "RuleFormat", "Rules", "StockRules",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                // Indirect
+                "ClusterModel", "Localization", "Platform",
+            ],
+            path: "Benchmarks/RuleTimes",
+            swiftSettings: settings
+        ),
+        .executableTarget(
+            name: "Simulator",
+            dependencies: [
+                "Facts", "History", "Platform", "RESP", "RuleFormat", "TestSupport",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                // Indirect
+                "ClusterModel", "Localization",
+            ],
+            path: "Benchmarks/Simulator",
+            swiftSettings: settings
+        ),
+    ]
 )
+
+let fuzzedModules: [Target.Dependency] = [
+    "Capture", "ClusterBus", "ClusterModel", "ConfigFiles", "Diagnosis", "Examination", "Facts", "Keyspace",
+    "PastedText", "RESP", "RepairExecution", "RepairPlanning", "Replication", "Reports", "RuleCompiler", "RuleFormat",
+    .product(name: "GRDB", package: "GRDB.swift"),
+    // Indirect
+    "Deployments", "Derivations", "HostAccess", "Hosts", "Localization", "Nodes", "Platform", "Rules",
+    "ServerConnection", "Symptoms",
+]
+
+if isFuzzing {
+    package.targets += [
+        .target(name: "Fuzzing", dependencies: fuzzedModules, path: "Tests/Fuzzing", swiftSettings: settings),
+        .executableTarget(
+            name: "Fuzzer",
+            dependencies: ["Fuzzing"],
+            path: "Tests/Support/Fuzzer",
+            linkerSettings: [.unsafeFlags(sanitizers)]
+        ),
+    ]
+} else {
+    // Without libFuzzer, the fuzz targets are compiled with the tests.
+    package.targets += [.testTarget(name: "Fuzzing", dependencies: fuzzedModules, swiftSettings: settings)]
+}
