@@ -4,6 +4,7 @@ import Facts
 import Foundation
 import Platform
 import SampleCluster
+import ServerConnection
 import Synchronization
 import TestSupport
 
@@ -34,7 +35,7 @@ struct SimulatedRepair {
         defer { directory.remove() }
         let journal = try Journal(in: URL(fileURLWithPath: directory.file("journals")), targets: [], tool: "")
         var repair = SimulatedRepair(servers: SimulatedServers(cluster), journal: journal, plan: plan)
-        try await WaitClock.skippingWaits { try await body(&repair) }
+        try await body(&repair)
     }
 
     /// The highest number of a step that the journal mentions.
@@ -90,7 +91,9 @@ struct SimulatedRepair {
     }
 
     private func connections(for examination: Examination) -> RepairConnections {
-        RepairConnections(access: ClusterAccess(), examination: examination) { _, endpoint, _ in
+        var access = ClusterAccess()
+        access.options.clock = servers.clock
+        return RepairConnections(access: access, examination: examination) { _, endpoint, _ in
             try servers.connect(to: endpoint)
         }
     }

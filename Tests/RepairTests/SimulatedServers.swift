@@ -4,12 +4,13 @@ import RESP
 import SampleCluster
 import ServerConnection
 import Synchronization
+import TestSupport
 
 @testable import RepairExecution
 
 /// Servers in memory that execute the commands of a few plans on a `SampleCluster`, and fail on request.
 ///
-/// Gossip is instant, all keys are in one slot, and the time is that of `WaitClock`.
+/// Gossip is instant, all keys are in one slot, and the time is virtual.
 final class SimulatedServers: Sendable {
     /// What happens to a command that changes something.
     enum Fault: CaseIterable {
@@ -19,6 +20,7 @@ final class SimulatedServers: Sendable {
     }
 
     struct State {
+        let clock: VirtualClock
         var cluster: SampleCluster
         var fault: Fault?
         /// The commands that change something, as `port: command`, in the order in which they were sent.
@@ -33,9 +35,10 @@ final class SimulatedServers: Sendable {
         var ignoresPauses = false
     }
 
+    let clock = VirtualClock()
     let state: Mutex<State>
 
-    init(_ cluster: SampleCluster) { state = Mutex(State(cluster: cluster)) }
+    init(_ cluster: SampleCluster) { state = Mutex(State(clock: clock, cluster: cluster)) }
 
     var cluster: SampleCluster { state.withLock { $0.cluster } }
     var writes: [String] { state.withLock { $0.writes } }
@@ -50,26 +53,29 @@ final class SimulatedServers: Sendable {
         private let servers: SimulatedServers
         private let endpoint: Endpoint
         private var isAuthenticated: Bool
-        private var lastUse = WaitClock.now
+        private var lastUse: ContinuousClock.Instant
 
         init(servers: SimulatedServers, endpoint: Endpoint, isAuthenticated: Bool) {
-            (self.servers, self.endpoint, self.isAuthenticated) = (servers, endpoint, isAuthenticated)
+            self.servers = servers
+            self.endpoint = endpoint
+            self.isAuthenticated = isAuthenticated
+            lastUse = servers.clock.now
         }
 
         func send(_ commands: [RESPCommand], deadline: ContinuousClock.Instant, permission: Permission)
             async throws(ConnectionError) -> [RESPValue]
         {
             let closed = ConnectionError(.closedByPeer, address: .tcp(endpoint))
-            if let timeout = servers.state.withLock({ $0.idleTimeout }), WaitClock.now - lastUse > timeout {
+            if let timeout = servers.state.withLock({ $0.idleTimeout }), servers.clock.now - lastUse > timeout {
                 throw closed
             }
             var replies: [RESPValue] = []
             for command in commands {
-                await WaitClock.wait(for: servers.state.withLock { $0.durations[command.name] } ?? .zero)
+                servers.clock.advance(by: servers.state.withLock { $0.durations[command.name] } ?? .zero)
                 guard let reply = reply(to: command) else { throw closed }
                 replies.append(reply)
             }
-            lastUse = WaitClock.now
+            lastUse = servers.clock.now
             return replies
         }
 
@@ -88,7 +94,7 @@ final class SimulatedServers: Sendable {
             }
             guard isAuthenticated else { return .failure("NOAUTH Authentication required") }
             return servers.state.withLock { state in
-                if state.pausedUntil.map({ $0 < WaitClock.now }) ?? true { state.clientWrites += 1 }
+                if state.pausedUntil.map({ $0 < servers.clock.now }) ?? true { state.clientWrites += 1 }
                 if Permission.observe.allows(command) || command.name == "DUMP" { return state.answer(argv, at: port) }
                 state.writes.append("\(port): \(command)")
                 if state.fault == nil || state.fault == .replyLost { state.execute(argv, at: port) }
@@ -159,7 +165,7 @@ extension SimulatedServers.State {
             let count = argv.drop { $0 != "KEYS" }.count - 1
             cluster[port].keys -= count
             cluster[Int(argv[2]) ?? port].keys += count
-        case ("CLIENT", "PAUSE") where !ignoresPauses: pausedUntil = WaitClock.now + .milliseconds(Int(argv[2]) ?? 0)
+        case ("CLIENT", "PAUSE") where !ignoresPauses: pausedUntil = clock.now + .milliseconds(Int(argv[2]) ?? 0)
         case ("CLIENT", "UNPAUSE"): pausedUntil = nil
         default: break
         }

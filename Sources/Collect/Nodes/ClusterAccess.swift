@@ -1,5 +1,6 @@
 package import ClusterModel
 package import HostAccess
+package import Platform
 import RESP
 package import ServerConnection
 
@@ -52,6 +53,9 @@ package struct ClusterAccess: Sendable {
         self.timeout = timeout
     }
 
+    /// The clock by which scans and repairs wait, measure and set deadlines.
+    package var clock: any MonotonicClock { options.clock }
+
     /// The same transport, with no password for any node.
     var anonymous: ClusterAccess {
         var access = self
@@ -103,7 +107,7 @@ package struct ClusterAccess: Sendable {
         if sentinelPassword != nil, sentinels[node] == nil {
             // A separate connection and half of the time leave the diagnosis of a failing node to the caller.
             let probe = try await connect(to: node, tls: tls(for: node), deadline: deadline)
-            await sentinels.examine(node, over: probe, until: deadline - (deadline - .now) / 2)
+            await sentinels.examine(node, over: probe, until: deadline - (deadline - clock.now) / 2)
             await probe.close()
         }
         return try await connect(to: node, tls: tls(for: node), deadline: deadline)
@@ -139,8 +143,8 @@ package struct ClusterAccess: Sendable {
     /// Checks whether a port of a node is open, by the node's own address.
     package func probe(_ target: Endpoint, deadline: ContinuousClock.Instant) async -> Sockets.Probe {
         guard case .tcp(let outside) = routes.address(of: target) else {
-            return await Sockets.probe(target, deadline: deadline, family: options.addressFamily)
+            return await Sockets.probe(target, deadline: deadline, options: options)
         }
-        return await Sockets.probe(outside, deadline: deadline, family: options.addressFamily)
+        return await Sockets.probe(outside, deadline: deadline, options: options)
     }
 }

@@ -1,4 +1,5 @@
 import ClusterModel
+import Platform
 import RESP
 import ServerConnection
 
@@ -8,6 +9,7 @@ import ServerConnection
 /// is queried in parts.
 actor ConnectionPool {
     private let access: ClusterAccess
+    nonisolated var clock: any MonotonicClock { access.clock }
     private let limit: Int
     private var open = 0
     /// Idle connections, least recently used first; each holds a permit.
@@ -72,10 +74,10 @@ actor ConnectionPool {
         body: (ServerConnection) async -> Result
     ) async -> Result? {
         let kept = await removeIdle(node)
-        let queued = ContinuousClock.now
+        let queued = clock.now
         if kept == nil { await acquirePermit() }
         // Time in the queue doesn't count against the node.
-        let deadline = deadline + queued.duration(to: .now)
+        let deadline = deadline + queued.duration(to: clock.now)
         guard !Task.isCancelled, let connection = await reuseOrConnect(kept, for: node, until: deadline) else {
             await releasePermit()
             return nil

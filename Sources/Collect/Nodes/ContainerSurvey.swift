@@ -70,7 +70,7 @@ package struct ContainerSurvey {
         let containers = workloads.flatMap(\.containers)
         await set.authenticate(to: containers)
         let replies = await containers.limitedMap(HostAccess.maxConcurrency) { [access] container in
-            let deadline = ContinuousClock.now + access.timeout
+            let deadline = access.clock.now + access.timeout
             let collector = NodeCollector(access: access, endpoint: container.endpoint, seed: false)
             var (sample, connection) = await collector.run(until: deadline)
             if let connection { await SentinelCollector().run(&sample, over: connection, until: deadline) }

@@ -66,7 +66,7 @@ package struct LiveCollector: Sendable {
             }
             for name in discovery.names { group.addTask { .resolved(name, await access.addresses(behind: name)) } }
             group.addTask {
-                try? await Task.sleep(until: visit.started + Self.recheckDelay)
+                await access.clock.wait(until: visit.started + Self.recheckDelay)
                 return .timeForSecondScan
             }
             while !discovery.isFinished, let report = await group.next() {
@@ -167,7 +167,7 @@ package struct LiveCollector: Sendable {
         // A large cluster takes longer, but each follow-up query still gets its share of time.
         let share = max(access.timeout * (1 - Self.firstBatchShare), Self.minFollowUpTime)
         let window = waitsForRates ? Self.rateWindow : .zero
-        let end = max(visit.started + access.timeout, ContinuousClock.now + share) + window
+        let end = max(visit.started + access.timeout, access.clock.now + share) + window
         await FollowUpCollector(access: access, pool: visit.pool, deadline: end, rateWindow: window).complete(
             &first,
             keys: keys
@@ -189,7 +189,7 @@ package struct LiveCollector: Sendable {
     /// Returns the deadline of a query sent now, extended so that a node discovered late has time to respond.
     func deadline(from start: ContinuousClock.Instant) -> ContinuousClock.Instant {
         let timeout = access.timeout * Self.firstBatchShare
-        return max(start + timeout, .now + min(timeout, Self.minFollowUpTime))
+        return max(start + timeout, access.clock.now + min(timeout, Self.minFollowUpTime))
     }
 
     private func query(
@@ -200,16 +200,16 @@ package struct LiveCollector: Sendable {
         queueLimit: ContinuousClock.Instant
     ) async -> DiscoveryEvent {
         let hasWaited = await visit.pool.acquirePermit()
-        if hasWaited, ContinuousClock.now > queueLimit {
+        if hasWaited, access.clock.now > queueLimit {
             await visit.pool.releasePermit()
             return .skipped
         }
         // Time in the queue doesn't count against the node.
-        let deadline = deadline(from: hasWaited ? .now : visit.started)
+        let deadline = deadline(from: hasWaited ? access.clock.now : visit.started)
         let query = NodeCollector(access: access, endpoint: endpoint, seed: seed, lines: visit.lines, listing: listing)
         let silent = timedOutNodes.first { $0.requestedEndpoint == endpoint }
         var (sample, connection) = await query.run(
-            until: silent == nil ? deadline : min(deadline, .now + Self.recheckDelay)
+            until: silent == nil ? deadline : min(deadline, access.clock.now + Self.recheckDelay)
         )
         // Keep the earlier error, which states the full timeout.
         if let silent, sample.state == silent.state { sample.detail = silent.detail }
@@ -257,7 +257,7 @@ package struct LiveCollector: Sendable {
         -> GuessedServer
     {
         let hasWaited = await visit.pool.acquirePermit()
-        let deadline = deadline(from: hasWaited ? .now : visit.started)
+        let deadline = deadline(from: hasWaited ? access.clock.now : visit.started)
         let server = await GuessedServer.query(address, for: sought, access: access, until: deadline)
         await visit.pool.releasePermit()
         return server
@@ -291,7 +291,7 @@ package struct LiveCollector: Sendable {
         to node: NodeSample,
         for sentinels: [String: Set<Endpoint>]
     ) async -> (id: String, address: Endpoint)? {
-        let deadline = ContinuousClock.now + .milliseconds(2200)
+        let deadline = access.clock.now + .milliseconds(2200)
         guard let connection = try? await access.connect(to: node.endpoint, deadline: deadline) else {
             return nil
         }
@@ -346,8 +346,8 @@ package struct LiveCollector: Sendable {
             return .probed(nil)
         }
         let hasWaited = await visit.pool.acquirePermit()
-        let start = hasWaited ? ContinuousClock.now : visit.started
-        let limit = min(deadline(from: start), ContinuousClock.now + .seconds(1))
+        let start = hasWaited ? access.clock.now : visit.started
+        let limit = min(deadline(from: start), access.clock.now + .seconds(1))
         let probe = await access.probe(target, deadline: limit)
         await visit.pool.releasePermit()
         return .probed(ProbeFact(bus: probe, node: node.name, target: target))
@@ -364,13 +364,14 @@ package struct LiveVisit: Sendable {
 
 /// The state shared by the tasks of one collection pass.
 private struct CollectionContext: Sendable {
-    let started = ContinuousClock.now
+    let started: ContinuousClock.Instant
     let pauses = PauseMonitor()
     let pool: ConnectionPool
     let lines = SharedLines(keepsAllPongTimes: false)
     let quotas: LargeReplyQuotas?
 
     init(_ access: ClusterAccess, quotas: LargeReplyQuotas?) {
+        started = access.clock.now
         pool = ConnectionPool(access)
         self.quotas = quotas
     }

@@ -69,7 +69,7 @@ struct NodeCollector {
             return
         }
         // A process that is being killed resets its connections before it stops listening.
-        try? await Task.sleep(for: .milliseconds(100))
+        await access.clock.wait(for: .milliseconds(100))
         do throws(ConnectionError) {
             let connection = try await access.connect(to: endpoint, deadline: deadline)
             if await isProxy(connection, until: deadline) {
@@ -101,7 +101,7 @@ struct NodeCollector {
     ///
     /// Unlike a frozen server, it replies with an error once the line exceeds 64 KiB (`PROTO_INLINE_MAX_SIZE`).
     private func isBehindBinaryProxyHeader() async -> Bool {
-        let deadline = ContinuousClock.now + .milliseconds(300)
+        let deadline = access.clock.now + .milliseconds(300)
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
         let echo = RESPCommand("ECHO", .text(String(repeating: "x", count: 1 << 16)))
         let replies = try? await connection.send([echo], deadline: deadline)
@@ -134,7 +134,7 @@ struct NodeCollector {
     ///
     /// No password is sent.
     private func speaksPlainText() async -> Bool {
-        let deadline = ContinuousClock.now + .milliseconds(300)
+        let deadline = access.clock.now + .milliseconds(300)
         guard let connection = try? await access.connect(to: endpoint, tls: nil, deadline: deadline) else {
             return false
         }
@@ -177,7 +177,7 @@ struct NodeCollector {
         let authentication = authenticate ? access.authentication(for: endpoint) : []
         let queries = listing == nil ? NodeQuery.allCases : [.clusterInfo, .info]
         let commands = authentication + queries.map(\.command)
-        let started = ContinuousClock.now
+        let started = access.clock.now
         // Read within the measured time, so that a delay of ours widens the uncertainty rather than the skew.
         let sent = Date.now
         var replies: [RESPValue]
@@ -188,7 +188,7 @@ struct NodeCollector {
             replies = error.replies
             failure = error
         }
-        let answered = ContinuousClock.now
+        let answered = access.clock.now
         // The server parses a PROXY header as a command. The error may arrive before or after the queries are sent.
         let early = seed ? await connection.unsolicitedError() : nil
         if let text = (early ?? replies.first?.error)?.text, text.contains("unknown command"), text.contains("PROXY") {

@@ -118,7 +118,7 @@ package struct Examination: Sendable {
             hosts: scan.hosts,
             started: run?.started ?? "unknown",
             targets: sources.snapshot == nil ? sources.targets : saved,
-            seconds: (ContinuousClock.now - sources.startInstant) / .seconds(1),
+            seconds: (sources.access.clock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
         hasTemporaryInputs = sources.inputs?.copies.isEmpty == false

@@ -54,14 +54,16 @@ package struct Sources: Sendable {
 
     /// Set on creation, so that the duration of an examination includes reading a capture.
     let started = Date.now
-    let startInstant = ContinuousClock.now
+    let startInstant: ContinuousClock.Instant
 
     package init(_ snapshot: Snapshot? = nil) {
         self.snapshot = snapshot
+        startInstant = access.clock.now
     }
 
     package init(seeds: [Endpoint], access: ClusterAccess) {
-        self.init()
+        snapshot = nil
+        startInstant = access.clock.now
         self.seeds = seeds
         self.access = access
     }
@@ -122,7 +124,8 @@ package struct Sources: Sendable {
             hosts: hosts,
             second: second,
             lostNodes: lostNodes,
-            recordedLinks: recordedLinks
+            recordedLinks: recordedLinks,
+            collectedAt: access.clock.now
         )
     }
 
@@ -196,9 +199,9 @@ package struct Sources: Sendable {
             if hasSmallCPULimit {
                 // Rates must not cover the time in which the scan's shells caused CPU throttling of the servers.
                 baseline = await collector.collect(from: seeds).first
-                answered = .now
+                answered = access.clock.now
             }
-            await WaitClock.wait(for: .milliseconds(wait) - (answered ?? first.collectedAt).duration(to: .now))
+            await access.clock.wait(until: (answered ?? first.collectedAt ?? startInstant) + .milliseconds(wait))
             // An interrupted recheck has less data than the first pass.
             if Task.isCancelled { return nil }
             // Outside a cluster, a replica that keeps reconnecting is listed only now and then.
@@ -325,8 +328,8 @@ struct Scan: Sendable {
     /// Includes the addresses that were tried because logs, config files or the last scan name them.
     var lostNodes = LostNodeLocator()
     var recordedLinks: [RecordedLinkFact] = []
-    /// When collection ended; evaluating the rules afterwards counts toward the recheck delay.
-    let collectedAt = ContinuousClock.now
+    /// When the first pass ended; evaluating the rules afterwards counts toward the recheck delay.
+    var collectedAt: ContinuousClock.Instant?
 }
 
 extension LiveSample {

@@ -2,6 +2,7 @@ import Diagnosis
 import Facts
 package import Foundation
 package import Nodes
+package import Platform
 import RuleFormat
 import Rules
 import Synchronization
@@ -19,7 +20,7 @@ package final class WatchState: Sendable {
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
         var trends: [String: NodeTrends] = [:]
-        var lastTrendReading = ContinuousClock.now
+        var lastTrendReading: ContinuousClock.Instant
         var labels = NodeLabels()
 
         mutating func addCounters(at time: Date, nodes: @escaping @Sendable () -> [String: Counters]) {
@@ -33,11 +34,16 @@ package final class WatchState: Sendable {
     /// Polls add to the trends at most this often.
     private static let trendInterval: Duration = .seconds(5)
 
-    private let state = Mutex(State())
-    private let began = ContinuousClock.now
+    private let state: Mutex<State>
+    private let clock: any MonotonicClock
+    private let began: ContinuousClock.Instant
     let stores = StorePool()
 
-    package init() {}
+    package init(clock: any MonotonicClock = ContinuousClock()) {
+        self.clock = clock
+        began = clock.now
+        state = Mutex(State(lastTrendReading: began))
+    }
 
     /// Whether the last scan left findings unconfirmed, so that the next one should follow soon.
     package var hasUnconfirmedFindings: Bool { state.withLock { $0.hasUnconfirmedFindings } }
@@ -59,7 +65,7 @@ package final class WatchState: Sendable {
     /// Records each node's memory, connections and largest output buffer, and returns those that grow steadily.
     func growth(with sample: LiveSample) -> [GrowthFact] {
         state.withLock { state in
-            (state.trends, state.lastTrendReading) = (trends(state.trends, adding: sample), .now)
+            (state.trends, state.lastTrendReading) = (trends(state.trends, adding: sample), clock.now)
             return sample.nodes.flatMap { state.trends[$0.name]?.growth(on: $0.name) ?? [] }
         }
     }
@@ -69,12 +75,12 @@ package final class WatchState: Sendable {
     /// - Returns: whether the poll was recorded; if not, a scan must follow.
     package func recordIfQuiet(_ poll: ClusterPoller.Poll, at time: Date) -> Bool {
         state.withLock { state in
-            if state.lastTrendReading.duration(to: .now) >= Self.trendInterval {
+            if state.lastTrendReading.duration(to: clock.now) >= Self.trendInterval {
                 let updated = trends(state.trends, adding: poll.sample)
                 if updated.contains(where: { $0.value.growth(on: $0.key).contains(where: \.isNearLimit) }) {
                     return false
                 }
-                (state.trends, state.lastTrendReading) = (updated, .now)
+                (state.trends, state.lastTrendReading) = (updated, clock.now)
             }
             state.addCounters(at: time) { poll.counters }
             return true
@@ -84,7 +90,7 @@ package final class WatchState: Sendable {
     private func trends(_ earlier: [String: NodeTrends], adding sample: LiveSample) -> [String: NodeTrends] {
         sample.nodes.reduce(into: [:]) { all, node in
             var trends = earlier[node.name] ?? NodeTrends()
-            trends.add(node, at: ((node.answeredAt ?? .now) - began) / .seconds(1))
+            trends.add(node, at: ((node.answeredAt ?? clock.now) - began) / .seconds(1))
             all[node.name] = trends
         }
     }

@@ -65,12 +65,13 @@ struct LoadMonitor {
     private var detector = LoadDetector()
     private var incidents: [Key: Incident] = [:]
     private var job: Job?
-    private var nextStart = WaitClock.now
+    private var nextStart: ContinuousClock.Instant
     /// By node: when it may be measured again, and how many measurements in a row have failed.
     private var backoffs: [String: (until: ContinuousClock.Instant, failures: Int)] = [:]
 
     init(_ plan: Watch.Plan) {
         self.plan = plan
+        nextStart = plan.clock.now
     }
 
     /// The addresses of the nodes whose measurement has not been collected yet.
@@ -89,7 +90,7 @@ struct LoadMonitor {
     /// - Returns: whether the poll was recorded.
     mutating func consumeIfQuiet(_ sample: LiveSample) -> Bool {
         var updated = detector
-        let (keys, now) = (updated.consume(sample).map(Key.init), WaitClock.now)
+        let (keys, now) = (updated.consume(sample).map(Key.init), plan.clock.now)
         guard !updated.needsDetails, keys.allSatisfy({ incidents[$0] != nil && now < nextStart }) else { return false }
         detector = updated
         for key in keys { incidents[key]?.lastSeen = now }
@@ -102,7 +103,7 @@ struct LoadMonitor {
     /// - Parameter examination: nil if no node responded.
     mutating func consume(_ examination: Examination?, access: ClusterAccess) -> Update {
         var update = Update()
-        let now = WaitClock.now
+        let now = plan.clock.now
         let findings = examination?.diagnosis.findings ?? []
         if let results = job?.results.withLock({ $0 }) {
             job = nil
@@ -144,7 +145,7 @@ struct LoadMonitor {
         let nodes = examination.sample.nodes.filter { byNode[$0.name] != nil }.sorted { share($0) > share($1) }
             .prefix(min(Self.maxNodes, max(1, access.maxConnections / 2)))
         let job = Job(nodes: Set(nodes.map(\.name)))
-        (self.job, nextStart) = (job, WaitClock.now + Self.interval)
+        (self.job, nextStart) = (job, plan.clock.now + Self.interval)
         for trigger in triggers where job.nodes.contains(trigger.node) { incidents[Key(trigger)]?.trigger = trigger }
         var access = access
         access.includesUserData = plan.includesUserData
@@ -171,7 +172,7 @@ struct LoadMonitor {
         } else {
             let failures = min(Self.maxDoublings, (backoffs[node]?.failures ?? 0) + 1)
             let minutes = 1 << failures
-            backoffs[node] = (WaitClock.now + .seconds(60 * minutes), failures)
+            backoffs[node] = (plan.clock.now + .seconds(60 * minutes), failures)
             update.notes.append("the load measurement of \(node) timed out and is suspended for \(minutes) min")
         }
         for trigger in result.triggers {

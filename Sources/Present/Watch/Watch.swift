@@ -7,6 +7,7 @@ package import Foundation
 package import History
 import Localization
 import Nodes
+package import Platform
 package import Reports
 package import RuleFormat
 import Rules
@@ -34,6 +35,8 @@ package struct Watch {
         package var histories: HistoryDirectory?
         /// The packets of the last few seconds, which are saved to a file when a critical problem begins.
         package var packets: PacketRing?
+        /// Times the rounds, and the intervals between measurements.
+        package var clock: any MonotonicClock = ContinuousClock()
 
         package init(
             sources: @escaping @Sendable () async throws -> Sources,
@@ -153,10 +156,9 @@ package struct Watch {
     }
 
     /// Runs one round; returns nil if it was cancelled, because a partial scan could wrongly close problems.
-    package mutating func scan() async -> Round? {
+    package mutating func scan(at time: Date = .now) async -> Round? {
         number += 1
-        let clock = ContinuousClock.now
-        let time = Date.now
+        let start = plan.clock.now
         var report: Report?
         var events: [Event] = []
         var numbers: [NodeMetrics] = []
@@ -165,7 +167,7 @@ package struct Watch {
         if time.timeIntervalSince(due) > Self.maxDelay { began = time }
         let poll = await poll(at: time)
         if Task.isCancelled { return nil }
-        if let poll, let round = repeatedRound(after: poll, at: time) { return finish(round, since: clock) }
+        if let poll, let round = repeatedRound(after: poll, at: time) { return finish(round, since: start) }
         // The first change after a quiet time probably has new findings, and these need new logs and files.
         if poll?.change == .state, settled?.round.isPoll == true { cachedHostData = nil }
         settled = nil
@@ -224,7 +226,7 @@ package struct Watch {
         if events.isEmpty, !needsRecheck, report != nil, let examined {
             settled = ClusterPoller(after: examined.sample, access: access).map { (round, $0) }
         }
-        return finish(round, since: clock)
+        return finish(round, since: start)
     }
 
     /// Polls the nodes; nil if this round has to examine them anyway.
@@ -291,7 +293,7 @@ package struct Watch {
     /// Adds the state of the problems, and sets the time of the next round.
     private mutating func finish(_ round: Round, since start: ContinuousClock.Instant) -> Round {
         var round = round
-        let elapsed = ContinuousClock.now - start
+        let elapsed = plan.clock.now - start
         (round.open, round.ended) = (tracker.open, tracker.ended)
         (round.pause, round.seconds) = (pause(round.time, after: elapsed), elapsed / .seconds(1))
         // A scan that took minutes was interrupted, too.

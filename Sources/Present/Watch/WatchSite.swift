@@ -4,7 +4,7 @@ import Foundation
 package import HTTP
 package import History
 package import Localization
-import Platform
+package import Platform
 package import Reports
 import RuleFormat
 import Synchronization
@@ -95,6 +95,7 @@ package final class WatchSite: Sendable {
     private let token: String?
     private let names: [String]
     private let every: Duration
+    private let clock: any MonotonicClock
     private let language: Language
     /// Re-evaluates a snapshot from the history.
     private let reevaluate: @Sendable (History.Snapshot) async throws -> Report
@@ -105,11 +106,13 @@ package final class WatchSite: Sendable {
         token: String?,
         every: Duration,
         language: Language = .english,
+        clock: any MonotonicClock = ContinuousClock(),
         reevaluate: @escaping @Sendable (History.Snapshot) async throws -> Report
     ) {
         names = clusters
         self.token = token
         self.every = every
+        self.clock = clock
         self.language = language
         self.reevaluate = reevaluate
     }
@@ -282,9 +285,8 @@ extension WatchSite {
                 ?? Data(": waiting for the first scan\n\n".utf8)
         )
         // A disconnected client is detected only on write.
-        let heartbeatTask = Task {
-            while !Task.isCancelled {
-                try await Task.sleep(for: Self.heartbeat)
+        let heartbeatTask = Task { [clock] in
+            while await clock.wait(for: Self.heartbeat) {
                 continuation.yield(Data(": still here\n\n".utf8))
             }
         }

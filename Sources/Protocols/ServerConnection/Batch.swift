@@ -6,6 +6,6 @@ struct Batch: Sendable {
     let bytes: ByteBuffer
     let count: Int
     let deadline: NIODeadline
-    let started: ContinuousClock.Instant
+    let started: NIODeadline
     let promise: EventLoopPromise<[RESPValue]>
 }

@@ -1,3 +1,4 @@
+package import Platform
 package import RESP
 
 /// How to connect, the same for all nodes of a scan.
@@ -12,6 +13,8 @@ package struct ConnectionOptions: Sendable {
     package var addressFamily: AddressFamily
     /// The limits on a server's replies.
     package var limits: RESPLimits
+    /// The clock to which deadlines refer; the event loop waits in real time for as long as a deadline has left.
+    package var clock: any MonotonicClock = ContinuousClock()
 
     package init(tls: TLSContext? = nil, addressFamily: AddressFamily = .any, limits: RESPLimits = .diagnosis) {
         self.tls = tls

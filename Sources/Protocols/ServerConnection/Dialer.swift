@@ -6,11 +6,11 @@ import NIOPosix
 struct Dialer {
     let address: ServerAddress
     let family: ConnectionOptions.AddressFamily
-    let deadline: ContinuousClock.Instant
+    let deadline: NIODeadline
     let loop: any EventLoop
 
     /// A resolver that works responds within this time.
-    private static let slowestLookup: Duration = .milliseconds(1500)
+    private static let slowestLookup: TimeAmount = .milliseconds(1500)
 
     /// Connects; the initializer runs for every address that is tried.
     ///
@@ -19,7 +19,7 @@ struct Dialer {
         initializer: @escaping @Sendable (any Channel) -> EventLoopFuture<Void>
     ) -> EventLoopFuture<any Channel> {
         let bootstrap = ClientBootstrap(group: loop)
-            .connectTimeout(max(deadline.remaining, .milliseconds(1)))
+            .connectTimeout(max(deadline - .now(), .milliseconds(1)))
             .channelInitializer(initializer)
         switch address {
         case .unixSocket(let path):
@@ -35,7 +35,7 @@ struct Dialer {
             let resolver = SystemResolver(loop: loop, family: family)
             let isLookupPending = NIOLoopBoundBox(true, eventLoop: loop)
             resolver.whenAnswered { isLookupPending.value = false }
-            let hasTime = deadline - .now >= Self.slowestLookup
+            let hasTime = deadline - .now() >= Self.slowestLookup
             return bootstrap.resolver(resolver).connect(host: endpoint.host, port: endpoint.port).flatMapErrorThrowing {
                 guard hasTime, isLookupPending.value else { throw $0 }
                 throw ConnectionError(.lookupTimedOut(host: endpoint.host), address: address)

@@ -17,7 +17,7 @@ final class ReplyHandler: ChannelInboundHandler {
 
     private let address: ServerAddress
     private let awaitsHandshake: Bool
-    private let created = ContinuousClock.now
+    private let created = NIODeadline.now()
     private var queue: ReplyQueue
     private var waiting: [PendingBatch] = []
     private var context: ChannelHandlerContext?

@@ -2,6 +2,7 @@ package import ClusterModel
 package import NIOCore
 import NIOPosix
 import NIOSSL
+import Platform
 
 extension ServerConnection {
     /// Connects to a server and completes the TLS handshake, if any, before the deadline.
@@ -18,7 +19,8 @@ extension ServerConnection {
         deadline: ContinuousClock.Instant,
         group: any EventLoopGroup = EventLoops.shared
     ) async throws(ConnectionError) -> ServerConnection {
-        let started = ContinuousClock.now
+        let started = NIODeadline.now()
+        let deadline = options.clock.eventLoopDeadline(for: deadline)
         var options = options
         // No server talks TLS on its Unix socket.
         if case .unixSocket = address { options.tls = nil }
@@ -33,7 +35,7 @@ extension ServerConnection {
         // On the loop from the first step, so that nothing happens on the channel between connecting and `prepare`.
         let connected = loop.flatSubmit {
             dialer.connect { install(on: $0, address: address, options: chosen) }
-                .flatMap { prepare($0, address: address, deadline: .now() + deadline.remaining) }
+                .flatMap { prepare($0, address: address, deadline: deadline, clock: chosen.clock) }
                 .flatMapErrorThrowing { error in
                     // Measured here, where a busy thread pool can't skew it.
                     throw ConnectionError(
@@ -98,7 +100,8 @@ extension ServerConnection {
     private static func prepare(
         _ channel: any Channel,
         address: ServerAddress,
-        deadline: NIODeadline
+        deadline: NIODeadline,
+        clock: any MonotonicClock
     ) -> EventLoopFuture<ServerConnection> {
         let loop = channel.eventLoop
         do {
@@ -109,6 +112,7 @@ extension ServerConnection {
                     address: address,
                     connectMilliseconds: bound.value.connectMilliseconds,
                     certificate: certificate(of: channel),
+                    clock: clock,
                     channel: channel,
                     handler: bound
                 )

@@ -2,11 +2,12 @@ package import ClusterModel
 import Logging
 import NIOCore
 import NIOSSL
+package import Platform
 package import RESP
 
 /// One connection to one server: it follows no redirect and sends nothing that was not asked for.
 ///
-/// It speaks RESP over TCP, TLS or a Unix socket. Deadlines are instants of the monotonic clock. An error reply is a
+/// It speaks RESP over TCP, TLS or a Unix socket. Deadlines are instants of ``clock``. An error reply is a
 /// value; any other failure throws ``ConnectionError``, and so does a command that writes without ``Permission``.
 package final class ServerConnection: Sendable {
     package let address: ServerAddress
@@ -14,6 +15,7 @@ package final class ServerConnection: Sendable {
     package let connectMilliseconds: Double
     /// The server's certificate; nil without TLS.
     package let certificate: ServerCertificate?
+    package let clock: any MonotonicClock
     private static let logger = Logger(label: "rcdoctor")
     private let channel: any Channel
     private let handler: NIOLoopBound<ReplyHandler>
@@ -22,12 +24,14 @@ package final class ServerConnection: Sendable {
         address: ServerAddress,
         connectMilliseconds: Double,
         certificate: NIOSSLCertificate?,
+        clock: any MonotonicClock,
         channel: any Channel,
         handler: NIOLoopBound<ReplyHandler>
     ) {
         self.address = address
         self.connectMilliseconds = connectMilliseconds
         self.certificate = certificate.map { ServerCertificate($0) }
+        self.clock = clock
         self.channel = channel
         self.handler = handler
     }
@@ -58,7 +62,7 @@ package final class ServerConnection: Sendable {
         }
         guard !commands.isEmpty else { return [] }
         let bytes = RESPEncoder.encode(commands)
-        let started = ContinuousClock.now
+        let started = NIODeadline.now()
         do {
             let replies = commands.withoutSecrets(
                 try await replies(to: bytes, count: commands.count, deadline: deadline)
@@ -87,7 +91,7 @@ package final class ServerConnection: Sendable {
     }
 
     /// Logs command names only: arguments may be passwords or keys.
-    private func log(_ commands: [RESPCommand], replies: [RESPValue], since start: ContinuousClock.Instant) {
+    private func log(_ commands: [RESPCommand], replies: [RESPValue], since start: NIODeadline) {
         guard Self.logger.logLevel <= .debug else { return }
         for (command, reply) in zip(commands, replies) {
             let title = ReadOnlyCommands.title(command)
@@ -113,12 +117,12 @@ package final class ServerConnection: Sendable {
         guard (try? await replies(to: RESPEncoder.encode(commands), count: 1, deadline: deadline)) != nil else {
             return nil
         }
-        while ContinuousClock.now < deadline, !Task.isCancelled {
+        while clock.now < deadline, !Task.isCancelled {
             for push in await drainPushes() {
                 guard let parts = push.array, parts.count == 3, parts[0].string == "message" else { continue }
                 if let text = parts[2].string, fits(text) { return text }
             }
-            try? await Task.sleep(for: .milliseconds(20))
+            await clock.wait(for: .milliseconds(20))
         }
         return nil
     }
@@ -151,8 +155,8 @@ package final class ServerConnection: Sendable {
         let batch = Batch(
             bytes: ByteBuffer(bytes: bytes),
             count: count,
-            deadline: .now() + deadline.remaining,
-            started: .now,
+            deadline: clock.eventLoopDeadline(for: deadline),
+            started: .now(),
             promise: channel.eventLoop.makePromise()
         )
         do {

@@ -1,6 +1,7 @@
 package import ClusterModel
 import NIOCore
 import NIOPosix
+import Platform
 
 /// Checks whether a port is open, without sending data.
 package enum Sockets {
@@ -34,11 +35,16 @@ package enum Sockets {
     package static func probe(
         _ endpoint: Endpoint,
         deadline: ContinuousClock.Instant,
-        family: ConnectionOptions.AddressFamily = .any
+        options: ConnectionOptions = ConnectionOptions()
     ) async -> Probe {
-        let started = ContinuousClock.now
+        let started = NIODeadline.now()
         let loop = EventLoops.shared.next()
-        let dialer = Dialer(address: .tcp(endpoint), family: family, deadline: deadline, loop: loop)
+        let dialer = Dialer(
+            address: .tcp(endpoint),
+            family: options.addressFamily,
+            deadline: options.clock.eventLoopDeadline(for: deadline),
+            loop: loop
+        )
         do {
             let connected = loop.flatSubmit { dialer.connect { $0.eventLoop.makeSucceededVoidFuture() } }
             let channel = try await connected.get()

@@ -1,16 +1,13 @@
 import NIOCore
+import Platform
 
-extension ContinuousClock.Instant {
-    /// The time until this instant; zero if it has passed.
-    var remaining: TimeAmount {
-        let left = ContinuousClock.now.duration(to: self).components
-        let (nanoseconds, overflow) = left.seconds.multipliedReportingOverflow(by: 1_000_000_000)
-        guard !overflow else { return .hours(24) }
-        return max(.zero, .nanoseconds(nanoseconds &+ left.attoseconds / 1_000_000_000))
+extension MonotonicClock {
+    /// The equivalent deadline for the timers of an event loop; at most a day from now.
+    func eventLoopDeadline(for deadline: ContinuousClock.Instant) -> NIODeadline {
+        .now() + TimeAmount(min(max(.zero, deadline - now), .seconds(86_400)))
     }
+}
 
-    var elapsedMilliseconds: Double {
-        let passed = duration(to: .now).components
-        return Double(passed.seconds) * 1e3 + Double(passed.attoseconds) / 1e15
-    }
+extension NIODeadline {
+    var elapsedMilliseconds: Double { Duration(NIODeadline.now() - self).milliseconds }
 }

@@ -127,7 +127,9 @@ struct ApplyRun {
     ///
     /// - Parameter asksAgain: whether an operator at a prompt is first offered a further round.
     private mutating func finish(_ plan: RepairPlan, seeds: [Endpoint], asksAgain: Bool) async throws {
-        let after = try await RepairLoop.awaitElections(after: nil) { [scanner] in try await scanner.examine(seeds) }
+        let after = try await RepairLoop.awaitElections(after: nil, clock: scanner.access.clock) { [scanner] in
+            try await scanner.examine(seeds)
+        }
         if asksAgain, let further = replan?(after).remainder(after: confirmed, in: after) {
             Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
             Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)

@@ -312,7 +312,7 @@ struct FixCommand: RepairCommand {
             !examination.needsUrgentBackup
         {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
-            examination = try await RepairLoop.awaitElections(after: examination) {
+            examination = try await RepairLoop.awaitElections(after: examination, clock: examining.access.clock) {
                 if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
                 return try await examining.examine(seeds)
             }

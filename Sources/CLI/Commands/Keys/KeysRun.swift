@@ -18,7 +18,7 @@ enum KeysRun {
     static func report(_ targets: [String], seeds: [Endpoint], access: ClusterAccess, options: KeyOptions) async throws
         -> KeyReport
     {
-        let start = ContinuousClock.now
+        let start = access.clock.now
         let files = targets.filter(isFile)
         var report: KeyReport
         if files.isEmpty {
@@ -43,7 +43,7 @@ enum KeysRun {
                 throw CommandError(.unreadableInput, error.description)
             }
         }
-        report.seconds = (ContinuousClock.now - start).milliseconds / 1000
+        report.seconds = (access.clock.now - start).milliseconds / 1000
         return report
     }
 

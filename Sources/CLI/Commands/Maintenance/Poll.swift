@@ -6,20 +6,24 @@ import Platform
 
 /// The repeated attempts of `--wait`.
 struct Poll {
+    private let clock: any MonotonicClock
     private let deadline: ContinuousClock.Instant
     private var reported: Set<String> = []
 
     /// - Parameter limit: nil for a single attempt.
-    init(limit: TimeSpan?) { deadline = WaitClock.now + .seconds(limit?.seconds ?? 0) }
+    init(limit: TimeSpan?, clock: any MonotonicClock = ContinuousClock()) {
+        self.clock = clock
+        deadline = clock.now + .seconds(limit?.seconds ?? 0)
+    }
 
     /// Pauses before the next attempt; returns false at once if the time is up.
     mutating func waits(because reason: String) async -> Bool {
-        guard WaitClock.now < deadline else { return false }
+        guard clock.now < deadline else { return false }
         // A replica's lag differs in each attempt.
         if reported.insert(reason.filter { !$0.isNumber }).inserted {
             Output.error(Language.current.localized("Waiting: \(reason.prefix { $0 != "\n" })"))
         }
-        await WaitClock.wait(for: min(.seconds(1), deadline - WaitClock.now))
+        await clock.wait(for: min(.seconds(1), deadline - clock.now))
         return true
     }
 

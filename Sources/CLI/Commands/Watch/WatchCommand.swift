@@ -135,7 +135,7 @@ struct WatchCommand: AsyncParsableCommand {
             var pause = delay
             // As a child task, a running hook ends with the watch.
             await withDiscardingTaskGroup { hooks in
-                while (try? await Task.sleep(for: pause)) != nil, let round = await watch.scan() {
+                while await plan.clock.wait(for: pause), let round = await watch.scan() {
                     screen.show(round, of: name)
                     site?.consume(round, of: name, history: watch.history)
                     if let alerts { Task { await alerts.consume(round) } }

@@ -34,8 +34,8 @@ package final class ContainerSet: Sendable {
     }
 
     private struct State {
-        var list = ContainerList()
-        var listTime = ContinuousClock.now
+        var list: ContainerList
+        var listTime: ContinuousClock.Instant
         /// The workloads of the members, now and as first chosen.
         var workloads: Set<String> = []
         var firstWorkloads: Set<String>?
@@ -44,7 +44,7 @@ package final class ContainerSet: Sendable {
         var logins: [String: ContainerCredentials] = [:]
         /// The containers whose credentials were checked since `credentialCheckTime`.
         var checkedCredentials: Set<String> = []
-        var credentialCheckTime = ContinuousClock.now
+        var credentialCheckTime: ContinuousClock.Instant
     }
 
     /// How many lines are read from the end of a log.
@@ -61,7 +61,8 @@ package final class ContainerSet: Sendable {
     private let given: GivenCredentials
     /// Whether this process runs in the Kubernetes cluster that it queries.
     private let isInside: Bool
-    private let state = Mutex(State())
+    let clock: any MonotonicClock
+    private let state: Mutex<State>
 
     /// Lists the server pods of a namespace; nil options use kubectl's defaults.
     ///
@@ -71,7 +72,8 @@ package final class ContainerSet: Sendable {
         namespace: String?,
         selector: String?,
         named: [Endpoint],
-        given: GivenCredentials
+        given: GivenCredentials,
+        clock: any MonotonicClock = ContinuousClock()
     ) async throws(ContainerError) -> ContainerSet {
         let tool = ["kubectl"] + (context.map { ["--context", $0] } ?? []) + (namespace.map { ["-n", $0] } ?? [])
         let variables = Environment.variables
@@ -83,6 +85,7 @@ package final class ContainerSet: Sendable {
             named: named,
             given: given,
             isInside: isInside,
+            clock: clock,
             ifEmpty: "\(place) has no pod\(labels) that runs Redis or Valkey. Check -n and --context."
         )
     }
@@ -94,7 +97,8 @@ package final class ContainerSet: Sendable {
         context: String?,
         project: String?,
         named: [Endpoint],
-        given: GivenCredentials
+        given: GivenCredentials,
+        clock: any MonotonicClock = ContinuousClock()
     ) async throws(ContainerError) -> ContainerSet {
         let docker = Docker(tool: ["docker"] + (context.map { ["--context", $0] } ?? []), project: project)
         let which = project.map { "no project or container \($0)" } ?? "no container"
@@ -103,24 +107,33 @@ package final class ContainerSet: Sendable {
             named: named,
             given: given,
             isInside: false,
+            clock: clock,
             ifEmpty: "Docker has \(which) that runs Redis or Valkey. Check docker ps --all, and --context."
         )
     }
 
-    private init(_ source: Source, named: [Endpoint], given: GivenCredentials, isInside: Bool, ifEmpty: String)
+    private init(
+        _ source: Source,
+        named: [Endpoint],
+        given: GivenCredentials,
+        isInside: Bool,
+        clock: any MonotonicClock,
+        ifEmpty: String
+    )
         async throws(ContainerError)
     {
         let list = try await source.list()
         (self.source, self.named, self.given, self.isInside) = (source, named, given, isInside)
         noServerError = ContainerError(ifEmpty)
-        state.withLock { $0.list = list }
+        self.clock = clock
+        state = Mutex(State(list: list, listTime: clock.now, credentialCheckTime: clock.now))
     }
 
     /// Lists the containers again, at most once a second; a failure keeps the old list and is reported in `gaps`.
     ///
     /// - Returns: whether `setMembers` is due, because containers have changed or the credentials are stale.
     package func refresh() async -> Bool {
-        guard state.withLock({ $0.listTime }) + .seconds(1) < .now else { return false }
+        guard state.withLock({ $0.listTime }) + .seconds(1) < clock.now else { return false }
         let list: ContainerList
         do {
             list = try await source.list()
@@ -132,9 +145,9 @@ package final class ContainerSet: Sendable {
         let isDue = state.withLock { state in
             let isDue =
                 keys != Set(state.list.containers.map(\.key))
-                || state.credentialCheckTime + Self.credentialCacheDuration < .now
-            if isDue { (state.checkedCredentials, state.credentialCheckTime) = ([], .now) }
-            (state.list, state.listTime) = (list, .now)
+                || state.credentialCheckTime + Self.credentialCacheDuration < clock.now
+            if isDue { (state.checkedCredentials, state.credentialCheckTime) = ([], clock.now) }
+            (state.list, state.listTime) = (list, clock.now)
             state.logins = state.logins.filter { keys.contains($0.key) }
             return isDue
         }
@@ -151,7 +164,7 @@ package final class ContainerSet: Sendable {
         state.withLock { state in
             state.tunnels = state.tunnels.filter { keys.contains($0.key) }
             state.logins = state.logins.filter { keys.contains($0.key) }
-            state.listTime = .now
+            state.listTime = clock.now
         }
     }
 
@@ -328,7 +341,7 @@ package final class ContainerSet: Sendable {
             return address.hostIsAddress || isInside ? .direct : .tunnel(container.endpoint)
         }
         let tunnel = state.withLock { state in
-            let tunnel = state.tunnels[container.key] ?? Tunnel(container)
+            let tunnel = state.tunnels[container.key] ?? Tunnel(container, clock: clock)
             state.tunnels[container.key] = tunnel
             return tunnel
         }

@@ -1,5 +1,6 @@
 import ClusterModel
 import Foundation
+import Platform
 import RESP
 import ServerConnection
 
@@ -252,8 +253,9 @@ struct CredentialSearch {
 
     /// Nil if there is no reply; the scan finds and reports the reason.
     private func reply(to command: RESPCommand, tls: TLSContext?) async -> RESPValue? {
-        let deadline = ContinuousClock.now + Self.timeout
-        let options = ConnectionOptions(tls: tls)
+        let deadline = set.clock.now + Self.timeout
+        var options = ConnectionOptions(tls: tls)
+        options.clock = set.clock
         guard let connection = try? await set.connect(to: container.endpoint, options: options, deadline: deadline)
         else { return nil }
         let replies = try? await connection.send([command], deadline: deadline)

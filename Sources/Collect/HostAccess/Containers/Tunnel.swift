@@ -18,6 +18,7 @@ actor Tunnel {
     private static let retryAfter: Duration = .seconds(1)
 
     private let container: ServerContainer
+    private let clock: any MonotonicClock
     private var forwarder: (executable: BackgroundProcess, port: Int)?
     /// The last output of the forwarder.
     private var forwarderOutput = ""
@@ -27,7 +28,10 @@ actor Tunnel {
     private var failure: (way: ContainerSet.Reachability, time: ContinuousClock.Instant)?
     private var opening: Task<ContainerSet.Reachability, Never>?
 
-    init(_ container: ServerContainer) { self.container = container }
+    init(_ container: ServerContainer, clock: any MonotonicClock) {
+        self.container = container
+        self.clock = clock
+    }
 
     deinit {
         forwarder?.executable.stop()
@@ -38,12 +42,12 @@ actor Tunnel {
     func reachability() async -> ContainerSet.Reachability {
         if let opening { return await opening.value }
         if let port = forwardedPort() ?? listener?.port { return .tunnel(Endpoint(host: "127.0.0.1", port: port)) }
-        if let failure, failure.time + Self.retryAfter > .now { return failure.way }
+        if let failure, failure.time + Self.retryAfter > clock.now { return failure.way }
         let task = Task { await open() }
         opening = task
         let way = await task.value
         opening = nil
-        if case .tunnel = way { failure = nil } else { failure = (way, .now) }
+        if case .tunnel = way { failure = nil } else { failure = (way, clock.now) }
         return way
     }
 
@@ -85,8 +89,8 @@ actor Tunnel {
             throw ContainerError("kubectl can't be started: \(error).")
         }
         forwarderOutput = ""
-        let deadline = ContinuousClock.now + .seconds(20)
-        while ContinuousClock.now < deadline {
+        let deadline = clock.now + .seconds(20)
+        while clock.now < deadline {
             let (text, hasEnded) = executable.read()
             forwarderOutput += text
             if let port = forwarderOutput.firstMatch(of: /from 127\.0\.0\.1:(\d+)\s/).flatMap({ Int($0.1) }) {
@@ -94,8 +98,8 @@ actor Tunnel {
                 return port
             }
             if hasEnded { break }
-            // Unstructured, or a cancelled task would poll without a pause.
-            await Task { try? await Task.sleep(for: .milliseconds(20)) }.value
+            // A cancelled task must not poll without a pause.
+            await clock.waitUninterruptibly(for: .milliseconds(20))
         }
         executable.stop()
         throw ContainerError(

@@ -42,7 +42,7 @@ struct KeyCounter {
         body: @escaping @Sendable (KeyQuery, NodeSample) async throws(KeyCountError) -> KeyCounts
     ) async -> KeyCounts {
         let byNode = await masters.concurrentMap { node -> KeyCounts in
-            let start = max(deadline, .now + KeyQuery.timeout)
+            let start = max(deadline, pool.clock.now + KeyQuery.timeout)
             let counts = await pool.withConnection(to: node.endpoint, until: start) { connection in
                 let query = KeyQuery(connection: connection, node: node, deadline: deadline)
                 do throws(KeyCountError) {

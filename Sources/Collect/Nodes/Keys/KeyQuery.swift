@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import ServerConnection
 
@@ -107,7 +108,10 @@ struct KeyQuery {
         var replies: [RESPValue] = []
         while replies.count < commands.count, !replies.contains(where: { $0.error != nil }) {
             let part = commands[replies.count...].prefix(replies.isEmpty ? 2 : Self.batch)
-            replies += try await connection.send(Array(part), deadline: max(deadline, .now + Self.timeout))
+            replies += try await connection.send(
+                Array(part),
+                deadline: max(deadline, connection.clock.now + Self.timeout)
+            )
         }
         return replies
     }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import Keyspace
+import Platform
 import RESP
 import ServerConnection
 
@@ -24,7 +25,7 @@ struct KeyReader {
     private let deadline: ContinuousClock.Instant?
     /// The part of each round trip that is spent on the network.
     private var latency = Duration.zero
-    private var nextStart = ContinuousClock.now
+    private var nextStart: ContinuousClock.Instant
     private var database = 0
     /// Nil after the last page.
     private var cursor: String?
@@ -36,15 +37,16 @@ struct KeyReader {
         self.connection = connection
         self.maxLoad = maxLoad
         self.deadline = deadline
+        nextStart = connection.clock.now
     }
 
     /// Measures the network round trip, so that throttling does not count it as server time.
     mutating func measureLatency() async throws(ReadError) {
         var shortest = Self.timeout
         for _ in 0..<3 {
-            let start = ContinuousClock.now
+            let start = connection.clock.now
             _ = try await send(RESPCommand("PING"))
-            shortest = min(shortest, .now - start)
+            shortest = min(shortest, connection.clock.now - start)
         }
         // Part of the round trip is server time, spent in system calls.
         latency = max(.zero, shortest - .microseconds(100))
@@ -80,7 +82,7 @@ struct KeyReader {
         // Without a limit, the server lists the next page while the commands for this one are encoded.
         if let cursor, maxLoad == 100, deadline == nil {
             prefetched = Task { [connection, batch = scan(cursor)] in
-                await Self.result(of: batch, over: connection, until: .now + Self.timeout)
+                await Self.result(of: batch, over: connection, until: connection.clock.now + Self.timeout)
             }
         }
         return page
@@ -135,7 +137,7 @@ struct KeyReader {
 
     mutating func send(_ commands: [RESPCommand]) async throws(ReadError) -> [RESPValue] {
         do {
-            return try await connection.send(commands, deadline: deadline ?? .now + Self.timeout)
+            return try await connection.send(commands, deadline: deadline ?? connection.clock.now + Self.timeout)
         } catch {
             throw ReadError(error)
         }
@@ -144,9 +146,12 @@ struct KeyReader {
     /// Sends a batch, after waiting long enough to keep the server's load within `maxLoad`.
     private mutating func sendThrottled(_ batch: RESPKeyBatch) async throws(ReadError) -> [RESPValue] {
         guard batch.count > 0 else { return [] }
-        if nextStart > .now { try? await Task.sleep(until: nextStart) }
-        let start = ContinuousClock.now
-        defer { nextStart = start + min(max(.zero, .now - start - latency) * 100 / maxLoad, Self.longestPause) }
+        if nextStart > connection.clock.now { await connection.clock.wait(until: nextStart) }
+        let start = connection.clock.now
+        defer {
+            nextStart =
+                start + min(max(.zero, connection.clock.now - start - latency) * 100 / maxLoad, Self.longestPause)
+        }
         return try await Self.result(of: batch, over: connection, until: deadline ?? start + Self.timeout).get()
     }
 

@@ -38,7 +38,7 @@ package struct KeyspaceCollector: Sendable {
         var report = KeyReport(isOfFiles: false, top: options.top)
         report.isCluster = shards.contains { $0.node.nodes != nil }
         report.notes = missing.map { ($0.node, .notRead(reason: $0.reason)) }
-        let shared = SharedTally(options, expected: shards.reduce(0) { $0.plus($1.keys) })
+        let shared = SharedTally(options, expected: shards.reduce(0) { $0.plus($1.keys) }, clock: access.clock)
         // A shard with an LFU policy needs a second connection.
         let width = max(1, access.maxConnections / 2)
         let results = await Array(shards.enumerated()).limitedMap(width) { index, shard in
@@ -63,9 +63,12 @@ final class SharedTally: Sendable {
     /// Keys in all shards.
     let expected: Int
     private let options: KeyOptions
-    private let nextPreview = Mutex(ContinuousClock.now + .milliseconds(500))
+    private let clock: any MonotonicClock
+    private let nextPreview: Mutex<ContinuousClock.Instant>
 
-    init(_ options: KeyOptions, expected: Int) {
+    init(_ options: KeyOptions, expected: Int, clock: any MonotonicClock) {
+        self.clock = clock
+        nextPreview = Mutex(clock.now + .milliseconds(500))
         tally = Mutex(KeyTally(top: options.top))
         self.expected = expected
         self.options = options
@@ -77,8 +80,8 @@ final class SharedTally: Sendable {
             return tally.measured
         }
         let isDue = nextPreview.withLock { next in
-            guard ContinuousClock.now >= next else { return false }
-            next = .now + .seconds(2)
+            guard clock.now >= next else { return false }
+            next = clock.now + .seconds(2)
             return true
         }
         if isDue, let preview = options.preview {

@@ -1,5 +1,6 @@
 import ClusterModel
 import Keyspace
+import Platform
 import RESP
 import ServerConnection
 import Synchronization
@@ -76,7 +77,7 @@ struct ShardReader: Sendable {
     private func open(_ node: NodeSample) async throws(ReadError) -> KeyReader {
         let connection: ServerConnection
         do {
-            connection = try await access.connect(to: node.endpoint, deadline: .now + access.timeout)
+            connection = try await access.connect(to: node.endpoint, deadline: access.clock.now + access.timeout)
         } catch {
             throw ReadError(error)
         }

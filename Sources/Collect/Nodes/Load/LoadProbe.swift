@@ -64,7 +64,7 @@ package struct LoadProbe: Sendable {
         let rounds = min(Self.maxRounds, answered.count <= width ? 1 : (answered.count + width - 1) / width)
         note("measuring for \(Int((duration * rounds / .seconds(1)).rounded())) s")
         if rounds > 1 { answered = await Self.busiestFirst(answered, access: access) }
-        let watch = Task { await Self.ownStalls() }
+        let watch = Task { await Self.ownStalls(on: access.clock) }
         var readings = await Array(answered.prefix(width * rounds)).limitedMap(width) { await read($0, access: access) }
         readings += answered.dropFirst(width * rounds).map { Reading(node: $0, gap: .skipped) }
         readings += nodes.filter { $0.state != .answered }.map { Reading(node: $0, gap: .noAnswer) }
@@ -109,16 +109,16 @@ package struct LoadProbe: Sendable {
 
     /// Orders nodes by the CPU time that they have used since the scan; one that is too busy to respond comes first.
     private static func busiestFirst(_ nodes: [NodeSample], access: ClusterAccess) async -> [NodeSample] {
-        try? await Task.sleep(for: .seconds(1))
+        await access.clock.wait(for: .seconds(1))
         let pool = ConnectionPool(access)
         let usage = await nodes.limitedMap(max(1, access.maxConnections)) { node -> Double in
-            let deadline = ContinuousClock.now + access.timeout
+            let deadline = access.clock.now + access.timeout
             let reply = await pool.send([RESPCommand("INFO", "cpu")], to: node.endpoint, until: deadline)?.first?.string
             guard let text = reply, let since = node.answeredAt else { return .infinity }
             func seconds(_ info: InfoText?) -> Double {
                 ["used_cpu_sys", "used_cpu_user"].reduce(0) { $0 + (info?[$1].flatMap(Double.init) ?? 0) }
             }
-            return (seconds(InfoText(text)) - seconds(node.info)) / (since.duration(to: .now) / .seconds(1))
+            return (seconds(InfoText(text)) - seconds(node.info)) / (since.duration(to: access.clock.now) / .seconds(1))
         }
         await pool.closeAll()
         return zip(nodes, usage).sorted { $0.1 > $1.1 }.map(\.0)
@@ -129,7 +129,7 @@ package struct LoadProbe: Sendable {
         for _ in 1..<Self.maxAttempts {
             let reading = await attempt(node, isLast: false, access: access)
             guard reading.wasInterrupted, !Task.isCancelled else { return reading }
-            if reading.gap == .noAnswer { try? await Task.sleep(for: .seconds(1)) }
+            if reading.gap == .noAnswer { await access.clock.wait(for: .seconds(1)) }
         }
         return await attempt(node, isLast: true, access: access)
     }
@@ -137,14 +137,15 @@ package struct LoadProbe: Sendable {
     private func attempt(_ node: NodeSample, isLast: Bool, access: ClusterAccess) async -> Reading {
         let pool = ConnectionPool(access, limit: 2)
         let unreached = Reading(node: node, gap: Task.isCancelled ? .skipped : .noAnswer, wasInterrupted: true)
-        let reading = await pool.withConnection(to: node.endpoint, until: .now + access.timeout) { pinging in
+        let reading = await pool.withConnection(to: node.endpoint, until: access.clock.now + access.timeout) {
+            pinging in
             guard subject != nil else {
                 return Reading(
                     node: node,
-                    waits: await Self.waits(on: pinging, until: .now + duration, timeout: access.timeout)
+                    waits: await Self.waits(on: pinging, until: access.clock.now + duration, timeout: access.timeout)
                 )
             }
-            return await pool.withConnection(to: node.endpoint, until: .now + access.timeout) {
+            return await pool.withConnection(to: node.endpoint, until: access.clock.now + access.timeout) {
                 await read(node, pinging: pinging, asking: $0, isLast: isLast, access: access)
             } ?? unreached
         }
@@ -162,17 +163,21 @@ package struct LoadProbe: Sendable {
     ) async -> Reading {
         var reading = Reading(node: node)
         let isMaster = node.info?["role"] == "master"
-        let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: .now + access.timeout).first?.integer
+        let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: access.clock.now + access.timeout)
+            .first?.integer
         if subject == .memory || subject == .queues,
             node.info.flatMap({ ServerVersion(info: $0) })?.number ?? 0 >= 70_200
         {
             // Preserves the keys' LRU and LFU data, if the user is permitted to send it.
-            _ = try? await asking.send([RESPCommand("CLIENT", "NO-TOUCH", "ON")], deadline: .now + access.timeout)
+            _ = try? await asking.send(
+                [RESPCommand("CLIENT", "NO-TOUCH", "ON")],
+                deadline: access.clock.now + access.timeout
+            )
         }
         var search =
             subject == .queues && isMaster
-            ? await QueueSearch(of: node, over: asking, until: .now + access.timeout) : nil
-        let end = ContinuousClock.now + duration
+            ? await QueueSearch(of: node, over: asking, until: access.clock.now + access.timeout) : nil
+        let end = access.clock.now + duration
         async let waits = Self.waits(on: pinging, until: end, timeout: access.timeout)
         let connections = access.connectionCount(to: node)
         var sampler = LoadSampler(node, over: asking, until: end, timeout: access.timeout)
@@ -186,11 +191,11 @@ package struct LoadProbe: Sendable {
                 of: node.name,
                 includesUserData: access.includesUserData,
                 over: asking,
-                until: .now + access.timeout
+                until: access.clock.now + access.timeout
             ) ?? []
         reading.refused.formUnion(search?.refused ?? [])
         if subject == .memory, isMaster {
-            reading.keys = await KeyShares(of: node, over: asking, until: .now + access.timeout)
+            reading.keys = await KeyShares(of: node, over: asking, until: access.clock.now + access.timeout)
             reading.refused.formUnion(reading.keys?.refused ?? [])
         }
         return reading
@@ -223,25 +228,25 @@ package struct LoadProbe: Sendable {
         async -> [Span]
     {
         var waits: [Span] = []
-        while ContinuousClock.now < end, !Task.isCancelled {
-            let sent = ContinuousClock.now
+        while connection.clock.now < end, !Task.isCancelled {
+            let sent = connection.clock.now
             do throws(ConnectionError) {
                 _ = try await connection.send([RESPCommand("PING")], deadline: sent + timeout)
-                waits.append(sent..<ContinuousClock.now)
+                waits.append(sent..<connection.clock.now)
             } catch {
-                return error.kind == .replyTimedOut ? waits + [sent..<ContinuousClock.now] : waits
+                return error.kind == .replyTimedOut ? waits + [sent..<connection.clock.now] : waits
             }
-            try? await Task.sleep(for: interval)
+            await connection.clock.wait(for: interval)
         }
         return waits
     }
 
     /// Records the stalls of this process until cancelled; they would otherwise look like stalls of all nodes.
-    private static func ownStalls() async -> [Span] {
+    private static func ownStalls(on clock: any MonotonicClock) async -> [Span] {
         var stalls: [Span] = []
-        var last = ContinuousClock.now
-        while (try? await Task.sleep(for: interval)) != nil {
-            let now = ContinuousClock.now
+        var last = clock.now
+        while await clock.wait(for: interval) {
+            let now = clock.now
             if now - last > interval * 2 { stalls.append((last + interval)..<now) }
             last = now
         }

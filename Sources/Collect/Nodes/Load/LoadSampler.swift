@@ -38,7 +38,7 @@ struct LoadSampler {
         let earlier = await logs(count: 1)
         ownCalls = [:]
         guard let first = await info() else { return nil }
-        let start = ContinuousClock.now
+        let start = connection.clock.now
         var window = LoadWindow(first: first, last: first, span: start..<start)
         var nextInfo = start
         repeat {
@@ -50,14 +50,16 @@ struct LoadSampler {
             }
             // A line takes the server 2 to 3 µs, so this keeps the lists below 1% of its time.
             let pause: Duration = max(.milliseconds(50), .microseconds(400) * min(count, Self.maxClients))
-            try? await Task.sleep(until: min(end, .now + pause))
-            guard ContinuousClock.now >= min(nextInfo, end) || Task.isCancelled else { continue }
+            await connection.clock.wait(until: min(end, connection.clock.now + pause))
+            guard connection.clock.now >= min(nextInfo, end) || Task.isCancelled else { continue }
             guard let now = await info() else { break }
             if window.countersDecreased(in: now) {
                 (gap, wasInterrupted) = (.reset, true)
                 break
             }
-            (window.last, window.span, nextInfo) = (now, start..<ContinuousClock.now, .now + (end - start) / 8)
+            (window.last, window.span, nextInfo) = (
+                now, start..<connection.clock.now, connection.clock.now + (end - start) / 8
+            )
             window.trends.add(now, config: node.config, at: Double(window.milliseconds) / 1000)
         } while window.span.upperBound < end && !Task.isCancelled
         guard !window.span.isEmpty, !wasInterrupted else { return nil }
@@ -86,7 +88,7 @@ struct LoadSampler {
         let name = CommandTitle.of([command.name, command.keyword(at: 1) ?? ""])
         guard gap != .noAnswer, !refused.contains(CommandTitle.displayed(name)) else { return nil }
         do throws(ConnectionError) {
-            let reply = try await connection.send([command], deadline: max(end, .now) + timeout).first
+            let reply = try await connection.send([command], deadline: max(end, connection.clock.now) + timeout).first
             ownCalls[name, default: 0] += 1
             ownBytes = ownBytes.plus(reply?.bytes?.count ?? 0)
             switch reply?.error?.code {

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Keyspace
+import Platform
 import RESP
 import ServerConnection
 
@@ -24,6 +25,7 @@ struct QueueSearch: Sendable {
     private var streams: [(key: Key, sample: StreamSample)] = []
     private var activity: QueueActivity
     private let clientCount: Int
+    private let clock: any MonotonicClock
     private let started: ContinuousClock.Instant
 
     private static let (maxPages, maxCandidates, maxQueues) = (50, 200, 10)
@@ -49,7 +51,8 @@ struct QueueSearch: Sendable {
         let streamKeys = await Self.longest(ofType: "stream", on: node, with: &reader)
         activity = QueueActivity(calls: await reader.calls())
         clientCount = node.info?.integer("connected_clients") ?? 0
-        started = .now
+        clock = connection.clock
+        started = clock.now
         for var key in listKeys where await reader.select(key.database) {
             var progress = ListProgress()
             guard await progress.read(key.name, with: &reader), progress.length > 0 else { continue }
@@ -97,11 +100,11 @@ struct QueueSearch: Sendable {
         return facts.filter { $0.length > 0 }
     }
 
-    private var seconds: Int { Int(((.now - started) / .seconds(1)).rounded()) }
+    private var seconds: Int { Int(((clock.now - started) / .seconds(1)).rounded()) }
 
     /// Samples the lists, the clients and the counters, for at most a third of the time that is left.
     private mutating func resample(with reader: inout QueueReader) async {
-        let end = ContinuousClock.now + (reader.deadline - .now) / 3
+        let end = clock.now + (reader.deadline - clock.now) / 3
         var withoutClients = activity
         for count in 1...Self.maxSamples {
             var current: [List] = []
@@ -123,7 +126,7 @@ struct QueueSearch: Sendable {
                 return growth > 0 && !progress.hasShrunk && progress.fixedEnds.count == 1
                     && withoutClients.possibleRemovals(from: progress, growth: growth)?.isEmpty == false
             }
-            guard isInDoubt, .now < end, (try? await Task.sleep(for: Self.interval)) != nil else { return }
+            guard isInDoubt, clock.now < end, await clock.wait(for: Self.interval) else { return }
         }
     }
 

@@ -44,8 +44,8 @@ struct NodeBaseline: Sendable {
         fieldCount = sample.info?.count ?? 0
         let replication = sample.info.flatMap { ReplicationInfo($0) }
         (replicas, wasLagging) = (replication?.replicas ?? [], replication?.hasLaggingReplica == true)
-        self.rates = sample.info.map {
-            RateBaseline($0, commandStats: commandStats, at: sample.answeredAt ?? .now, rates: rates)
+        if let info = sample.info, let time = sample.answeredAt {
+            self.rates = RateBaseline(info, commandStats: commandStats, at: time, rates: rates)
         }
         hadSilentPeer = hasSilentPeer(sample)
     }
@@ -82,7 +82,7 @@ struct NodeBaseline: Sendable {
         if hadSilentPeer || hasSilentPeer(node) { return .load }
         if Self.hasMemoryJumped(from: before, to: info) || haveClientsJumped(from: before, to: info) { return .load }
         return max(
-            rates?.consume(info, commandStats: poll.commandStats, at: node.answeredAt ?? .now) ?? .unchanged,
+            node.answeredAt.flatMap { rates?.consume(info, commandStats: poll.commandStats, at: $0) } ?? .unchanged,
             latencyChange(in: poll),
             hiddenChange(in: poll, info: info)
         )

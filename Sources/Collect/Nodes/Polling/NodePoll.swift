@@ -23,7 +23,7 @@ extension NodePoll {
     /// Queries a node on a new connection, since an old one outlives a changed password or a closed port.
     init(after baseline: NodeBaseline, access: ClusterAccess, sharing lines: SharedLines) async {
         let earlier = baseline.sample
-        let deadline = LiveCollector(access: access).deadline(from: .now)
+        let deadline = LiveCollector(access: access).deadline(from: access.clock.now)
         guard earlier.state == .answered else {
             let collector = NodeCollector(access: access, endpoint: earlier.requestedEndpoint, seed: earlier.isSeed)
             let (sample, connection) = await collector.run(until: deadline)
@@ -63,9 +63,11 @@ extension NodePoll {
         if baseline.lastSlowEntry != nil { commands.append(RESPCommand("SLOWLOG", "GET", "1")) }
         let connection = try await access.connect(to: address, deadline: deadline)
         do throws(ConnectionError) {
-            let started = ContinuousClock.now
+            let started = access.clock.now
             var replies = try await connection.send(commands, deadline: deadline).dropFirst(login.count)
-            (sample.answeredAt, sample.replyMilliseconds) = (.now, started.duration(to: .now).milliseconds)
+            (sample.answeredAt, sample.replyMilliseconds) = (
+                access.clock.now, started.duration(to: access.clock.now).milliseconds
+            )
             for query in queries {
                 query.store(replies.popFirst() ?? .null, into: &sample, sharing: lines)
             }

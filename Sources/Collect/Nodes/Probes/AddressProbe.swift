@@ -62,7 +62,7 @@ struct AddressProbe: Hashable {
     }
 
     func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {
-        let started = ContinuousClock.now
+        let started = access.clock.now
         let limit = min(deadline, started + .seconds(1))
         let (result, answer) = await ask(access, until: limit)
         return ProbeFact(
@@ -73,7 +73,7 @@ struct AddressProbe: Hashable {
             ok: result == .sameNode,
             result: result,
             detail: answer,
-            milliseconds: (ContinuousClock.now - started).milliseconds
+            milliseconds: (access.clock.now - started).milliseconds
         )
     }
 

@@ -37,7 +37,7 @@ struct AuthenticationProbe {
     }
 
     func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {
-        let started = ContinuousClock.now
+        let started = access.clock.now
         let (result, detail) = await attempt(access, until: deadline)
         return ProbeFact(
             kind: .replicationLogin,
@@ -47,7 +47,7 @@ struct AuthenticationProbe {
             ok: result == .accepted,
             result: result,
             detail: detail,
-            milliseconds: (ContinuousClock.now - started).milliseconds
+            milliseconds: (access.clock.now - started).milliseconds
         )
     }
 

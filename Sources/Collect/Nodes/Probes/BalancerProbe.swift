@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import Platform
 import RESP
 import ServerConnection
 
@@ -16,7 +17,7 @@ struct BalancerProbe {
     }
 
     func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {
-        let deadline = min(deadline, .now + .seconds(1))
+        let deadline = min(deadline, access.clock.now + .seconds(1))
         var other: InfoText?
         for _ in 0..<Self.attempts where other == nil {
             guard let info = await info(access, until: deadline), let run = info["run_id"] else { break }

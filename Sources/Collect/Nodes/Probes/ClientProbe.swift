@@ -62,7 +62,7 @@ package struct ClientProbe: Sendable {
             RESPCommand("ACL", arguments: (["DRYRUN", user] + arguments).map { RESPCommand.Argument.text($0) })
         }
         guard !questions.isEmpty else { return [] }
-        let deadline = ContinuousClock.now + timeout
+        let deadline = pool.clock.now + timeout
         let answer = await pool.send(questions, to: node.endpoint, until: deadline)
         // A denied command yields a string with the reason; an error means that DRYRUN itself failed.
         return zip(needed, answer ?? []).compactMap { arguments, reply in

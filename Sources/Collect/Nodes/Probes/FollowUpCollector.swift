@@ -35,7 +35,7 @@ struct FollowUpCollector {
         let counts = await KeyCounter(pool: pool, deadline: deadline).count(sample)
         (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
         // Counting may outlast the deadline. Extend it, or the remaining queries would find nothing and look healthy.
-        let end = max(deadline, .now + rateWindow + LiveCollector.minFollowUpTime)
+        let end = max(deadline, access.clock.now + rateWindow + LiveCollector.minFollowUpTime)
         let rest = FollowUpCollector(access: access, pool: pool, deadline: end, rateWindow: rateWindow)
         sample.rates = await rest.rates(sample)
         if let keys { sample.keys = keys } else { await rest.searchKeys(&sample) }
@@ -54,7 +54,7 @@ struct FollowUpCollector {
     /// Waits for a pool permit, then runs the probe with the time left.
     private func withPermit(_ probe: (ContinuousClock.Instant) async -> ProbeFact) async -> ProbeFact {
         let hasWaited = await pool.acquirePermit()
-        let fact = await probe(hasWaited ? max(deadline, .now + .seconds(1)) : deadline)
+        let fact = await probe(hasWaited ? max(deadline, access.clock.now + .seconds(1)) : deadline)
         await pool.releasePermit()
         return fact
     }
@@ -68,7 +68,7 @@ struct FollowUpCollector {
         let facts = await lost.concurrentMap { node -> ProbeFact? in
             guard let line = view.nodes.first(where: { $0.endpoint == node.endpoint }) else { return nil }
             let target = Endpoint(host: line.host, port: line.busPort ?? line.port + NodePorts.busOffset)
-            let probe = await access.probe(target, deadline: .now + .milliseconds(500))
+            let probe = await access.probe(target, deadline: access.clock.now + .milliseconds(500))
             return ProbeFact(bus: probe, node: node.name, target: target)
         }
         return facts.compactMap(\.self).sorted { $0.node < $1.node }
@@ -120,9 +120,9 @@ struct FollowUpCollector {
         let answered = sample.nodes.filter { $0.state == .answered }.sorted { $0.name < $1.name }
         let rates = await answered.concurrentMap { node -> [RateFact] in
             guard let answeredAt = node.answeredAt else { return [] }
-            if rateWindow > .zero { try? await Task.sleep(until: answeredAt + rateWindow) }
+            if rateWindow > .zero { await access.clock.wait(until: answeredAt + rateWindow) }
             let answers = await pool.send(commands, to: node.endpoint, until: deadline)
-            let now = ContinuousClock.now
+            let now = access.clock.now
             guard let replies = answers, let earlier = node.counters() else { return [] }
             let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
             let commandStats = later.entries(in: "commandstats")

@@ -49,7 +49,7 @@ struct PathProbe {
     }
 
     private func echoes(_ size: Int, endpoint: Endpoint) async -> Bool {
-        let deadline = ContinuousClock.now + Self.timeout
+        let deadline = access.clock.now + Self.timeout
         guard let connection = try? await access.connect(to: endpoint, deadline: deadline) else { return false }
         let login = access.authentication(for: endpoint)
         let ping = RESPCommand("PING", .text(String(repeating: "x", count: size)))
@@ -77,7 +77,7 @@ struct PathProbe {
         // node would hold their permits until the timeout.
         let takesPermit = node.state == .answered
         if takesPermit { await pool.acquirePermit() }
-        let probe = await access.probe(node.endpoint, deadline: .now + Self.timeout)
+        let probe = await access.probe(node.endpoint, deadline: access.clock.now + Self.timeout)
         if takesPermit { await pool.releasePermit() }
         return probe.outcome == .timedOut
     }

@@ -27,7 +27,7 @@ struct PauseProbe {
 
     /// Uses a separate connection, as it may block.
     private func ask(_ node: NodeSample) async -> ProbeFact? {
-        let deadline = ContinuousClock.now + Self.timeout
+        let deadline = access.clock.now + Self.timeout
         guard let key = Self.freeKey(of: node),
             let connection = try? await access.connect(to: node.endpoint, deadline: deadline)
         else { return nil }

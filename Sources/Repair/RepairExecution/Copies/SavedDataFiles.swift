@@ -63,10 +63,12 @@ private struct SavedDataFiles: Sendable {
     private var shell = RepairShell()
     private var directory: String
     private let executable: String
+    private let clock: any MonotonicClock
 
     /// Nil if the location is not such a directory.
     init?(location: String, executable: String, access: ClusterAccess) throws {
         self.executable = executable
+        clock = access.clock
         directory = location
         if FileManager.default.fileExists(atPath: location + "/redis.conf") { return }
         guard let separator = location.firstRange(of: "=/"),
@@ -130,11 +132,11 @@ private struct SavedDataFiles: Sendable {
     }
 
     private func infoAfterLoading(of server: String) async throws -> InfoText {
-        let deadline = WaitClock.now + Self.loadTimeout
-        while WaitClock.now < deadline {
+        let deadline = clock.now + Self.loadTimeout
+        while clock.now < deadline {
             let info = InfoText(String(decoding: try await ask(server, "INFO"), as: UTF8.self))
             if info["loading"] == "0" { return info }
-            await WaitClock.wait(for: .milliseconds(500))
+            await clock.wait(for: .milliseconds(500))
         }
         throw JournalError("\(executable) did not finish loading \(directory) within ten minutes.")
     }

@@ -94,19 +94,18 @@ extension RepairConnections {
     // MARK: - Starting
 
     private func waitForStartup(of node: String) async -> Bool {
-        let deadline = ContinuousClock.now + Self.startupTimeout
-        var lastReplyTime = ContinuousClock.now
-        while ContinuousClock.now < deadline {
+        let deadline = clock.now + Self.startupTimeout
+        var lastReplyTime = clock.now
+        while clock.now < deadline {
             do {
                 let reply = try await send(RESPCommand("PING"), to: node, within: .seconds(1))
                 if reply.error?.code != "LOADING" { return true }
-                lastReplyTime = .now
+                lastReplyTime = clock.now
             } catch {
                 if error.cause == .rejectedPassword { return true }
             }
-            if ContinuousClock.now - lastReplyTime > Self.noReplyTimeout { return false }
-            // Unstructured, so that Ctrl-C does not end the wait.
-            await Task { try? await Task.sleep(for: .milliseconds(100)) }.value
+            if clock.now - lastReplyTime > Self.noReplyTimeout { return false }
+            await clock.waitUninterruptibly(for: .milliseconds(100))
         }
         return true
     }

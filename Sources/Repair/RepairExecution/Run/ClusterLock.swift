@@ -1,6 +1,7 @@
 package import Examination
 import Foundation
 package import Nodes
+import Platform
 import RESP
 
 /// Keeps two rcdoctor processes, on any hosts, from operating on one cluster at the same time.
@@ -26,13 +27,14 @@ package actor ClusterLock {
     private let nodes: [String]
     private let me: LockHolder
     private var heartbeat: Task<Void, Never>?
-    private var lastHeartbeat = ContinuousClock.now
+    private var lastHeartbeat: ContinuousClock.Instant
     private var mayHaveExpired = false
 
     private init(connections: RepairConnections, nodes: [String], me: LockHolder) {
         self.connections = connections
         self.nodes = nodes
         self.me = me
+        lastHeartbeat = connections.clock.now
     }
 
     /// Takes the lock on all nodes that responded to the scan.
@@ -67,7 +69,7 @@ package actor ClusterLock {
 
     /// Throws if another process took the lock while this process was suspended or disconnected.
     func confirm() async throws(RepairError) {
-        guard mayHaveExpired || ContinuousClock.now - lastHeartbeat > Self.safeIdleTime else { return }
+        guard mayHaveExpired || connections.clock.now - lastHeartbeat > Self.safeIdleTime else { return }
         let rival: LockHolder?
         do {
             try await setClientNames(to: .lock)
@@ -86,15 +88,15 @@ package actor ClusterLock {
 
     private func acquire() async throws {
         try await setClientNames(to: .claim)
-        let deadline = ContinuousClock.now + .seconds(10)
+        let deadline = connections.clock.now + .seconds(10)
         while true {
             let others = try await otherHolders()
             if let holder = others.first(where: { $0.state == .lock || $0.holder.precedes(me) })?.holder {
                 throw JournalError(Self.refusal(holder))
             }
             guard let rival = others.first?.holder else { break }
-            guard ContinuousClock.now < deadline else { throw JournalError(Self.refusal(rival)) }
-            try await Task.sleep(for: .milliseconds(100))
+            guard connections.clock.now < deadline else { throw JournalError(Self.refusal(rival)) }
+            try await connections.clock.sleep(for: .milliseconds(100))
         }
         try await setClientNames(to: .lock)
         heartbeat = Task { _ = try? await onAllNodes { await self.keepAlive($0) } }
@@ -117,7 +119,7 @@ package actor ClusterLock {
         let others = try await otherConnections()
         if others.allSatisfy({ $0.idleTime < Self.expiry }) { return others }
         // A server that was blocked until now has yet to read the heartbeats.
-        try await Task.sleep(for: Self.heartbeatInterval * 2)
+        try await connections.clock.sleep(for: Self.heartbeatInterval * 2)
         return try await otherConnections().filter { $0.idleTime < Self.expiry }
     }
 
@@ -137,12 +139,12 @@ package actor ClusterLock {
     private func keepAlive(_ node: String) async {
         // Use SETNAME rather than PING, because a reopened connection has no name.
         let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
-        while (try? await Task.sleep(for: Self.heartbeatInterval)) != nil {
+        while await connections.clock.wait(for: Self.heartbeatInterval) {
             // A timeout closes the connection, so it must outlast a command that blocks the server.
             let reply = try? await connections.send(command, to: node, lane: .lock, within: .seconds(120))
             guard reply != nil else { continue }
-            if ContinuousClock.now - lastHeartbeat > Self.safeIdleTime { mayHaveExpired = true }
-            lastHeartbeat = .now
+            if connections.clock.now - lastHeartbeat > Self.safeIdleTime { mayHaveExpired = true }
+            lastHeartbeat = connections.clock.now
         }
     }
 

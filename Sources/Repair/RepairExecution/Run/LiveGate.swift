@@ -21,20 +21,20 @@ actor LiveGate {
         self.connections = connections
         hosts = examination.hosts
         gate = Gate(examination)
-        scanTime = examination.answeredAt
+        scanTime = examination.answeredAt ?? connections.clock.now
     }
 
     /// Switches to a newer scan, which has read the files of stopped nodes again.
     func use(_ examination: Examination) {
         gate = Gate(examination)
-        scanTime = examination.answeredAt
+        scanTime = examination.answeredAt ?? connections.clock.now
     }
 
     func evaluate(_ action: Action, on node: String) async -> Gate.Verdict {
         var verdict = Gate.Verdict()
         // Nodes reply at different times, so query again if a node has just changed its role.
         for attempt in 0..<2 {
-            if attempt > 0 { await WaitClock.wait(for: .milliseconds(300)) }
+            if attempt > 0 { await connections.clock.wait(for: .milliseconds(300)) }
             await refresh(affectedNodes(by: action, node: node).union(action.replacesMaster ? gate.lost ?? [] : []))
             await countKeys(for: action, on: node)
             verdict = gate.evaluate(action, on: node)
@@ -152,7 +152,7 @@ actor LiveGate {
             copy.master = old.master
             if let replies, let text = replies[0].string {
                 let info = InfoText(text + "\n" + (replies[1].string ?? ""))
-                let now = Int((ContinuousClock.now - scanTime).components.seconds)
+                let now = Int((connections.clock.now - scanTime).components.seconds)
                 copy = DataCopy(node: node, info: info, files: old.files, at: now)
                 copy.carryOver(from: old)
                 copy.master = master(of: old, info: info)
@@ -209,5 +209,5 @@ actor LiveGate {
 }
 
 extension Examination {
-    fileprivate var answeredAt: ContinuousClock.Instant { sample.nodes.compactMap(\.answeredAt).min() ?? .now }
+    fileprivate var answeredAt: ContinuousClock.Instant? { sample.nodes.compactMap(\.answeredAt).min() }
 }

@@ -41,6 +41,7 @@ actor RepairConnections {
     }
 
     let access: ClusterAccess
+    nonisolated var clock: any MonotonicClock { access.clock }
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [String: Endpoint]
     /// Local nodes that are known by a loopback address; only these nodes may be sent a loopback address.
@@ -137,7 +138,7 @@ actor RepairConnections {
         let work = Task {
             let isReadOnly = commands.allSatisfy(Permission.observe.allows)
             if !isReadOnly { try await ClusterLock.current?.confirm() }
-            let deadline = ContinuousClock.now + within
+            let deadline = clock.now + within
             guard let lastReply = lastReplies[line] else {
                 return try await exchange(commands, on: line, until: deadline)
             }
@@ -145,7 +146,7 @@ actor RepairConnections {
                 return try await query(commands, on: line, until: deadline)
             }
             // This finds out whether the server has closed the connection, and restarts its idle timer.
-            if WaitClock.now - lastReply > Self.safeIdleTime {
+            if clock.now - lastReply > Self.safeIdleTime {
                 _ = try await query([RESPCommand("PING")], on: line, until: deadline)
             }
             return try await exchange(commands, on: line, until: deadline)
@@ -175,7 +176,7 @@ actor RepairConnections {
         connections[line] = opening
         do {
             let replies = try await opening.value.send(commands, deadline: deadline, permission: .repair)
-            lastReplies[line] = WaitClock.now
+            lastReplies[line] = clock.now
             TestKill.answered(commands)
             for (command, reply) in zip(commands, replies) where reply.isOK {
                 notePassword(setBy: command, at: line.node)
@@ -261,14 +262,14 @@ actor RepairConnections {
             let info = InfoText(try await send(query, to: replica, within: .seconds(2)).string ?? "")
             guard info["master_replid"] == goal["master_replid"] else { return false }
             if info.integer("slave_repl_offset") ?? -1 >= offset { return true }
-            await WaitClock.wait(for: .milliseconds(10))
-        } while WaitClock.now < deadline
+            await clock.wait(for: .milliseconds(10))
+        } while clock.now < deadline
         return false
     }
 
     func holds(_ condition: Condition) async throws(RepairError) -> Bool {
         if case .caughtUp(let master) = condition.kind,
-            try await !catchesUp(condition.node, with: master, until: WaitClock.now + .seconds(1))
+            try await !catchesUp(condition.node, with: master, until: clock.now + .seconds(1))
         {
             return false
         }
@@ -292,11 +293,11 @@ actor RepairConnections {
     ///
     /// Failed queries count as "not yet".
     func wait(for condition: Condition, within: Duration) async -> Bool {
-        let deadline = WaitClock.now + within
+        let deadline = clock.now + within
         while true {
             if (try? await holds(condition)) == true { return true }
-            guard WaitClock.now < deadline, !Task.isCancelled else { return false }
-            await WaitClock.wait(for: .milliseconds(100))
+            guard clock.now < deadline, !Task.isCancelled else { return false }
+            await clock.wait(for: .milliseconds(100))
         }
     }
 

@@ -86,9 +86,12 @@ package struct RepairExecutor: Sendable {
     ///
     /// A link that takes longer is reported, but is not a failure: a large sync takes minutes.
     func awaitLinks(of replicas: [String], report: (Event) -> Void) async {
-        let deadline = WaitClock.now + .seconds(10)
+        let deadline = connections.clock.now + .seconds(10)
         for replica in replicas {
-            let isUp = await connections.wait(for: Condition(replica, kind: .linkUp), within: deadline - WaitClock.now)
+            let isUp = await connections.wait(
+                for: Condition(replica, kind: .linkUp),
+                within: deadline - connections.clock.now
+            )
             if !isUp { report(.linkPending(replica: replica)) }
         }
     }
@@ -114,7 +117,7 @@ package struct RepairExecutor: Sendable {
         before: JournalState.Step? = nil,
         report: @escaping @Sendable (Event) -> Void
     ) async throws -> Outcome {
-        let started = WaitClock.now
+        let started = connections.clock.now
         if step.action.rewritesFile, before != .unverified {
             do {
                 guard try await gate.permitsRewrite(by: step.action, on: step.node, planned: step.rewrite ?? .nothing)
@@ -151,7 +154,7 @@ package struct RepairExecutor: Sendable {
         }
         // An interruption cuts the waits of the checks short.
         if !Task.isCancelled { try journal.append(entry(.verified, step: step, number: number)) }
-        let milliseconds = (WaitClock.now - started).milliseconds
+        let milliseconds = (connections.clock.now - started).milliseconds
         report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
         return .done
     }
@@ -393,9 +396,9 @@ package struct RepairExecutor: Sendable {
         do throws(RepairError) {
             reply = try await send(commands, of: step)
             // A Sentinel does not promote a replica with stale INFO, and refreshes INFO only every ten seconds.
-            let deadline = WaitClock.now + .seconds(15)
-            while reply.error?.code == "NOGOODSLAVE", WaitClock.now < deadline, !Task.isCancelled {
-                await WaitClock.wait(for: .milliseconds(500))
+            let deadline = connections.clock.now + .seconds(15)
+            while reply.error?.code == "NOGOODSLAVE", connections.clock.now < deadline, !Task.isCancelled {
+                await connections.clock.wait(for: .milliseconds(500))
                 reply = try await send(commands, of: step)
             }
         } catch {
@@ -436,9 +439,9 @@ package struct RepairExecutor: Sendable {
 
     /// - Returns: the check that failed.
     private func failedCheck(_ step: RepairStep) async -> String? {
-        let end = WaitClock.now + Self.retryTimeout
+        let end = connections.clock.now + Self.retryTimeout
         var failure = await failedCheckOnce(step)
-        while step.isMeet || step.action == .failover(.coordinated), failure != nil, WaitClock.now < end,
+        while step.isMeet || step.action == .failover(.coordinated), failure != nil, connections.clock.now < end,
             !Task.isCancelled
         {
             guard let command = try? await connections.command(step.run) else { break }
@@ -450,7 +453,7 @@ package struct RepairExecutor: Sendable {
     }
 
     private func failedCheckOnce(_ step: RepairStep) async -> String? {
-        if let settle = step.settle { await WaitClock.wait(for: .milliseconds(settle)) }
+        if let settle = step.settle { await connections.clock.wait(for: .milliseconds(settle)) }
         for condition in step.checks
         where await !connections.wait(for: condition, within: .milliseconds(step.checkWithin)) {
             if Task.isCancelled {
@@ -459,7 +462,7 @@ package struct RepairExecutor: Sendable {
             return "the step ran, but rcdoctor could not confirm within \(step.checkWithin / 1000) s that \(condition)"
         }
         guard let lasting = step.lastsFor else { return nil }
-        await WaitClock.wait(for: .milliseconds(lasting))
+        await connections.clock.wait(for: .milliseconds(lasting))
         for condition in step.checks {
             do {
                 if try await connections.holds(condition) { continue }

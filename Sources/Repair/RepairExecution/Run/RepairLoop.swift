@@ -1,6 +1,6 @@
 package import Examination
 package import Nodes
-import Platform
+package import Platform
 package import RepairPlanning
 import Synchronization
 
@@ -65,7 +65,7 @@ package struct RepairLoop: Sendable {
             let changesMembers = plan.steps.contains { $0.isMeet || $0.restoresNodes == true }
             let settled = changesMembers ? try await scanWhenSettled() : nil
             guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
-            view = try await Self.awaitElections(after: settled, reexamine: reexamine)
+            view = try await Self.awaitElections(after: settled, clock: access.clock, reexamine: reexamine)
             guard let further = replan(view).remainder(after: tried, in: view) else { break }
             plan = further
             announceRound()
@@ -100,25 +100,29 @@ package struct RepairLoop: Sendable {
 
     /// Rescans until the nodes that have returned serve clients and have synced, or until that is overdue.
     private func scanWhenSettled() async throws -> Examination {
-        let start = WaitClock.now
+        let start = access.clock.now
         while true {
             let view = try await reexamine()
             let limit = view.rejoinDelay ?? (view.awaitsSync ? Self.syncTimeout : .zero)
-            guard WaitClock.now < start + limit, !Task.isCancelled else { return view }
-            await WaitClock.wait(for: .milliseconds(500))
+            guard access.clock.now < start + limit, !Task.isCancelled else { return view }
+            await access.clock.wait(for: .milliseconds(500))
         }
     }
 
     /// Rescans while an election can still succeed, because the remaining work depends on who wins.
     ///
     /// - Parameter first: a current examination, if there is one.
-    package static func awaitElections(after first: Examination?, reexamine: () async throws -> Examination)
+    package static func awaitElections(
+        after first: Examination?,
+        clock: any MonotonicClock,
+        reexamine: () async throws -> Examination
+    )
         async throws -> Examination
     {
-        let deadline = WaitClock.now + electionTimeout
+        let deadline = clock.now + electionTimeout
         var view = if let first { first } else { try await reexamine() }
-        while view.awaitsElection, WaitClock.now < deadline, !Task.isCancelled {
-            await WaitClock.wait(for: .seconds(1))
+        while view.awaitsElection, clock.now < deadline, !Task.isCancelled {
+            await clock.wait(for: .seconds(1))
             view = try await reexamine()
             // This scan may have read some nodes before the promotion and others after it.
             if !view.awaitsElection { view = try await reexamine() }

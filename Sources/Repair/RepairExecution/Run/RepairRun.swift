@@ -16,6 +16,7 @@ import RuleFormat
 package struct RepairRun: Sendable {
     package typealias Report = @Sendable (RepairExecutor.Event) -> Void
 
+    private let clock: any MonotonicClock
     private let executor: RepairExecutor
     private let reexamine: @Sendable () async throws -> Examination
     private let examination: Examination
@@ -28,6 +29,7 @@ package struct RepairRun: Sendable {
         options: RepairOptions = RepairOptions(),
         reexamine: @escaping @Sendable () async throws -> Examination
     ) {
+        clock = connections.clock
         executor = RepairExecutor(
             connections: connections,
             examination: examination,
@@ -153,11 +155,11 @@ package struct RepairRun: Sendable {
     ///
     /// - Returns: the last scan; nil if interrupted.
     private func scan(until resolved: [String: Int], within limit: Duration) async throws -> Examination? {
-        let deadline = WaitClock.now + limit
+        let deadline = clock.now + limit
         while let view = try await scan() {
             let isDone = !view.diagnosis.findings.contains { resolved[$0.id] != nil }
-            if isDone || WaitClock.now > deadline { return view }
-            await WaitClock.wait(for: .milliseconds(300))
+            if isDone || clock.now > deadline { return view }
+            await clock.wait(for: .milliseconds(300))
         }
         return nil
     }

@@ -29,7 +29,7 @@ struct SentinelHandover {
     private func handOver() async throws(RepairError) -> RESPValue {
         let query = RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         let oldAddress = try await connections.send(query, to: sentinel)
-        let start = WaitClock.now
+        let start = connections.clock.now
         do throws(RepairError) {
             try await pauseUntilCaughtUp()
         } catch {
@@ -55,8 +55,10 @@ struct SentinelHandover {
         await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
         // Clients ask for the master's address only when they reconnect. Sentinel disconnects them when it demotes a
         // server, which it has no reason to do now.
-        while (try? await connections.send(query, to: sentinel)) == oldAddress, WaitClock.now < start + Self.pause {
-            await WaitClock.wait(for: .milliseconds(50))
+        while (try? await connections.send(query, to: sentinel)) == oldAddress,
+            connections.clock.now < start + Self.pause
+        {
+            await connections.clock.wait(for: .milliseconds(50))
         }
         for kind in ["normal", "pubsub"] { await sendOrWarn(RESPCommand("CLIENT", "KILL", "TYPE", .text(kind))) }
         return result
@@ -69,7 +71,7 @@ struct SentinelHandover {
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
         try await send(RESPCommand("REPLICAOF", "NO", "ONE"))
         try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
-        let deadline = WaitClock.now + .milliseconds(plan.catchUpMilliseconds)
+        let deadline = connections.clock.now + .milliseconds(plan.catchUpMilliseconds)
         for replica in plan.successors.keys.sorted()
         where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {
             throw RepairError("\(replica) did not catch up with \(plan.master) within \(plan.catchUpMilliseconds) ms")
@@ -78,12 +80,12 @@ struct SentinelHandover {
 
     /// Returns the address of the replica that has become a master.
     private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> Endpoint {
-        while WaitClock.now < deadline {
+        while connections.clock.now < deadline {
             for (replica, address) in plan.successors
             where (try? await connections.holds(Condition(replica, kind: .isMaster))) == true {
                 if let endpoint = Endpoint(address) { return endpoint }
             }
-            await WaitClock.wait(for: .milliseconds(10))
+            await connections.clock.wait(for: .milliseconds(10))
         }
         throw RepairError("Sentinel \(sentinel) did not promote any of the synced replicas")
     }

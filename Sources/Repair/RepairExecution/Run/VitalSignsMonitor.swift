@@ -93,7 +93,7 @@ actor VitalSignsMonitor {
     {
         guard let before = last, nodes.count <= Self.smallClusterLimit || isRisky else { return nil }
         let move: SlotMove? = if case .move(let move) = action { move } else { nil }
-        let deadline = WaitClock.now + Self.timeout
+        let deadline = connections.clock.now + Self.timeout
         while true {
             // The counters are read last, so that they cover every deletion that the counts show.
             let counts = await slotKeys(move)
@@ -115,8 +115,8 @@ actor VitalSignsMonitor {
             }
             // After cancellation gossip has had no time to settle, so the result is inconclusive.
             if Task.isCancelled { return nil }
-            guard WaitClock.now < deadline else { return regressions.joined(separator: "; ") }
-            await WaitClock.wait(for: .milliseconds(200))
+            guard connections.clock.now < deadline else { return regressions.joined(separator: "; ") }
+            await connections.clock.wait(for: .milliseconds(200))
         }
     }
 

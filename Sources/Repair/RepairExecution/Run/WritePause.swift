@@ -20,7 +20,7 @@ actor WritePause {
     private var changesAtStart: Int?
 
     private init(_ pause: Gate.Pause, connections: RepairConnections) {
-        let (now, limit) = (WaitClock.now, Duration.milliseconds(pause.limitMilliseconds))
+        let (now, limit) = (connections.clock.now, Duration.milliseconds(pause.limitMilliseconds))
         self.connections = connections
         (node, limitText) = (pause.node, pause.limitText)
         (expiry, preparationEnd, end) = (now, now + limit * 0.9, now + limit)
@@ -42,13 +42,13 @@ actor WritePause {
     ///
     /// - Throws: if the pause may have ended in between, or has reached its limit.
     func renew() async throws(RepairError) {
-        let (now, previous) = (WaitClock.now, expiry)
+        let (now, previous) = (connections.clock.now, expiry)
         let remedy = "Stop the clients that write to \(node), then resume the repair"
         guard now < preparationEnd else {
             throw RepairError("the write pause on \(node) reached its limit of \(limitText). \(remedy)")
         }
         if now < previous, previous < min(end, now + Self.lease - .seconds(1)) { try await extend() }
-        guard WaitClock.now < previous else {
+        guard connections.clock.now < previous else {
             throw RepairError("the write pause on \(node) expired before it could be renewed. \(remedy)")
         }
     }
@@ -65,16 +65,16 @@ actor WritePause {
     /// Waits until the master has given up its role, and returns an error if the pause has expired by then.
     func awaitDemotion() async -> RepairError? {
         // A server abandons a manual failover after five seconds (CLUSTER_MF_TIMEOUT).
-        let deadline = WaitClock.now + .seconds(5)
+        let deadline = connections.clock.now + .seconds(5)
         while (try? await connections.holds(Condition(node, kind: .isMaster))) == true {
-            guard WaitClock.now < deadline else {
+            guard connections.clock.now < deadline else {
                 Warnings.report("\(node) is still a master, and accepts writes again. A failover would lose them.")
                 break
             }
-            // Unstructured, so that Ctrl-C does not end the pause during the election.
-            await Task { await WaitClock.wait(for: .milliseconds(100)) }.value
+            // Ctrl-C must not end the pause during the election.
+            await connections.clock.waitUninterruptibly(for: .milliseconds(100))
         }
-        if WaitClock.now < expiry { return nil }
+        if connections.clock.now < expiry { return nil }
         return RepairError(
             "the command ran, but the write pause on \(node) expired before it finished. The latest writes to "
                 + "that node may be lost",
@@ -101,7 +101,7 @@ actor WritePause {
     }
 
     private func extend() async throws(RepairError) {
-        let now = WaitClock.now
+        let now = connections.clock.now
         let duration = min(Self.lease, end - now)
         let command = RESPCommand("CLIENT", "PAUSE", .number(Int(duration.milliseconds.rounded(.up))), "WRITE")
         if let error = try await connections.send(command, to: node).error {

@@ -48,7 +48,7 @@ struct AtomicSlotMigration {
             if !job.isRunning { return job.state == "success" ? nil : "\(job.state) \(job.message)" }
             if Task.isCancelled { throw try await cancel(job) }
             report("\(source) is migrating \(job.slots.count) slots: \(job.state)")
-            await WaitClock.wait(for: .milliseconds(200))
+            await connections.clock.wait(for: .milliseconds(200))
         }
     }
 

@@ -228,7 +228,7 @@ struct KeyMigrator {
         if error.description.contains("CLUSTERDOWN"), batch.waits < Self.maxWaits, !Task.isCancelled {
             var again = batch
             again.waits += 1
-            await WaitClock.wait(for: .milliseconds(250))
+            await connections.clock.wait(for: .milliseconds(250))
             return try await send([again], login: login)
         }
         if error.description.contains("BUSYKEY") { return MigratedKeys(duplicates: [batch]) }

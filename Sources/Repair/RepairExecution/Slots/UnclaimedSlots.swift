@@ -1,4 +1,5 @@
 import ClusterModel
+import Platform
 import RESP
 import RepairPlanning
 
@@ -51,11 +52,10 @@ struct UnclaimedSlots {
             senders.insert((name, view), at: 0)
             break
         }
-        let deadline = ContinuousClock.now + Self.timeout
-        while ContinuousClock.now < deadline {
+        let deadline = connections.clock.now + Self.timeout
+        while connections.clock.now < deadline {
             for (name, view) in senders { await ping(from: name, view: view) }
-            // Unstructured, so that Ctrl-C does not end the wait.
-            await Task { try? await Task.sleep(for: .milliseconds(120)) }.value
+            await connections.clock.waitUninterruptibly(for: .milliseconds(120))
             if try await connections.view(of: target)[move.source.id]?.slots.contains(slot) == true { return }
         }
         let restore = RESPCommand("CLUSTER", arguments: ["SETSLOT", number, "NODE", .text(move.source.id.text)])

@@ -32,12 +32,10 @@ import Testing
             mkdir(cluster.directory.file("ours/ours"), 0o700)
             try cluster.directory.write(rule, to: "ours/ours/mistake.yaml")
             // It gives the cluster 15 s to recover, which this one never does.
-            let fix = try await WaitClock.skippingWaits {
-                try await cluster.directory.run([
-                    "fix", owner.name, "--no-host", "--apply", "--yes", "--rules", cluster.directory.file("ours"),
-                    "--only", "ours/mistake",
-                ])
-            }
+            let fix = try await cluster.directory.run([
+                "fix", owner.name, "--no-host", "--apply", "--yes", "--rules", cluster.directory.file("ours"),
+                "--only", "ours/mistake",
+            ])
             #expect(fix.exit == 3 && fix.output.contains("can no longer reach"), "\(fix.text)")
             #expect(fix.output.contains("the step was undone"), "\(fix.text)")
             #expect(try cluster.view(of: owner).myself?.slots.contains(5) == true)
