@@ -32,7 +32,6 @@ struct MeasuredScan {
             try await Task.sleep(for: .milliseconds(5))
         }
         seconds = (ContinuousClock.now - started) / .seconds(1)
-        _ = process.status()
         let data = FileManager.default.contents(atPath: directory.file("\(name).json")) ?? Data()
         guard let report = try? JSONDecoder().decode(Report.self, from: data) else {
             throw TestError("the scan gave no report: \(directory.read("\(name).errors") ?? "")")

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import TestSupport
 
 /// One `redis-cli --cluster check` of the same nodes.
@@ -36,7 +37,7 @@ enum RivalCheck {
         }
         self = .finished(seconds: (ContinuousClock.now - started) / .seconds(1), peakKilobytes: peak)
         let said = directory.read(file) ?? ""
-        guard status == 0, said.contains("All 16384 slots covered") else {
+        guard status == .exited(status: 0), said.contains("All 16384 slots covered") else {
             throw TestError("redis-cli --cluster check of \(seed) ended with status \(status): \(said.suffix(500))")
         }
     }

@@ -90,11 +90,10 @@ package struct HostAccess: Sendable {
         routes: Routes,
         within: Duration
     ) async throws(ShellError) -> [ShellReply] {
-        let session = try ShellSession(try command(for: node, routes: routes), within: within, silence: within)
-        defer { session.close() }
-        let (answers, failure) = await session.ask(calls, isFirst: true, functions: functions)
-        if let failure { throw failure }
-        return answers
+        let transport = try command(for: node, routes: routes)
+        return try await ShellSession.with(transport, within: within, silence: within) { session throws(ShellError) in
+            try await session.ask(calls, functions: functions)
+        }
     }
 
     /// An IP address or a host name, which never looks like an option.

@@ -1,163 +1,154 @@
 import ClusterModel
-import Foundation
-import Glibc
-import Platform
+package import Platform
 
 /// A remote shell that replies to requests in sequence, through a transport tool.
-package struct ShellSession: Sendable {
+package actor ShellSession {
     /// The limit on the output of one batch, well above what collectors read from a host.
     private static let maxBytes = 64 << 20
+    private static let maxErrorBytes = 64 << 10
 
-    private let process: ChildProcess
-    private let input: Int32
-    private let output: Int32
-    private let errors: Int32
-    private let mark: String
+    private let command: [String]
+    private let clock: any MonotonicClock
     private let deadline: ContinuousClock.Instant
     private let idleTimeout: Duration
+    private let mark: String
+    private let input = AsyncStream<[UInt8]>.makeStream()
+    private var process: Task<Void, Never>?
+    /// Ends at the timeout of a request, and is cancelled when the request is complete or has failed.
+    private var timer: Task<Bool, Never>?
+    private var parser: ShellReplyParser
+    private var replies: [ShellReply] = []
+    private var expectedReplies = 0
+    private var receivedBytes = 0
+    private var lastOutputTime: ContinuousClock.Instant
+    private var errorOutput: [UInt8] = []
+    private var failure: ShellError?
 
-    /// Starts the executable, found in the search path, without a local shell.
-    ///
-    /// - Parameters:
-    ///   - limit: how long it may take altogether.
-    ///   - silence: the inactivity timeout.
-    package init(_ command: [String], within limit: Duration, silence: Duration) throws(ShellError) {
-        deadline = .now + limit
-        self.idleTimeout = silence
+    private init(_ command: [String], within limit: Duration, silence: Duration, clock: any MonotonicClock) {
+        self.command = command
+        self.clock = clock
+        deadline = clock.now + limit
+        idleTimeout = silence
+        lastOutputTime = clock.now
         mark = "rcdoctor-" + (0..<2).map { _ in String(UInt64.random(in: .min ... .max), radix: 36) }.joined()
-        var pipes: [(read: Int32, write: Int32)] = []
-        do {
-            for _ in 0..<3 { pipes.append(try ChildProcess.pipe()) }
-            process = try ChildProcess(
-                command,
-                input: pipes[0].read,
-                output: pipes[1].write,
-                errors: pipes[2].write,
-                closesOtherDescriptors: true
-            )
-        } catch {
-            for descriptor in pipes.flatMap({ [$0.read, $0.write] }) { Glibc.close(descriptor) }
-            throw ShellError("\(command.first ?? "nothing") can't be started: \(error)")
-        }
-        for descriptor in [pipes[0].read, pipes[1].write, pipes[2].write] { Glibc.close(descriptor) }
-        (input, output, errors) = (pipes[0].write, pipes[1].read, pipes[2].read)
-        for descriptor in [input, output, errors] { _ = fcntl(descriptor, F_SETFL, O_NONBLOCK) }
+        parser = ShellReplyParser(mark: mark)
     }
 
-    package func close() {
-        for descriptor in [input, output, errors] { Glibc.close(descriptor) }
-        process.terminate()
-    }
-
-    /// Runs calls and returns their replies in order; after a failure, those received so far along with the error.
+    /// Runs `body` with a session, and then stops the transport tool.
     ///
     /// - Parameters:
-    ///   - isFirst: whether to send the script first.
-    ///   - functions: additional shell function definitions.
-    package func ask(
-        _ queries: [any ShellCall],
-        isFirst: Bool,
-        functions: String = ""
-    ) async -> (answers: [ShellReply], failure: ShellError?) {
-        let script = (isFirst ? ShellQuery.script(mark: mark) + functions : "") + queries.map(\.line).joined()
-        // The exchange blocks, so it must not run on the cooperative thread pool.
-        return await BlockingWork.run {
-            var exchange = ShellExchange(
-                session: self,
-                left: Array(script.utf8)[...],
-                wanted: queries.count + (isFirst ? 1 : 0)
-            )
-            let failure = exchange.run()
-            // Any login banner comes before the first mark.
-            return (Array(isFirst ? exchange.answers.dropFirst() : exchange.answers[...]), failure)
+    ///   - command: the transport tool, which is found in the search path, and its arguments.
+    ///   - limit: how long the session may take altogether.
+    ///   - silence: the inactivity timeout.
+    package static func with<Result, Failure>(
+        _ command: [String],
+        within limit: Duration,
+        silence: Duration,
+        clock: any MonotonicClock = ContinuousClock(),
+        body: (ShellSession) async throws(Failure) -> Result
+    ) async throws(Failure) -> Result {
+        let session = ShellSession(command, within: limit, silence: silence, clock: clock)
+        do {
+            let result = try await body(session)
+            await session.close()
+            return result
+        } catch {
+            await session.close()
+            throw error
         }
     }
 
-    /// Writes and reads concurrently to avoid deadlock.
-    private struct ShellExchange {
-        let session: ShellSession
-        var left: ArraySlice<UInt8>
-        let wanted: Int
-        var answers: [ShellReply] = []
-        private var outputBuffer: [UInt8] = []
-        private var errorOutput: [UInt8] = []
-        private var lastOutputTime = ContinuousClock.now
-        private var searched = 0
-        private var total = 0
-        private var isErrorStreamClosed = false
-        private let delimiter: [UInt8]
-
-        init(session: ShellSession, left: ArraySlice<UInt8>, wanted: Int) {
-            self.session = session
-            self.left = left
-            self.wanted = wanted
-            delimiter = Array("\n\(session.mark) ".utf8)
+    /// Runs calls and returns their replies in order, even if the task is cancelled.
+    ///
+    /// - Parameter functions: additional shell function definitions.
+    /// - Throws: if the transport tool can't be started, exits early, times out, or prints more than 64 MiB.
+    package func ask(_ calls: [any ShellCall], functions: String = "") async throws(ShellError) -> [ShellReply] {
+        var script = functions + calls.map(\.line).joined()
+        replies = []
+        expectedReplies = calls.count
+        receivedBytes = 0
+        lastOutputTime = clock.now
+        if process == nil {
+            process = Task { await runTool() }
+            script = ShellQuery.script(mark: mark) + script
+            // Any login banner comes before the first mark.
+            expectedReplies += 1
         }
-
-        mutating func run() -> ShellError? {
-            while answers.count < wanted {
-                let rest = (min(session.deadline, lastOutputTime + session.idleTimeout) - ContinuousClock.now)
-                    .milliseconds
-                guard rest > 0 else { return failure("the remote shell timed out") }
-                var waits = [
-                    pollfd(fd: left.isEmpty ? -1 : session.input, events: Int16(POLLOUT), revents: 0),
-                    pollfd(fd: session.output, events: Int16(POLLIN), revents: 0),
-                    pollfd(fd: isErrorStreamClosed ? -1 : session.errors, events: Int16(POLLIN), revents: 0),
-                ]
-                guard poll(&waits, 3, Int32(min(rest, 60_000))) >= 0 || errno == EINTR else {
-                    return failure("the connection was lost")
-                }
-                if waits[0].revents != 0, !write() { left = [] }
-                if waits[2].revents != 0 { isErrorStreamClosed = Self.read(session.errors, into: &errorOutput) == nil }
-                if waits[1].revents != 0 {
-                    guard let count = Self.read(session.output, into: &outputBuffer) else {
-                        while let count = Self.read(session.errors, into: &errorOutput), count > 0 {}
-                        return failure("the connection was closed")
-                    }
-                    if count > 0 { lastOutputTime = .now }
-                    total += count
-                    guard total <= ShellSession.maxBytes else { return failure("the command output was too large") }
-                    extractAnswers()
-                }
-            }
-            return nil
+        input.continuation.yield(Array(script.utf8))
+        while replies.count < expectedReplies {
+            let timeout = min(deadline, lastOutputTime + idleTimeout)
+            if clock.now >= timeout { fail(because: "the remote shell timed out") }
+            if let failure { throw failure }
+            timer = Task { await clock.wait(until: timeout) }
+            _ = await timer?.value
         }
+        return Array(replies[(expectedReplies - calls.count)..<expectedReplies])
+    }
 
-        /// Prefers the local tool's error output to our own message.
-        private func failure(_ message: String) -> ShellError {
-            let lines = String(decoding: errorOutput, as: UTF8.self).split(whereSeparator: \.isNewline)
-            return ShellError(lines.last.map { String($0.prefix(400)) } ?? message)
+    private func runTool() async {
+        do {
+            try await ExternalProgram.stream(
+                command,
+                input: input.stream,
+                output: { await self.receive(output: $0) },
+                errors: { await self.receive(errors: $0) }
+            )
+            fail(because: "the connection was closed")
+        } catch {
+            fail(because: "\(command.first ?? "nothing") can't be started: \(error)")
         }
+    }
 
-        private mutating func write() -> Bool {
-            let count = left.withUnsafeBytes { Glibc.write(session.input, $0.baseAddress, $0.count) }
-            if count > 0 { left = left.dropFirst(count) }
-            return count > 0 || errno == EAGAIN
-        }
+    private func receive(output: [UInt8]) {
+        lastOutputTime = clock.now
+        receivedBytes += output.count
+        guard receivedBytes <= Self.maxBytes else { return fail(because: "the command output was too large") }
+        replies += parser.consume(output)
+        if replies.count >= expectedReplies { timer?.cancel() }
+    }
 
-        /// Nil at EOF.
-        private static func read(_ descriptor: Int32, into bytes: inout [UInt8]) -> Int? {
-            var chunk = [UInt8](repeating: 0, count: 64 << 10)
-            let count = Glibc.read(descriptor, &chunk, chunk.count)
-            if count > 0 { bytes += chunk[..<count] }
-            return count > 0 ? count : count < 0 && errno == EAGAIN ? 0 : nil
-        }
+    private func receive(errors: [UInt8]) { errorOutput = (errorOutput + errors).suffix(Self.maxErrorBytes) }
 
-        /// Extracts the complete replies.
-        private mutating func extractAnswers() {
-            var start = 0
-            while let found = outputBuffer.firstOffset(of: delimiter, in: max(start, searched)..<outputBuffer.count),
-                let end = outputBuffer[(found + delimiter.count)...].firstIndex(of: UInt8(ascii: "\n"))
-            {
-                let status = Int(String(decoding: outputBuffer[(found + delimiter.count)..<end], as: UTF8.self)) ?? 1
-                answers.append(ShellReply(status: status, bytes: Array(outputBuffer[start..<found])))
-                start = end + 1
-                searched = start
-            }
-            outputBuffer.removeFirst(start)
-            // The mark may have arrived only in part.
-            searched = max(0, outputBuffer.count - delimiter.count - 8)
+    /// Prefers the transport tool's error output to our own message.
+    private func fail(because reason: String) {
+        guard failure == nil else { return }
+        let lines = String(decoding: errorOutput, as: UTF8.self).split(whereSeparator: \.isNewline)
+        failure = ShellError(lines.last.map { String($0.prefix(400)) } ?? reason)
+        timer?.cancel()
+    }
+
+    private func close() async {
+        input.continuation.finish()
+        process?.cancel()
+        await process?.value
+    }
+}
+
+/// Splits the output of a shell into replies, each of which is followed by the line `MARK STATUS`.
+private struct ShellReplyParser {
+    private let delimiter: [UInt8]
+    private var buffer: [UInt8] = []
+    /// The number of bytes at the start of the buffer in which no delimiter begins.
+    private var searched = 0
+
+    init(mark: String) { delimiter = Array("\n\(mark) ".utf8) }
+
+    /// Returns the replies that these bytes complete.
+    mutating func consume(_ bytes: [UInt8]) -> [ShellReply] {
+        buffer += bytes
+        var replies: [ShellReply] = []
+        var start = 0
+        while let found = buffer.firstOffset(of: delimiter, in: max(start, searched)..<buffer.count),
+            let end = buffer[(found + delimiter.count)...].firstIndex(of: UInt8(ascii: "\n"))
+        {
+            let status = Int(String(decoding: buffer[(found + delimiter.count)..<end], as: UTF8.self)) ?? 1
+            replies.append(ShellReply(status: status, bytes: Array(buffer[start..<found])))
+            start = end + 1
         }
+        buffer.removeFirst(start)
+        // The mark may have arrived only in part.
+        searched = max(0, buffer.count - delimiter.count - 8)
+        return replies
     }
 }
 

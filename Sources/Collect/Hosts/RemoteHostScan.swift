@@ -28,18 +28,17 @@ struct RemoteHostScan: Sendable {
         let files = RemoteFiles(name)
         var seen = SystemSample()
         do throws(ShellError) {
-            let session = try ShellSession(command, within: timeout * 4, silence: timeout)
-            defer { session.close() }
-            for round in 0..<Self.maxRounds {
-                let sample = await scan(FileTree(files), known: known)
-                seen = sample.system
-                let queries = files.drainPendingQueries()
-                if queries.isEmpty { return (name, sample) }
-                let (answers, failure) = await session.ask(queries, isFirst: round == 0)
-                if let failure { throw failure }
-                files.record(queries, answers: answers)
+            return try await ShellSession.with(command, within: timeout * 4, silence: timeout) {
+                session throws(ShellError) in
+                for _ in 0..<Self.maxRounds {
+                    let sample = await scan(FileTree(files), known: known)
+                    seen = sample.system
+                    let queries = files.drainPendingQueries()
+                    if queries.isEmpty { return (name, sample) }
+                    files.record(queries, answers: try await session.ask(queries))
+                }
+                throw ShellError("too many levels of references between its files")
             }
-            throw ShellError("too many levels of references between its files")
         } catch {
             var sample = HostSample()
             // Unread files would look missing, so keep only network data and settings, which may explain the failure.

@@ -11,17 +11,13 @@ import Testing
     /// Queries a shell until no request is pending, as a host scan does.
     private func seen<Answer: Sendable>(_ scan: (FileTree) throws -> Answer) async throws -> (Answer, Answer) {
         let remote = RemoteFiles("m")
-        let session = try ShellSession(["sh"], within: .seconds(120), silence: .seconds(120))
-        defer { session.close() }
-        var isFirst = true
-        while true {
-            let answer = Result { try scan(FileTree(remote)) }
-            let queries = remote.drainPendingQueries()
-            guard !queries.isEmpty else { return (try answer.get(), try scan(FileTree())) }
-            let (answers, failure) = await session.ask(queries, isFirst: isFirst)
-            isFirst = false
-            if let failure { throw failure }
-            remote.record(queries, answers: answers)
+        return try await ShellSession.with(["sh"], within: .seconds(120), silence: .seconds(120)) { session in
+            while true {
+                let answer = Result { try scan(FileTree(remote)) }
+                let queries = remote.drainPendingQueries()
+                guard !queries.isEmpty else { return (try answer.get(), try scan(FileTree())) }
+                remote.record(queries, answers: try await session.ask(queries))
+            }
         }
     }
 
@@ -72,17 +68,25 @@ import Testing
             (["sh", "-c", "echo Permission denied >&2; exit 255"], "Permission denied"),
             (["sleep", "3600"], "the remote shell timed out"), (["no-such-program"], "can't be started"),
         ] {
-            let silence: Duration = command[0] == "sleep" ? .milliseconds(300) : .seconds(60)
-            var said = ""
-            do {
-                let session = try ShellSession(command, within: .seconds(3600), silence: silence)
-                defer { session.close() }
-                said = await session.ask([ShellQuery.clock], isFirst: true).failure.map { "\($0)" } ?? "nothing"
-            } catch {
-                said = "\(error)"
+            let clock: any MonotonicClock = command[0] == "sleep" ? VirtualClock() : ContinuousClock()
+            let error = try await #require(throws: ShellError.self) {
+                try await ShellSession.with(command, within: .seconds(3600), silence: .seconds(120), clock: clock) {
+                    try await $0.ask([ShellQuery.clock])
+                }
             }
-            #expect(said.contains(words), "\(command): \(said)")
+            #expect(error.description.contains(words), "\(command)")
         }
+    }
+
+    @Test("a cancelled task still gets its replies, so that an interrupted repair finishes its step")
+    func cancellation() async throws {
+        let task = Task {
+            withUnsafeCurrentTask { $0?.cancel() }
+            return try await ShellSession.with(["sh"], within: .seconds(120), silence: .seconds(120)) {
+                try await $0.ask([ShellQuery.clock]).map(\.status)
+            }
+        }
+        #expect(try await task.value == [0])
     }
 
     @Test("addresses from nodes are rejected unless they are valid host names")

@@ -1,4 +1,5 @@
 import Glibc
+import Platform
 
 /// The output and exit status of a finished process.
 package struct ProcessRun: Sendable {
@@ -66,17 +67,15 @@ package struct ProcessRun: Sendable {
         /// Waits for the process to exit, or kills it and throws after a timeout that allows for a busy host.
         package func end(within limit: Duration = .seconds(300)) async throws -> ProcessRun {
             defer { directory.remove() }
-            guard let status = await process.waitForEnd(limit) else {
+            guard let termination = await process.waitForEnd(limit) else {
                 process.signal(SIGKILL)
                 _ = await process.waitForEnd(.seconds(2))
                 throw TestError("\(name) does not end within \(limit): \(output)")
             }
-            let signal = Int(status & 0x7F)
-            return ProcessRun(
-                exit: signal == 0 ? Int(status >> 8 & 0xFF) : -signal,
-                outputsIn: directory,
-                started: started
-            )
+            switch termination {
+            case .exited(let status): return ProcessRun(exit: Int(status), outputsIn: directory, started: started)
+            case .killed(let signal): return ProcessRun(exit: -Int(signal), outputsIn: directory, started: started)
+            }
         }
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 package import Testing
 
 /// For tests that talk to servers or start processes: each waits for a free CPU, and gets its own thread and ports.
@@ -21,7 +22,8 @@ package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
             )
             Task { await Scheduler.shared.leave() }
         }
-        try await withTaskExecutorPreference(OwnThread()) { try await Ports.releasingClaims(after: function) }
+        // `NodeClient` blocks while it waits for a reply, which must not hold up the shared threads of all tasks.
+        try await withTaskExecutorPreference(DedicatedExecutor()) { try await Ports.releasingClaims(after: function) }
     }
 }
 
@@ -32,16 +34,6 @@ extension Trait where Self == Scheduling {
 extension Tag {
     /// It waits for half a minute or more, so it is started first.
     @Tag package static var long: Self
-}
-
-/// ``NodeClient`` blocks while it waits for a reply, which must not hold up the shared threads of all tasks.
-private final class OwnThread: TaskExecutor {
-    private let queue = DispatchQueue(label: "test")
-
-    func enqueue(_ job: consuming ExecutorJob) {
-        let job = UnownedJob(job)
-        queue.async { job.runSynchronously(on: self.asUnownedTaskExecutor()) }
-    }
 }
 
 /// Starts tests for as long as the host keeps up.

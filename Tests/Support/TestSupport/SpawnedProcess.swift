@@ -1,10 +1,8 @@
 import Foundation
 package import Glibc
-import Platform
+package import Platform
 
 /// A child process that inherits nothing but its output file.
-///
-/// Built on `ChildProcess`: Foundation's Process leaks file descriptors of parallel tests into the child.
 package struct SpawnedProcess: Sendable {
     private let child: ChildProcess
 
@@ -37,8 +35,7 @@ package struct SpawnedProcess: Sendable {
                 environment: all,
                 output: files[0],
                 errors: files[1],
-                closesOtherDescriptors: true,
-                signals: .reset
+                signals: .standard
             )
         } catch {
             throw TestError("can't start \(executable): \(error)")
@@ -46,11 +43,10 @@ package struct SpawnedProcess: Sendable {
     }
 
     package func signal(_ number: CInt) {
-        _ = kill(processID, number)
+        child.send(signal: number)
     }
 
-    /// Whether the process is still running, without reaping it.
-    package var isRunning: Bool { child.isRunning }
+    package var isRunning: Bool { child.termination == nil }
 
     /// The peak memory so far (VmHWM); 0 after the process has exited.
     package var peakKilobytes: Int {
@@ -65,22 +61,12 @@ package struct SpawnedProcess: Sendable {
         return 0
     }
 
-    /// The wait status when it has exited, nil while it runs.
-    ///
-    /// Don't call this again after it has returned a status.
-    package func status() -> CInt? {
-        var status: CInt = 0
-        return waitpid(processID, &status, WNOHANG) == processID ? status : nil
-    }
-
-    /// Waits for the process to exit; nil on timeout.
-    package func waitForEnd(_ limit: Duration) async -> CInt? {
-        let deadline = ContinuousClock.now + limit
-        while true {
-            if let status = status() { return status }
-            guard ContinuousClock.now < deadline else { return nil }
-            try? await Task.sleep(for: .milliseconds(20))
-        }
+    /// Waits for the process to end; nil on timeout.
+    package func waitForEnd(_ limit: Duration) async -> ChildProcess.Termination? {
+        let clock = ContinuousClock()
+        let deadline = clock.now + limit
+        while isRunning, clock.now < deadline { await clock.wait(for: .milliseconds(20)) }
+        return child.termination
     }
 
     /// Runs a process to completion and throws with its output unless it succeeds.
@@ -91,7 +77,7 @@ package struct SpawnedProcess: Sendable {
             process.signal(SIGKILL)
             throw TestError("\(executable) does not end")
         }
-        guard status == 0 else {
+        guard status == .exited(status: 0) else {
             let said = directory.read("output-of-\(executable.split(separator: "/").last ?? "program")") ?? ""
             throw TestError("\(executable) \(arguments.joined(separator: " ")) failed: \(said)")
         }

@@ -26,7 +26,7 @@ struct Decompressor {
             let pipe = try ChildProcess.pipe()
             output = pipe.read
             defer { Glibc.close(pipe.write) }
-            let process = try ChildProcess([executable, "-dc"], input: file, output: pipe.write)
+            let process = try ChildProcess([executable, "-dc"], input: file, output: pipe.write, signals: .ownGroup)
             return (Decompressor(process: process, executable: executable), pipe.read)
         } catch {
             if let output { Glibc.close(output) }

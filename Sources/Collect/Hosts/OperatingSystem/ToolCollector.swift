@@ -67,7 +67,7 @@ package struct ToolCollector: Sendable {
             let detail = copy == nil ? nil : "found in the examined directory and not executed"
             return ToolFact(host: host, name: name, path: copy, detail: detail)
         }
-        let output = try? ExternalProgram.utility([path, "--version"]).runBlocking()
+        let output = try? SystemUtility([path, "--version"]).run()
         let version = output.flatMap { Self.version(in: $0.text) }
         let works = output?.status == 0 && version != nil
         return ToolFact(
@@ -112,7 +112,7 @@ package struct ToolCollector: Sendable {
               end
             end
             """
-        let output = try? ExternalProgram.utility([path, "-e", query], timeout: .seconds(5)).runBlocking()
+        let output = try? SystemUtility([path, "-e", query], timeout: .seconds(5)).run()
         let lines = (output?.text ?? "").split(whereSeparator: \.isNewline)
         func answer(_ word: String) -> Substring? {
             lines.first { $0.hasPrefix(word + " ") }?.dropFirst(word.count + 1)

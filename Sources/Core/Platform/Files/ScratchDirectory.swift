@@ -162,8 +162,7 @@ package final class ScratchDirectory: Sendable {
             )
         }
         do {
-            return try ExternalProgram.utility([found] + arguments, output: .outputOnly, timeout: .seconds(120))
-                .runBlocking(sink: sink).status
+            return try SystemUtility([found] + arguments, timeout: .seconds(120)).run(includesErrors: false, sink: sink)
         } catch {
             throw UnreadableInputError("\(found) can't be started: \(error). Extract the file manually")
         }

@@ -113,7 +113,7 @@ struct SystemFiles: FileSource {
         let paths: [String] = ["/usr/bin", "/bin", "/usr/sbin", "/sbin"].map { "\($0)/\(executable)" }
         guard let path = paths.first(where: { access($0, X_OK) == 0 }) else { return nil }
         return withWarningOnFailure("\(path) can't be started") {
-            try ExternalProgram.utility([path] + arguments).runBlocking().text
+            try SystemUtility([path] + arguments).run().text
         }
     }
 }

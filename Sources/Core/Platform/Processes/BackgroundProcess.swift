@@ -45,6 +45,6 @@ package struct BackgroundProcess: Sendable {
     /// To be called once.
     package func stop() {
         for descriptor in [input, output] { close(descriptor) }
-        shell.wait()
+        _ = shell.wait()
     }
 }

@@ -1,134 +1,117 @@
-import Foundation
+import Dispatch
+import Glibc
+import Subprocess
 import Synchronization
+import SystemPackage
 
-/// A child process whose standard streams the caller reads and writes directly, without a task.
+/// A process that synchronous code starts and waits for; asynchronous code uses ``ExternalProgram``.
 ///
-/// To run a process to completion, use ``ExternalProgram``.
-package struct ChildProcess: Sendable {
-    /// How a child treats signals.
-    package enum Signals: Sendable {
-        /// The child blocks and ignores the same signals as the calling thread.
-        case inherited
-        /// The child neither blocks nor ignores any signal.
-        case reset
-        /// As `reset`, in its own process group, which the signals of a terminal don't reach.
-        case resetInOwnGroup
-        /// The child has its own process group, and blocks the signals that a terminal or a supervisor broadcasts.
-        case detached
+/// swift-subprocess starts and reaps the process. Its `run` needs a thread of the cooperative pool to return, and
+/// synchronous callers may block all of those threads. This class therefore asks the kernel for the exit status.
+package final class ChildProcess: Sendable {
+    /// How a process has ended.
+    package enum Termination: Equatable, Sendable {
+        case exited(status: Int32)
+        case killed(signal: Int32)
     }
 
-    /// Keeps a child from starting while a new pipe is still inheritable; it would keep another child's pipe open.
-    ///
-    /// `pipe2` would need no lock, but Swift does not import it.
-    private static let descriptorLock = Mutex(())
-
     package let processID: Int32
+    private let hasOwnGroup: Bool
+    /// Until this stream is finished, the process is not reaped, so its ID can't be reused.
+    private let reaping: AsyncStream<Void>.Continuation
+    private let knownTermination = Mutex<Termination?>(nil)
 
-    /// Starts a process without a shell.
+    /// Starts a process, which keeps running if this object is released.
     ///
     /// - Parameters:
     ///   - command: the executable, as a path or a name in the search path, and its arguments.
     ///   - input: a descriptor that the caller must close, like `output` and `errors`; nil for /dev/null.
-    ///   - closesOtherDescriptors: for a process that may start a daemon, which would hold our connections open.
+    /// - Throws: if the process can't be started.
     package init(
         _ command: [String],
         environment: [String: String] = Environment.withoutPasswords,
         input: Int32? = nil,
         output: Int32? = nil,
         errors: Int32? = nil,
-        closesOtherDescriptors: Bool = false,
-        signals: Signals = .inherited
+        signals: SignalPolicy
     ) throws(SystemError) {
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        for (stream, descriptor) in [(STDIN_FILENO, input), (STDOUT_FILENO, output), (STDERR_FILENO, errors)] {
-            if let descriptor {
-                posix_spawn_file_actions_adddup2(&actions, descriptor, stream)
-            } else {
-                posix_spawn_file_actions_addopen(&actions, stream, "/dev/null", O_RDWR, 0)
+        let null = open("/dev/null", O_RDWR | O_CLOEXEC)
+        guard null >= 0 else { throw SystemError(errno) }
+        defer { close(null) }
+        let launch = ProcessLaunch(command: command, environment: environment, signals: signals)
+        let (untilReaping, reaping) = AsyncStream<Void>.makeStream()
+        let start = PendingStart()
+        Task.detached(executorPreference: DedicatedExecutor()) {
+            do {
+                _ = try await Subprocess.run(
+                    launch.configuration(),
+                    input: .fileDescriptor(FileDescriptor(rawValue: input ?? null), closeAfterSpawningProcess: false),
+                    output: .fileDescriptor(FileDescriptor(rawValue: output ?? null), closeAfterSpawningProcess: false),
+                    error: .fileDescriptor(FileDescriptor(rawValue: errors ?? null), closeAfterSpawningProcess: false)
+                ) { execution in
+                    start.complete(with: .success(execution.processIdentifier.value))
+                    for await _ in untilReaping {}
+                }
+            } catch {
+                start.complete(with: .failure(SystemError(ofProcess: error)))
             }
         }
-        if closesOtherDescriptors { Self.closeOtherDescriptors(in: &actions) }
-        var attributes = posix_spawnattr_t()
-        posix_spawnattr_init(&attributes)
-        defer { posix_spawnattr_destroy(&attributes) }
-        var set = sigset_t()
-        sigemptyset(&set)
-        switch signals {
-        case .inherited: break
-        case .reset, .resetInOwnGroup:
-            posix_spawnattr_setsigmask(&attributes, &set)
-            sigfillset(&set)
-            posix_spawnattr_setsigdefault(&attributes, &set)
-            let group = signals == .reset ? 0 : POSIX_SPAWN_SETPGROUP
-            posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | group))
-        case .detached:
-            for number in [SIGINT, SIGTERM, SIGHUP, SIGQUIT] { sigaddset(&set, number) }
-            posix_spawnattr_setsigmask(&attributes, &set)
-            posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETPGROUP))
-        }
-        let arguments: [UnsafeMutablePointer<CChar>?] = command.map { strdup($0) } + [nil]
-        let variables: [UnsafeMutablePointer<CChar>?] = environment.map { strdup("\($0)=\($1)") } + [nil]
-        defer { for text in arguments + variables { free(text) } }
-        var child = pid_t()
-        let code = Self.descriptorLock.withLock { _ in
-            posix_spawnp(&child, command.first ?? "", &actions, &attributes, arguments, variables)
-        }
-        guard code == 0 else { throw SystemError(code) }
-        processID = child
+        processID = try start.waitForProcessID()
+        hasOwnGroup = signals.hasOwnGroup
+        self.reaping = reaping
     }
 
-    private static func closeOtherDescriptors(in actions: inout posix_spawn_file_actions_t) {
-        typealias CloseFrom = @convention(c) (UnsafeMutablePointer<posix_spawn_file_actions_t>, Int32) -> Int32
-        // glibc has it since 2.34, but Swift does not import GNU extensions.
-        if let symbol = dlsym(nil, "posix_spawn_file_actions_addclosefrom_np") {
-            _ = unsafeBitCast(symbol, to: CloseFrom.self)(&actions, 3)
-        } else {
-            for descriptor in 3..<min(getdtablesize(), 4096) { posix_spawn_file_actions_addclose(&actions, descriptor) }
-        }
-    }
+    deinit { reaping.finish() }
 
-    /// Creates a pipe that a child inherits only if one of its ends is passed to that child.
+    /// Creates a pipe; the caller must close both ends.
     package static func pipe() throws(SystemError) -> (read: Int32, write: Int32) {
-        try descriptorLock.withLock { _ throws(SystemError) in
-            var ends: [Int32] = [-1, -1]
-            guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
-            for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
-            return (ends[0], ends[1])
+        var ends: [Int32] = [-1, -1]
+        guard Glibc.pipe(&ends) == 0 else { throw SystemError(errno) }
+        return (ends[0], ends[1])
+    }
+
+    /// Nil while the process runs.
+    package var termination: Termination? {
+        knownTermination.withLock { known in
+            var info = siginfo_t()
+            guard known == nil, waitid(P_PID, id_t(processID), &info, WEXITED | WNOHANG | WNOWAIT) == 0,
+                info.si_signo == SIGCHLD
+            else { return known }
+            let value = info._sifields._sigchld.si_status
+            known = info.si_code == CLD_EXITED ? .exited(status: value) : .killed(signal: value)
+            reaping.finish()
+            return known
         }
     }
 
-    /// Whether the child is still running; a child that has exited must still be waited for.
-    package var isRunning: Bool {
-        var info = siginfo_t()
-        return waitid(P_PID, id_t(processID), &info, WEXITED | WNOHANG | WNOWAIT) == 0 && info.si_signo == 0
-    }
-
-    /// Blocks until the child exits, and returns its exit status; nil if a signal killed it.
-    @discardableResult
+    /// Blocks until the process ends, and returns its exit status; nil if a signal killed the process.
     package func wait() -> Int32? {
-        var status: Int32 = 0
-        while waitpid(processID, &status, 0) < 0 {
-            guard errno == EINTR else { return nil }
-        }
-        return status & 0x7F == 0 ? status >> 8 & 0xFF : nil
+        var info = siginfo_t()
+        while termination == nil, waitid(P_PID, id_t(processID), &info, WEXITED | WNOWAIT) < 0, errno == EINTR {}
+        guard case .exited(let status) = termination else { return nil }
+        return status
     }
 
-    /// Kills the child, and its process group if it has its own; returns the result of ``wait()``.
-    @discardableResult
-    package func kill() -> Int32? {
-        _ = Glibc.kill(getpgid(processID) == processID ? -processID : processID, SIGKILL)
-        return wait()
+    /// Sends a signal to the process, and to its process group if it has its own.
+    package func send(signal: Int32) {
+        knownTermination.withLock { known in
+            if known == nil { _ = kill(hasOwnGroup ? -processID : processID, signal) }
+        }
+    }
+}
+
+/// Passes the result of starting a process from a task to a blocked thread.
+private final class PendingStart: Sendable {
+    private let result = Mutex<Result<Int32, SystemError>>(.failure(SystemError(EINPROGRESS)))
+    private let completion = DispatchSemaphore(value: 0)
+
+    func complete(with result: Result<Int32, SystemError>) {
+        self.result.withLock { $0 = result }
+        completion.signal()
     }
 
-    /// Sends SIGTERM, and kills the child after 100 ms.
-    package func terminate() {
-        _ = Glibc.kill(processID, SIGTERM)
-        for _ in 0..<50 {
-            guard waitpid(processID, nil, WNOHANG) == 0 else { return }
-            usleep(2000)
-        }
-        kill()
+    func waitForProcessID() throws(SystemError) -> Int32 {
+        completion.wait()
+        return try result.withLock { $0 }.get()
     }
 }

@@ -1,5 +1,5 @@
 import Foundation
-import Synchronization
+import Subprocess
 
 /// An external tool to run to completion, with limits on its time and its output.
 package struct ExternalProgram: Sendable {
@@ -8,8 +8,6 @@ package struct ExternalProgram: Sendable {
         case separate
         /// Standard error becomes part of the output.
         case combined
-        /// Standard error is discarded.
-        case outputOnly
         case discarded
     }
 
@@ -26,38 +24,28 @@ package struct ExternalProgram: Sendable {
         package var lastError: String? { errors.split(separator: "\n").last.map(String.init) }
     }
 
-    private let command: [String]
+    private var launch: ProcessLaunch
     private let outputMode: OutputMode
     private let timeout: Duration?
-    private var environment = Environment.withoutPasswords
     private var input: [UInt8] = []
-    /// The process is killed once it has written this much to one stream.
+    /// The process is killed if it writes more than this to one stream.
     private var maxBytes = 128 << 20
-    private var isScript = false
 
     /// One of the operator's tools, such as kubectl, with the operator's environment and up to 128 MiB of output.
     ///
+    /// Neither Ctrl-C nor cancellation stops the tool: an interrupted repair needs it to finish its step.
+    ///
     /// - Parameter command: the executable, as a path or a name in the search path, and its arguments.
     package init(_ command: [String], output: OutputMode = .separate, timeout: Duration?) {
-        self.command = command
+        launch = ProcessLaunch(command: command, environment: Environment.withoutPasswords, signals: .ignoresInterrupts)
         outputMode = output
         self.timeout = timeout
     }
 
-    /// A system utility whose output is parsed: it gets the C locale, a fixed search path and 64 KiB of output.
-    package static func utility(_ command: [String], output: OutputMode = .combined, timeout: Duration = .seconds(3))
-        -> Self
-    {
-        var executable = Self(command, output: output, timeout: timeout)
-        executable.environment = ["PATH": "/usr/bin:/bin", "LANG": "C"]
-        executable.maxBytes = 64 << 10
-        return executable
-    }
-
     /// `sh -c SCRIPT` with the whole environment of this process and up to 1 MiB of output.
     ///
-    /// A script may start a daemon, so it inherits no other descriptors, and no blocked or ignored signals.
-    /// One with a timeout has its own process group, so that its commands are killed with it.
+    /// Cancellation kills the script. A script with a timeout has its own process group, so that its commands are
+    /// killed with it.
     ///
     /// - Parameter arguments: `$1`, `$2` and so on.
     package static func shell(
@@ -67,123 +55,110 @@ package struct ExternalProgram: Sendable {
         output: OutputMode = .separate,
         timeout: Duration? = nil
     ) -> Self {
-        var executable = Self(["sh", "-c", script, "sh"] + arguments, output: output, timeout: timeout)
-        executable.environment = ProcessInfo.processInfo.environment
-        executable.input = input
-        executable.maxBytes = 1 << 20
-        executable.isScript = true
-        return executable
+        var program = Self(["sh", "-c", script, "sh"] + arguments, output: output, timeout: timeout)
+        program.launch.environment = ProcessInfo.processInfo.environment
+        program.launch.signals = timeout == nil ? .standard : .ownGroup
+        program.input = input
+        program.maxBytes = 1 << 20
+        return program
     }
 
-    /// Runs the tool, without waiting for processes that it leaves running.
+    /// Runs the program, without waiting for processes that it leaves running.
     ///
-    /// Cancelling the task kills only a script: an interrupted repair needs kubectl to finish its step.
-    ///
-    /// - Throws: if it can't be started.
-    package func run() async throws(SystemError) -> Result {
-        let (child, streams) = try start()
-        let cancellation = Cancellation()
-        return await withTaskCancellationHandler {
-            await BlockingWork.run { wait(for: child, streams: streams, cancellation: cancellation) }
+    /// - Throws: if the program can't be started.
+    package func run(clock: any MonotonicClock = ContinuousClock()) async throws(SystemError) -> Result {
+        let process = Task { try await execute() }
+        let timer = Task {
+            guard let timeout, await clock.wait(for: timeout) else { return false }
+            process.cancel()
+            return true
+        }
+        let outcome = await withTaskCancellationHandler {
+            await process.result
         } onCancel: {
-            if isScript { cancellation.isRequested.store(true, ordering: .relaxed) }
+            if launch.signals.isInterruptible { process.cancel() }
+        }
+        timer.cancel()
+        switch outcome {
+        case .success(var result):
+            result.isTimedOut = await timer.value && result.status == nil
+            return result
+        case .failure(let error):
+            let isOutputTooLarge = (error as? SubprocessError)?.code == .outputLimitExceeded
+            guard isOutputTooLarge || process.isCancelled else { throw SystemError(ofProcess: error) }
+            return Result(isTimedOut: await timer.value)
         }
     }
 
-    /// Runs it on the calling thread.
+    /// Runs one of the operator's tools, and exchanges data with it until the tool exits or the task is cancelled.
     ///
-    /// - Parameter sink: receives output of any length in place of the result; returning false kills the process.
-    /// - Throws: if it can't be started.
-    package func runBlocking(sink: ((ArraySlice<UInt8>) -> Bool)? = nil) throws(SystemError) -> Result {
-        let (child, streams) = try start()
-        return wait(for: child, streams: streams, sink: sink)
-    }
-
-    private final class Cancellation: Sendable {
-        let isRequested = Atomic(false)
-    }
-
-    /// The pipes to a child; nil where it has /dev/null.
-    private struct Streams {
-        var input: (read: Int32, write: Int32)?
-        var output: (read: Int32, write: Int32)?
-        var errors: (read: Int32, write: Int32)?
-    }
-
-    private func start() throws(SystemError) -> (ChildProcess, Streams) {
-        var streams = Streams()
-        defer { Self.close([streams.output?.write, streams.errors?.write]) }
+    /// - Parameters:
+    ///   - input: the bytes for standard input, which is closed when the stream finishes.
+    ///   - output: receives standard output as it arrives; `errors` receives standard error.
+    /// - Throws: if the tool can't be started.
+    package static func stream(
+        _ command: [String],
+        input: AsyncStream<[UInt8]>,
+        output: @escaping @Sendable ([UInt8]) async -> Void,
+        errors: @escaping @Sendable ([UInt8]) async -> Void
+    ) async throws(SystemError) {
         do {
-            if !input.isEmpty { streams.input = try ChildProcess.pipe() }
-            if outputMode != .discarded { streams.output = try ChildProcess.pipe() }
-            if outputMode == .separate { streams.errors = try ChildProcess.pipe() }
-            if let pipe = streams.input { _ = fcntl(pipe.write, F_SETFL, O_NONBLOCK) }
-            let child = try ChildProcess(
-                command,
-                environment: environment,
-                input: streams.input?.read,
-                output: streams.output?.write,
-                errors: outputMode == .combined ? streams.output?.write : streams.errors?.write,
-                closesOtherDescriptors: isScript,
-                signals: isScript ? (timeout == nil ? .reset : .resetInOwnGroup) : .inherited
-            )
-            return (child, streams)
-        } catch {
-            Self.close([streams.input?.read, streams.input?.write, streams.output?.read, streams.errors?.read])
-            throw error
-        }
-    }
-
-    private func wait(
-        for child: ChildProcess,
-        streams: Streams,
-        cancellation: Cancellation = Cancellation(),
-        sink: ((ArraySlice<UInt8>) -> Bool)? = nil
-    ) -> Result {
-        var pipes = [streams.input?.write, streams.output?.read, streams.errors?.read].map {
-            pollfd(fd: $0 ?? -1, events: Int16(POLLIN | POLLOUT), revents: 0)
-        }
-        // The read end of the input stays open until here, so that writing to it never raises SIGPIPE.
-        defer { Self.close(pipes.map { $0.fd } + [streams.input?.read]) }
-        let started = ContinuousClock.now
-        var (result, unsent, wantsMore) = (Result(), input[...], true)
-        var chunk = [UInt8](repeating: 0, count: 64 << 10)
-        var pollMilliseconds: Int32 = 1
-        while wantsMore, !result.isTimedOut, !cancellation.isRequested.load(ordering: .relaxed) {
-            let hasEnded = !child.isRunning
-            let ready = poll(&pipes, nfds_t(pipes.count), hasEnded ? 0 : pollMilliseconds)
-            if hasEnded, ready == 0 {
-                result.status = child.wait()
-                return result
-            }
-            pollMilliseconds = ready > 0 ? 1 : min(pollMilliseconds * 2, 50)
-            for index in pipes.indices where ready > 0 && wantsMore && pipes[index].revents != 0 {
-                let descriptor = pipes[index].fd
-                if descriptor == streams.input?.write {
-                    let count = unsent.withUnsafeBytes { write(descriptor, $0.baseAddress, $0.count) }
-                    unsent = unsent.dropFirst(max(0, count))
-                    if !unsent.isEmpty { continue }
-                } else if case let count = read(descriptor, &chunk, chunk.count), count > 0 {
-                    if descriptor == streams.errors?.read {
-                        result.errorBytes += chunk[..<count]
-                    } else if let sink {
-                        wantsMore = sink(chunk[..<count])
-                    } else {
-                        result.output += chunk[..<count]
+            let configuration = try await Self(command, timeout: nil).launch.configuration()
+            _ = try await Subprocess.run(configuration, input: .inputWriter, output: .sequence, error: .sequence) {
+                execution in
+                await withTaskGroup { group in
+                    group.addTask {
+                        for await bytes in input { await write(bytes, to: execution.standardInputWriter) }
+                        try? await execution.standardInputWriter.finish()
                     }
-                    if max(result.output.count, result.errorBytes.count) >= maxBytes { wantsMore = false }
-                    continue
+                    async let errorsRead: Void? = try? forward(execution.standardError, to: errors)
+                    try? await forward(execution.standardOutput, to: output)
+                    await errorsRead
+                    group.cancelAll()
                 }
-                Self.close([descriptor])
-                pipes[index].fd = -1
             }
-            if let timeout { result.isTimedOut = started.duration(to: .now) >= timeout }
+        } catch {
+            throw SystemError(ofProcess: error)
         }
-        child.kill()
-        return result
     }
 
-    private static func close(_ descriptors: [Int32?]) {
-        for case let descriptor? in descriptors where descriptor >= 0 { Glibc.close(descriptor) }
+    private func execute() async throws -> Result {
+        switch outputMode {
+        case .separate:
+            let run = try await execute(output: .bytes(limit: maxBytes), errors: .bytes(limit: maxBytes))
+            return Result(status: run.exitStatus, output: run.standardOutput, errorBytes: run.standardError)
+        case .combined:
+            let run = try await execute(output: .bytes(limit: maxBytes), errors: .combinedWithOutput)
+            return Result(status: run.exitStatus, output: run.standardOutput)
+        case .discarded:
+            return Result(status: try await execute(output: .discarded, errors: .discarded).exitStatus)
+        }
+    }
+
+    private func execute<Output: OutputProtocol, Errors: ErrorOutputProtocol>(output: Output, errors: Errors)
+        async throws -> ExecutionResult<Void, Output, Errors>
+    {
+        try await Subprocess.run(launch.configuration(), input: .inputWriter, output: output, error: errors) {
+            if !input.isEmpty { await Self.write(input, to: $0.standardInputWriter) }
+        }
+    }
+
+    /// Ignores errors, because a program need not read its input.
+    private static func write(_ bytes: [UInt8], to writer: StandardInputWriter) async {
+        // Unlike SwiftNIO, swift-subprocess leaves SIGPIPE to its caller.
+        signal(SIGPIPE, SIG_IGN)
+        _ = try? await writer.write(bytes)
+    }
+
+    private static func forward(_ stream: SubprocessOutputSequence, to receiver: ([UInt8]) async -> Void) async throws {
+        for try await buffer in stream { await receiver(buffer.withUnsafeBytes { Array($0) }) }
+    }
+}
+
+extension ExecutionResult {
+    /// Nil if a signal killed the process.
+    fileprivate var exitStatus: Int32? {
+        guard case .exited(let status) = terminationStatus else { return nil }
+        return status
     }
 }

@@ -38,9 +38,8 @@ package struct ProcessListener: Sendable {
             let connection = accept(socket, nil, nil)
             if connection < 0, errno == EINTR || errno == ECONNABORTED { continue }
             guard connection >= 0 else { return }
-            _ = fcntl(connection, F_SETFD, FD_CLOEXEC)
             // If it can't be started, the connection closes, and the caller reports that.
-            let child = try? ChildProcess(
+            _ = try? ChildProcess(
                 command,
                 environment: environment,
                 input: connection,
@@ -48,7 +47,6 @@ package struct ProcessListener: Sendable {
                 signals: .detached
             )
             close(connection)
-            if let child { Thread.detachNewThread { child.wait() } }
         }
     }
 }

@@ -7,12 +7,12 @@ final class ServerLog: Sendable {
     private static let page = 4096
     private let tail = Mutex<[UInt8]>([])
 
-    /// Reads what a process writes to a named pipe at this path, and reaps the process when it exits.
+    /// Reads what a process writes to a named pipe at this path.
     func record(through pipe: String, from spawn: (_ pipe: String) throws -> SpawnedProcess) throws {
         mkfifo(pipe, 0o600)
         defer { unlink(pipe) }
         let descriptor = open(pipe, O_RDONLY | O_NONBLOCK | O_CLOEXEC)
-        let process = try spawn(pipe)
+        _ = try spawn(pipe)
         _ = fcntl(descriptor, F_SETFL, 0)
         Thread.detachNewThread {
             defer { close(descriptor) }
@@ -23,7 +23,6 @@ final class ServerLog: Sendable {
                     if tail.count > 32 * Self.page { tail.removeFirst(16 * Self.page) }
                 }
             }
-            waitpid(process.processID, nil, 0)
         }
     }
 

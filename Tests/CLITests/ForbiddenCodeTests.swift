@@ -5,18 +5,27 @@ import TestSupport
 import Testing
 
 /// Constructs that are forbidden in the sources.
-@Suite struct NoShellTests {
-    /// Intended uses of a shell: resource limits of lab servers, fixed scripts for remote hosts, the script that stops
-    /// a background process when rcdoctor exits, and `watch --on-change`.
+@Suite struct ForbiddenCodeTests {
+    /// Intended uses of a shell: resource limits of lab servers, fixed scripts for remote hosts, the scripts that
+    /// protect a tool from Ctrl-C and stop it when rcdoctor exits, and `watch --on-change`.
     ///
     /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
-    private static let places = [
+    private static let shellPlaces = [
         "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Hosts/ShellCommand.swift",
-        "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
+        "Core/Platform/Processes/ExternalProgram.swift", "Core/Platform/Processes/ProcessLaunch.swift",
+        "Present/Watch/ChangeHook.swift",
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProcess.swift",
         "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",
         "Collect/HostAccess/Containers/ContainerStart.swift",
         "Repair/RepairPlanning/Advice/CommandRenderer.swift", "Repair/RepairExecution/Files/PendingEdits.swift",
+    ]
+
+    /// Code that drives real servers, blocks a thread, or measures this process itself.
+    private static let realTimePlaces = [
+        "Lab/", "CLI/Commands/Lab/", "Collect/Capture/Input/LiveCapture.swift",
+        "Collect/Capture/Input/PacketRing.swift", "Core/Platform/Files/ScratchCleaner.swift",
+        "Core/Platform/Processes/SystemUtility.swift", "Core/Platform/Time/PauseMonitor.swift",
+        "Diagnose/Rules/Running/RuleGuard.swift",
     ]
 
     @Test("code that examines or repairs never runs a shell")
@@ -24,14 +33,26 @@ import Testing
         // A case of an enumeration may have the name of a function.
         let forbidden =
             #"/bin/(ba|da|z)?sh\b|"(ba|da|z)?sh"|\.shell\(|\b((?<!\.|func )system|popen|wordexp|execlp?|execvp?e?)\s*\("#
+        try await expectMatches(of: forbidden, onlyIn: Self.shellPlaces)
+    }
+
+    @Test("code that waits or measures uses the clock that it is given")
+    func noRealTime() async throws {
+        let readings = #"ContinuousClock(\(\))?\.now|(deadline|until|to): \.now\b(?!\()|[ (]\.now [+-] \."#
+        let sleeps = #"(Task|Thread)\.sleep|\bu?sleep\(\d"#
+        try await expectMatches(of: readings + "|" + sleeps, onlyIn: Self.realTimePlaces)
+    }
+
+    /// - Parameter places: prefixes of paths below `Sources`.
+    private func expectMatches(of pattern: String, onlyIn places: [String]) async throws {
         let sources = try ProjectDirectory.url().appending(path: "Sources").path + "/"
         let search = try await ProcessRun.start(
             "grep",
-            arguments: ["-rnP", "--include=*.swift", "--include=*.[ch]", forbidden, sources]
+            arguments: ["-rnP", "--include=*.swift", "--include=*.[ch]", pattern, sources]
         ).end()
-        #expect(search.exit == 0, "the search finds the places where a shell is meant: \(search.errors)")
+        #expect(search.exit == 0, "the search finds the intended uses: \(search.errors)")
         for line in search.output.split(separator: "\n") {
-            #expect(Self.places.contains { line.hasPrefix(sources + $0) }, "\(line)")
+            #expect(places.contains { line.hasPrefix(sources + $0) }, "\(line)")
         }
     }
 
@@ -41,10 +62,8 @@ import Testing
         defer { directory.remove() }
         for argv in [["-a", "hunter2"], ["--pass", "hunter2"], ["-u", "redis://:hunter2@127.0.0.1:1"]] {
             let run = try await directory.run(["scan"] + (argv[0] == "-u" ? [] : ["127.0.0.1:1"]) + argv)
-            #expect(
-                run.errors.contains("is visible to other users") && run.errors.contains("REDISCLI_AUTH"),
-                "\(run.text)"
-            )
+            #expect(run.errors.contains("is visible to other users"))
+            #expect(run.errors.contains("REDISCLI_AUTH"))
             #expect(!run.text.contains("hunter2"))
         }
         let quiet = try await directory.run(["scan", "127.0.0.1:1", "-a", "hunter2", "--no-auth-warning"])

@@ -1,0 +1,67 @@
+import Glibc
+
+/// A system utility whose output is parsed, such as `ss` or `tar`; it gets the C locale and a fixed search path.
+///
+/// The calling thread is blocked until the utility ends.
+package struct SystemUtility {
+    private static let maxTextBytes = 64 << 10
+
+    private let command: [String]
+    private let timeout: Duration
+
+    /// - Parameter command: the path of the executable, and its arguments.
+    package init(_ command: [String], timeout: Duration = .seconds(3)) {
+        self.command = command
+        self.timeout = timeout
+    }
+
+    /// Returns about the first 64 KiB of both output streams, and the exit status, which is nil at a limit.
+    ///
+    /// - Throws: if the utility can't be started.
+    package func run() throws(SystemError) -> (text: String, status: Int32?) {
+        var output: [UInt8] = []
+        let status = try run(includesErrors: true) { bytes in
+            output += bytes
+            return output.count < Self.maxTextBytes
+        }
+        return (String(decoding: output, as: UTF8.self), status)
+    }
+
+    /// Passes output of any length to `sink`, which returns false to kill the utility.
+    ///
+    /// - Returns: the exit status; nil if the utility was killed.
+    /// - Throws: if the utility can't be started.
+    package func run(includesErrors: Bool, sink: (ArraySlice<UInt8>) -> Bool) throws(SystemError) -> Int32? {
+        let pipe = try ChildProcess.pipe()
+        defer { close(pipe.read) }
+        let process = try start(output: pipe.write, includesErrors: includesErrors)
+        let deadline = ContinuousClock.now + timeout
+        var output = pollfd(fd: pipe.read, events: Int16(POLLIN), revents: 0)
+        var chunk = [UInt8](repeating: 0, count: 64 << 10)
+        while ContinuousClock.now < deadline {
+            let hasEnded = process.termination != nil
+            guard poll(&output, 1, hasEnded ? 0 : 2) > 0 else {
+                if hasEnded { return process.wait() }
+                continue
+            }
+            let count = read(pipe.read, &chunk, chunk.count)
+            // `poll` ignores a negative descriptor, and then only waits.
+            if count == 0 { output.fd = -1 }
+            if count > 0, !sink(chunk[..<count]) { break }
+        }
+        process.send(signal: SIGKILL)
+        return nil
+    }
+
+    /// Closes `output`, even on failure.
+    private func start(output: Int32, includesErrors: Bool) throws(SystemError) -> ChildProcess {
+        defer { close(output) }
+        return try ChildProcess(
+            command,
+            environment: ["PATH": "/usr/bin:/bin", "LANG": "C"],
+            output: output,
+            errors: includesErrors ? output : nil,
+            signals: .ownGroup
+        )
+    }
+}
