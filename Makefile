@@ -46,7 +46,9 @@ golden: build-tests ## update fixtures/golden and fixtures/cases; then read git 
 format: ## format the code
 	swift format --in-place --parallel --recursive $(SWIFT_PATHS)
 
-lint: ## check the format, the wording and the links
+lint: ## check the format, the wording, the links and Package.swift
+	.ci/install
+	.ci/manifest
 	.ci/texts
 	swift format lint --strict --parallel --recursive $(SWIFT_PATHS)
 

@@ -11,8 +11,8 @@ jobs:
       fail-fast: false
       matrix:
         # All of make test-full but `containers`, which needs cgroup v1.
-        part: [variants, clients, applications, deployments, captures, scale, faults, repairs, watched, histories, chaos,
-          machines, fuzz, sanitizers, try-deb]
+        target: [variants, clients, applications, deployments, captures, scale, faults, repairs, watched, histories, chaos,
+          hosts, fuzz, sanitizers, try-deb]
     runs-on: ubuntu-24.04
     container:
       # Debian has Chromium as an ordinary package. Some tests create namespaces and mounts.
@@ -27,4 +27,4 @@ jobs:
           init-shell: none
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
-      - run: make ${{ matrix.part }}
+      - run: make ${{ matrix.target }}
