@@ -6,14 +6,13 @@ import Testing
 
 /// Constructs that are forbidden in the sources.
 @Suite struct ForbiddenCodeTests {
-    /// Intended uses of a shell: resource limits of lab servers, fixed scripts for remote hosts, the scripts that
-    /// protect a tool from Ctrl-C and stop it when rcdoctor exits, and `watch --on-change`.
+    /// Intended uses of a shell: resource limits of lab servers, fixed scripts for remote hosts, the script that stops
+    /// a background process when rcdoctor exits, and `watch --on-change`.
     ///
     /// Three files name shells only to recognize them in the scripts that they read, and one only to print advice.
     private static let shellPlaces = [
         "Lab/", "Collect/HostAccess/HostAccess.swift", "Repair/RepairExecution/Hosts/ShellCommand.swift",
-        "Core/Platform/Processes/ExternalProgram.swift", "Core/Platform/Processes/ProcessLaunch.swift",
-        "Present/Watch/ChangeHook.swift",
+        "Core/Platform/Processes/ExternalProgram.swift", "Present/Watch/ChangeHook.swift",
         "Collect/Deployments/Shell/ShellPrograms.swift", "Core/Platform/Processes/BackgroundProcess.swift",
         "Collect/HostAccess/Containers/Tunnel.swift", "Collect/HostAccess/Containers/FileWriter.swift",
         "Collect/HostAccess/Containers/ContainerStart.swift",

@@ -20,6 +20,8 @@ package enum Program {
         // Tasks move between threads, and one arena can't reuse the free memory of another.
         mallopt(M_ARENA_MAX, 2)
         signal(SIGPIPE, SIG_DFL)
+        // If the parent left SIGCHLD ignored, the kernel would discard the exit status of our children.
+        signal(SIGCHLD, SIG_DFL)
         Output.reserveStandardDescriptors()
         let arguments = Array(CommandLine.arguments.dropFirst())
         ScratchCleaner.runIfRequested(arguments)

@@ -41,14 +41,27 @@ import Testing
         #expect(try await task.value.status == nil)
     }
 
-    @Test("the operator's tool survives cancellation, and the signals that interrupt rcdoctor")
+    @Test("the operator's tool survives cancellation, and Ctrl-C does not reach a handler that the tool installs")
     func interruption() async throws {
-        let script = "kill -INT $$; kill -TERM $$; kill -HUP $$; echo finished"
+        let script = """
+            import os, signal, sys
+            signal.signal(signal.SIGINT, lambda *_: sys.exit(1))
+            if os.getpgrp() == \(getpgrp()): os.kill(os.getpid(), signal.SIGINT)
+            print("finished")
+            """
         let task = Task {
             withUnsafeCurrentTask { $0?.cancel() }
-            return try await ExternalProgram(["sh", "-c", script], timeout: nil).run()
+            return try await ExternalProgram(["python3", "-c", script], timeout: nil).run()
         }
         #expect(try await task.value.text == "finished\n")
+    }
+
+    @Test("variables with unusual names don't keep a tool from starting")
+    func environment() async throws {
+        let result = try await Environment.$variables.withValue(["2FA": "on", "app.mode": "test"]) {
+            try await ExternalProgram(["/usr/bin/printenv", "app.mode"], timeout: nil).run()
+        }
+        #expect(result.text == "test\n")
     }
 
     @Test("a process that a script leaves running is not waited for")

@@ -1,5 +1,7 @@
 import Foundation
+import HostAccess
 import Localization
+import Platform
 
 /// The limit of open files (`ulimit -n`) as a bound for sockets.
 ///
@@ -18,7 +20,7 @@ enum FileLimit {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return wanted }
         let taken = inherited + reserve
-        let needed = rlim_t(wanted + taken)
+        let needed = rlim_t(wanted + taken + ExternalProgram.descriptors(forPrograms: HostAccess.maxConcurrency))
         if limit.rlim_cur < needed, limit.rlim_cur < limit.rlim_max {
             var raised = limit
             raised.rlim_cur = min(needed, limit.rlim_max)

@@ -78,7 +78,7 @@ package final class ScratchDirectory: Sendable {
     /// The first decompressed bytes of a file: at least 64, if it has that many.
     package func head(of file: String, with executable: String) throws(UnreadableInputError) -> [UInt8] {
         var head: [UInt8] = []
-        _ = try run(executable, arguments: ["-dcf", file]) {
+        _ = try run(executable, arguments: ["-dcf", Self.pathForTools(file)]) {
             head += $0
             return head.count < 64
         }
@@ -89,13 +89,16 @@ package final class ScratchDirectory: Sendable {
     package func decompress(_ file: String, with executable: String) throws(UnreadableInputError) -> String {
         let result = try write([], as: "unpacked")
         let handle = FileHandle(forWritingAtPath: result)
-        try unpack(executable, arguments: ["-dcf", file]) { (try? handle?.write(contentsOf: $0)) != nil }
+        try unpack(executable, arguments: ["-dcf", Self.pathForTools(file)]) {
+            (try? handle?.write(contentsOf: $0)) != nil
+        }
         return result
     }
 
     /// Extracts an archive, and returns the directory with its files; links and devices are left out.
     package func extract(_ file: String, isZip: Bool) throws(UnreadableInputError) -> String {
         let (directory, executable) = (path + "/files", isZip ? "unzip" : "tar")
+        let file = Self.pathForTools(file)
         mkdir(directory, 0o700)
         defer { Self.sanitize(directory) }
         // The sizes that an archive declares may be wrong, so the limit is checked against the actual output.
@@ -106,6 +109,9 @@ package final class ScratchDirectory: Sendable {
         )
         return directory
     }
+
+    /// A path such as /dev/fd/3 means nothing to a child process, which does not inherit the descriptor.
+    private static func pathForTools(_ file: String) -> String { FileTree().identity(file) }
 
     /// Makes files and directories private and readable, and removes everything else.
     private static func sanitize(_ root: String) {

@@ -24,6 +24,12 @@ package struct ExternalProgram: Sendable {
         package var lastError: String? { errors.split(separator: "\n").last.map(String.init) }
     }
 
+    /// A program is started only if this many descriptors are free, which is enough for several starts at once.
+    private static let spareDescriptors = 32
+
+    /// How many descriptors this process needs to run that many programs: three pipes and a pidfd for each.
+    package static func descriptors(forPrograms count: Int) -> Int { 7 * count + spareDescriptors }
+
     private var launch: ProcessLaunch
     private let outputMode: OutputMode
     private let timeout: Duration?
@@ -103,7 +109,7 @@ package struct ExternalProgram: Sendable {
         errors: @escaping @Sendable ([UInt8]) async -> Void
     ) async throws(SystemError) {
         do {
-            let configuration = try await Self(command, timeout: nil).launch.configuration()
+            let configuration = try await Self(command, timeout: nil).configuration()
             _ = try await Subprocess.run(configuration, input: .inputWriter, output: .sequence, error: .sequence) {
                 execution in
                 await withTaskGroup { group in
@@ -122,6 +128,15 @@ package struct ExternalProgram: Sendable {
         }
     }
 
+    private func configuration() async throws -> Configuration {
+        let configuration = try await launch.configuration()
+        // Descriptors are allocated from the lowest number, so the highest numbers are the last to be used.
+        let limit = getdtablesize()
+        let highest = (limit - Int32(Self.spareDescriptors))..<limit
+        guard highest.allSatisfy({ fcntl($0, F_GETFD) < 0 }) else { throw SystemError(EMFILE) }
+        return configuration
+    }
+
     private func execute() async throws -> Result {
         switch outputMode {
         case .separate:
@@ -138,7 +153,7 @@ package struct ExternalProgram: Sendable {
     private func execute<Output: OutputProtocol, Errors: ErrorOutputProtocol>(output: Output, errors: Errors)
         async throws -> ExecutionResult<Void, Output, Errors>
     {
-        try await Subprocess.run(launch.configuration(), input: .inputWriter, output: output, error: errors) {
+        try await Subprocess.run(configuration(), input: .inputWriter, output: output, error: errors) {
             if !input.isEmpty { await Self.write(input, to: $0.standardInputWriter) }
         }
     }
@@ -151,7 +166,11 @@ package struct ExternalProgram: Sendable {
     }
 
     private static func forward(_ stream: SubprocessOutputSequence, to receiver: ([UInt8]) async -> Void) async throws {
-        for try await buffer in stream { await receiver(buffer.withUnsafeBytes { Array($0) }) }
+        for try await buffer in stream {
+            // A process that the tool has left running may write forever.
+            try Task.checkCancellation()
+            await receiver(buffer.withUnsafeBytes { Array($0) })
+        }
     }
 }
 

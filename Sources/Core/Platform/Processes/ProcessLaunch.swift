@@ -10,9 +10,10 @@ package enum SignalPolicy: Sendable {
     case standard
     /// The child has its own process group, which the terminal's signals don't reach, and which is killed as a whole.
     case ownGroup
-    /// The child ignores SIGINT, SIGTERM and SIGHUP, so that an interrupted repair can finish its step.
+    /// The child blocks and ignores SIGINT, SIGTERM and SIGHUP, so that an interrupted repair can finish its step.
     ///
-    /// The child stays in our process group, where it can prompt on the terminal.
+    /// The child stays in our process group, where it can prompt on the terminal. If the host's `env` can't block
+    /// signals, the child gets its own group instead.
     case ignoresInterrupts
     /// Both `ownGroup` and `ignoresInterrupts`.
     case detached
@@ -23,9 +24,10 @@ package enum SignalPolicy: Sendable {
 
 /// How a child process is started; the child inherits no descriptors except its three standard streams.
 struct ProcessLaunch: Sendable {
-    private static let shell = "/bin/sh"
-    /// A signal that is ignored stays ignored across `exec`.
-    private static let ignoreInterrupts = #"trap '' INT TERM HUP; exec "$@""#
+    /// Ignoring is not enough: ssh installs its own handlers if it uses a ControlMaster (OpenSSH 9.2).
+    private static let signalBlocker = ["/usr/bin/env", "--block-signal=INT,TERM,HUP", "--ignore-signal=INT,TERM,HUP"]
+    /// GNU coreutils has these options since 8.31.
+    private static let canBlockSignals = (try? SystemUtility(signalBlocker, timeout: .seconds(30)).run().status) == 0
 
     /// The executable, as a path or a name in the search path, and its arguments.
     var command: [String]
@@ -34,6 +36,8 @@ struct ProcessLaunch: Sendable {
 
     /// - Throws: if the executable does not exist or can't be executed.
     func configuration() async throws -> Configuration {
+        // swift-subprocess rejects the whole environment if one name begins with a digit.
+        let environment = environment.filter { $0.key.first?.isNumber == false }
         let variables = Subprocess.Environment.custom(
             Dictionary(uniqueKeysWithValues: environment.map { (.init(stringLiteral: $0.key), $0.value) })
         )
@@ -43,12 +47,16 @@ struct ProcessLaunch: Sendable {
             executable = try await Executable.name(executable).resolveExecutablePath(in: variables).string
         }
         guard access(executable, X_OK) == 0 else { throw SystemError(errno) }
-        // A container image may have no shell.
-        if !signals.isInterruptible, access(Self.shell, X_OK) == 0 {
-            arguments = ["-c", Self.ignoreInterrupts, "sh", executable] + arguments
-            executable = Self.shell
-        }
         var options = PlatformOptions()
+        if !signals.isInterruptible {
+            // env would take a path that contains "=" for a variable.
+            if Self.canBlockSignals, !executable.contains("=") {
+                arguments = Self.signalBlocker.dropFirst() + [executable] + arguments
+                executable = Self.signalBlocker[0]
+            } else {
+                options.processGroupID = 0
+            }
+        }
         if signals.hasOwnGroup {
             options.processGroupID = 0
             options.teardownSequence = [.send(signal: .kill, toProcessGroup: true, allowedDurationToNextStep: .zero)]
