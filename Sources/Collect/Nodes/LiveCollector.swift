@@ -313,6 +313,8 @@ package struct LiveCollector: Sendable {
     }
 
     private func rescan(_ sample: NodeSample, visit: CollectionContext) async -> DiscoveryEvent {
+        // The pooled connection is closed, so a query would fail without reaching the node.
+        guard !sample.hasMissingReplies else { return .rescanned(sample) }
         let deadline = deadline(from: visit.started)
         let query = NodeCollector(
             access: access,

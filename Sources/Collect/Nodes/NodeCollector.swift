@@ -205,6 +205,7 @@ struct NodeCollector {
             noteAuthentication(replies.removeFirst(), in: &sample)
         }
         for (query, reply) in zip(queries, replies) { query.store(reply, into: &sample, sharing: lines) }
+        sample.unansweredQueries = Set(queries.dropFirst(replies.count))
         if var listing {
             listing.flags.insert(.myself)
             sample.refusals[.clusterNodes] = sample.refusals[.clusterInfo]

@@ -22,6 +22,7 @@ struct SentinelCollector {
             }
         }
         let answers = await ask(queries)
+        view.hasMissingReplies = first.isEmpty || answers.count < queries.count
         for (index, master) in masters.enumerated() {
             var watched = SentinelView.Master(master)
             let place = index * 3
@@ -69,8 +70,13 @@ package struct SentinelView: Sendable {
     /// The reply to SENTINEL MYID.
     var id: String?
     /// The error reply to SENTINEL MASTERS.
-    package internal(set) var refusal: String?
+    var refusal: String?
+    /// Whether the connection failed or timed out, so that masters, replicas or peers may be missing.
+    var hasMissingReplies = false
     package var masters: [Master] = []
+
+    /// Whether the Sentinel has listed its masters, and replied to the queries about each.
+    package var isComplete: Bool { refusal == nil && !hasMissingReplies }
 
     /// Addresses of the other Sentinels that it knows, by ID prefix.
     var others: [(id: String, address: Endpoint)] {

@@ -299,7 +299,8 @@ extension RealClusters {
                 try await wait(for: "the tunnels") { tunnel.output.contains("ready") }
                 let targets = ports.prefix(3).map { "127.0.0.1:\($0)" }.joined(separator: " ")
                 let outside = try await group.shell("rcdoctor fix \(targets) --no-host --apply --yes")
-                #expect(!outside.output.contains("announce") && !outside.output.contains("journal"), "\(outside.text)")
+                #expect(!outside.output.contains("announce"), "\(outside.text)")
+                #expect(!outside.output.contains("journal"), "\(outside.text)")
                 let inside = try await group.doctorOnAll("scan")
                 #expect(inside.output.contains("network/announce-ip-wrong"), "\(inside.text)")
                 for index in 0...2 {

@@ -19,6 +19,9 @@ struct DetailCollector {
         guard sample.state == .answered,
             let version = sample.info.flatMap({ ServerVersion(info: $0) })
         else { return }
+        // A connection has no addresses once a timeout has closed it.
+        let peer = connection.peer
+        let local = connection.local
         var details = DetailFacts()
         let asksForMap = sample.nodes.flatMap { quotas?.reserveSlotMapQuery(clusterSize: $0.nodes.count) } ?? false
         let asksForLinks = sample.nodes.flatMap { quotas?.reserveLinksQuery(clusterSize: $0.nodes.count) } ?? false
@@ -55,10 +58,14 @@ struct DetailCollector {
                 }
             }
         }
-        if let seen = details.ownConnection, let peer = connection.peer {
+        if let seen = details.ownConnection, let peer {
             // A tunnel may use the same port at both ends, but its connection comes from another port than ours.
-            let isRelayed = peer.isOnlyLocal && seen.client?.port != connection.local?.port
+            let isRelayed = peer.isOnlyLocal && seen.client?.port != local?.port
             details.isForwarded = isRelayed || seen.server.map { $0 != peer } == true
+        } else if let port = peer?.port, sample.config != nil {
+            // Without CLIENT LIST, another port still proves forwarding, but the same port proves nothing.
+            let listening = [sample.ports.plain, sample.ports.tls].compactMap(\.self)
+            if !listening.isEmpty, !listening.contains(port) { details.isForwarded = true }
         }
         if access.containers?.login(at: sample.requestedEndpoint)?.hasFailedAttempts == true {
             // The server merges an AUTH failure into the user's recent entry, and lists only the last client.

@@ -15,7 +15,7 @@ package struct DetailFacts: Sendable {
 
     /// Both ends of the scan's own connection, as the server lists them; `laddr` came with 6.2.
     var ownConnection: (client: Endpoint?, server: Endpoint?)?
-    /// Whether a tunnel, a proxy or NAT lies between us and the server; nil if it did not list our connection.
+    /// Whether a tunnel, a proxy or NAT lies between us and the server; nil if unknown.
     var isForwarded: Bool?
 
     /// Which queries were sent.

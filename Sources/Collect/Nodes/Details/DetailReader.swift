@@ -42,8 +42,7 @@ struct DetailReader {
         case .clientList:
             let lines = ClientLine.parse(reply.string ?? "", maxCount: Self.maxCount)
             details.clients = lines.map(client)
-            if let own = lines.last(where: { ["client", "client|list"].contains($0["cmd"]) && $0.integer("idle") == 0 })
-            {
+            if let own = Self.ownLine(in: lines) {
                 details.ownConnection = (own["addr"].flatMap { Endpoint($0) }, own["laddr"].flatMap { Endpoint($0) })
             }
             // Each Sentinel has two connections.
@@ -111,6 +110,15 @@ struct DetailReader {
             // Only one connection runs CLIENT LIST while the server replies to it.
             own: command == "client|list" || command == "client"
         )
+    }
+
+    /// Returns the line of the connection that has sent CLIENT LIST: the newest of the least idle candidates.
+    ///
+    /// Its idle time is not always 0. The server subtracts whole seconds, and a new second can begin between reading
+    /// a command and running it (observed with Redis 7.0.15).
+    private static func ownLine(in lines: [ClientLine]) -> ClientLine? {
+        let candidates = lines.filter { ["client", "client|list"].contains($0["cmd"]) }
+        return candidates.reversed().min { ($0.integer("idle") ?? .max) < ($1.integer("idle") ?? .max) }
     }
 
     /// `[id, time, microseconds or bytes, [word…], client, name]`; the last two from 4.0 on.

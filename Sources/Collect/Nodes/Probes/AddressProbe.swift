@@ -95,7 +95,9 @@ struct AddressProbe: Hashable {
             switch NodeState(error) {
             case .refused: return (.refused, error.description)
             case .unresolvable: return (.unresolvable, error.description)
-            case .timedOut, .unresponsive: return (.timedOut, error.description)
+            case .timedOut: return (.timedOut, error.description)
+            // The connection was accepted, and only the TLS handshake is late.
+            case .unresponsive: return (.open, error.description)
             default: return (.unreachable, error.description)
             }
         }

@@ -164,6 +164,7 @@ extension NodeSample {
         guard state == .answered || info != nil else { return [connect] }
         var asked: [CollectionFact] = NodeQuery.allCases.compactMap { query in
             guard let collector = query.collector else { return nil }
+            if unansweredQueries.contains(query) { return missingReply(to: collector) }
             let refusal = refusals[collector]
             var status = refusal.map { CollectionStatus(refusal: $0) } ?? .ok
             // On a Sentinel, an unknown command is unsupported, not renamed.
@@ -180,7 +181,9 @@ extension NodeSample {
                 detail: refusal
             )
         }
-        if isSentinel {
+        if sentinel?.hasMissingReplies == true {
+            asked.append(missingReply(to: .sentinel))
+        } else if isSentinel {
             let refusal = sentinel?.refusal
             asked.append(
                 CollectionFact(
@@ -192,6 +195,16 @@ extension NodeSample {
             )
         }
         return [connect] + asked
+    }
+
+    /// Returns the record of a query whose reply was late, or was lost with the connection.
+    private func missingReply(to collector: CollectorName) -> CollectionFact {
+        CollectionFact(
+            node: name,
+            collector: collector,
+            status: .timedOut,
+            detail: "\(name) stopped responding during the scan. Scan again, or use a longer --timeout."
+        )
     }
 
     func certificateFact(now: Date) -> CertificateFact? {
@@ -355,6 +368,7 @@ extension NodeSample {
         guard state == .answered, settingLocation == nil, origin != .pasted else { return [] }
         return DetailQuery.allCases.compactMap { query in
             guard let collector = query.collector else { return nil }
+            if details?.unansweredQueries.contains(query) == true { return missingReply(to: collector) }
             let (status, detail) = detailStatus(query)
             return CollectionFact(node: name, collector: collector, status: status, detail: detail)
         }
@@ -362,7 +376,6 @@ extension NodeSample {
 
     private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
         guard let details, query.applies(toSentinel: isSentinel) else { return (.notAsked, nil) }
-        if details.unansweredQueries.contains(query) { return (.notAsked, "the node stopped responding") }
         guard details.sentQueries.contains(query) else {
             switch query {
             case _ where nodes == nil && query.isAboutCluster:

@@ -53,6 +53,8 @@ package struct NodeSample: Sendable {
     package var isLockedSentinel = false
     /// Rejected queries, with the server's error.
     var refusals: [CollectorName: String] = [:]
+    /// The queries of the first batch that were left when the connection failed or timed out.
+    var unansweredQueries: Set<NodeQuery> = []
 
     package init(endpoint: Endpoint, seed: Bool, state: NodeState, detail: String? = nil) {
         self.endpoint = endpoint
@@ -73,6 +75,11 @@ package struct NodeSample: Sendable {
 
     /// Whether the node responded, or failed in a way that shows why it can't serve clients.
     package var isExamined: Bool { [.answered, .unresponsive, .busy, .loading, .maxClients].contains(state) }
+
+    /// Whether the connection failed or timed out before the node had replied to all queries.
+    var hasMissingReplies: Bool {
+        !unansweredQueries.isEmpty || sentinel?.hasMissingReplies == true || details?.unansweredQueries.isEmpty == false
+    }
 
     /// Why it could not be examined, with its address.
     package var failure: String {

@@ -66,7 +66,7 @@ package struct TerminalReport {
 
     private var notExamined: String { style.localized("not examined") }
 
-    /// Nodes that returned no replies or no key counts, and that no rule reports.
+    /// Nodes that returned only some replies, or none without a finding that reports it.
     private var silentNodes: String {
         let reported = Set(report.diagnosis.findings.flatMap(\.nodes))
         let silent = report.diagnosis.collection.filter { fact in
@@ -77,6 +77,9 @@ package struct TerminalReport {
                 || (fact.collector == .connect && ![.ok, .notAsked].contains(fact.status))
         }
         let unreported = silent.filter { $0.collector != .connect || !reported.contains($0.node) }
+        let queries = CollectorName.answeredByNodes + CollectorName.queries
+        let unanswered = report.diagnosis.collection.filter { $0.status == .timedOut && queries.contains($0.collector) }
+        let firstUnanswered = unanswered.grouped { $0.node }.compactMap(\.first)
         let denied = report.diagnosis.collection.filter { $0.collector != .connect && $0.status == .denied }
         // One line for each command, not for each node.
         let refusals = denied.grouped { $0.collector }.map { facts in
@@ -89,7 +92,7 @@ package struct TerminalReport {
         let text =
             entries(
                 notExamined,
-                items: unreported.map {
+                items: (unreported + firstUnanswered).map {
                     report.labels.applied(toError: $0.detail ?? "\($0.node): \($0.status.rawValue)")
                 }
             )

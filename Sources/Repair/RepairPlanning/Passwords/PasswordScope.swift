@@ -33,7 +33,7 @@ struct PasswordScope {
         servers = examination.servers.filter { isCluster || own.contains($0.name) }
         sentinels = all.filter { own.contains($0.master) }
 
-        let silent = examination.sample.nodes.filter { $0.state != .answered || $0.sentinel?.refusal != nil }
+        let silent = examination.sample.nodes.filter { $0.state != .answered || $0.sentinel?.isComplete == false }
         let unlisted = examination.absentMembers.map(\.node).filter { examination.member($0) == nil }
         let absent = Set(silent.map(\.name) + unlisted).subtracting(foreign).sorted()
         guard absent.isEmpty else {

@@ -35,7 +35,7 @@ struct UnqueriedMembers: Sendable {
     private static func mayBeRunningUnseen(_ node: NodeSample, in examination: Examination) -> Bool {
         if examination.hosts.stoppedServer(named: node.name) != nil { return false }
         return switch node.state {
-        case .answered: node.sentinel?.refusal != nil
+        case .answered: node.sentinel?.isComplete == false
         // A firewall or a bind address makes a running server refuse connections, too.
         case .refused: examination.peer(hearing: node) != nil
         case .notRedis, .unsupported: false

@@ -65,7 +65,10 @@ final class ScriptHandler: ChannelInboundHandler {
         case .answer(let script):
             switch script(command) {
             case nil: break
-            case .close: context.close(promise: nil)
+            case .close:
+                write(answers, context: context)
+                answers = ""
+                context.close(promise: nil)
             case let reply?: answers += reply.wire
             }
         case .neverAnswer, .closeAtOnce, .turnAway, .floodAtOnce: break
