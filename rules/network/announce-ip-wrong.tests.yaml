@@ -1,4 +1,14 @@
 tests:
+  - name: one node is reached directly, and the route to the other is unknown
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "h:8", result: refused }
+        - { id: bb, node: "h:2", address: "h:9", result: refused }
+      node: [{ node: "h:1", state: answered, forwarded: 0 }, { node: "h:2", state: answered }]
+      config:
+        - { node: "h:1", name: cluster-announce-port, value: "8", origin: live }
+        - { node: "h:2", name: cluster-announce-port, value: "9", origin: live }
+    expect: [{ node: "h:1", severity: null }, { node: "h:2", severity: warning }]
   - name: in a capture, a wrong port, and a bus port that says nothing of the true one
     given:
       bus_node: [{ node: "h1:7009", bus_port: 12001, host: h1, last_frame: 50 }]

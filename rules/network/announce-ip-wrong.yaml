@@ -7,7 +7,9 @@ key: [node, setting]
 subjects: [node, claimed]
 sql: |
   SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
-    c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case"
+    c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case",
+    -- Without CLIENT LIST, it is unknown whether rcdoctor is outside of the network in which the address is valid.
+    IIF(n.forwarded IS NULL, 'warning', NULL) AS severity
   FROM address_claim AS c
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   JOIN config AS a ON a.node = n.node AND a.origin = 'live'

@@ -10,8 +10,7 @@ sql: |
   WITH owner AS MATERIALIZED (
     SELECT s.master AS node, s.slot_count AS slots, 1.0 * COALESCE(n.keys, 0) / s.slot_count AS density,
       COUNT(*) OVER () AS owners, ROW_NUMBER() OVER (ORDER BY 1.0 * COALESCE(n.keys, 0) / s.slot_count) AS place
-    FROM shard AS s
-    JOIN node AS n ON n.node = s.master AND n.state = 'answered'
+    FROM shard AS s JOIN node AS n ON n.node = s.master AND n.state = 'answered'
     WHERE s.slot_count > 0
   ),
   emptied AS (
@@ -33,7 +32,8 @@ sql: |
     COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
     -- Where all masters were flushed as often, that is not what sets this one apart.
     CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
-        SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls))) THEN 'flushed'
+        SELECT f.node FROM command_stat AS f WHERE f.command = c.command AND f.calls >= c.calls
+        UNION SELECT t.node FROM collection AS t WHERE t.status = 'timed_out'))) THEN 'flushed'
       WHEN p.loaded_keys > 0 AND p.aof_enabled = 0 AND n.uptime_seconds + 5 < o.seconds THEN 'old_rdb'
       WHEN g.count > 1 OR n.uptime_seconds + 5 < o.seconds
         THEN IIF(p.aof_enabled = 0 AND v.node IS NULL, 'no_persistence', 'no_files') END AS how
@@ -262,7 +262,18 @@ tests:
         - { node: "h:2", state: answered, keys: 5000, uptime_seconds: 900 }
         - { node: "h:3", state: answered, keys: 5010, uptime_seconds: 900 }
       command_stat: [{ node: "h:1", command: flushall, calls: 1 }]
+      collection: [{ node: "h:2", collector: INFO, status: ok }, { node: "h:3", collector: INFO, status: ok }]
     expect: [{ node: "h:1", how: flushed }]
+  - name: two masters were flushed, and the command statistics of the third timed out
+    given:
+      shard: [{ master: "h:1", slot_count: 9 }, { master: "h:2", slot_count: 9 }, { master: "h:3", slot_count: 9 }]
+      node:
+        - { node: "h:1", state: answered, keys: 0 }
+        - { node: "h:2", state: answered, keys: 5000 }
+        - { node: "h:3", state: answered, keys: 5010 }
+      command_stat: [{ node: "h:1", command: flushall, calls: 1 }, { node: "h:2", command: flushall, calls: 1 }]
+      collection: [{ node: "h:3", collector: CLIENT LIST, status: timed_out }]
+    expect: []
   - name: a master and its replica, both empty now
     given:
       node:

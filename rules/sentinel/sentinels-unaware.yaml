@@ -13,6 +13,7 @@ sql: |
   WHERE NOT EXISTS (
     SELECT 1 FROM sentinel_peer AS p WHERE p.node = a.node AND p.name = a.name AND (p.peer = b.node OR p.peer_id = s.id)
   )
+    AND a.node NOT IN (SELECT t.node FROM collection AS t WHERE t.status = 'timed_out')
   GROUP BY a.node, a.name, a.master
 message: "The Sentinel {node:node} has not discovered the Sentinel {other:node}, although both monitor the same master"
 cause: "{why}"
@@ -52,6 +53,14 @@ fix:
       - on: master.shard
         run: ACL SAVE
 tests:
+  - name: one Sentinel has no peers, and the list of the other timed out
+    given:
+      sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1" }, { node: "s:2", name: main, master: "h:1" }]
+      collection:
+        - { node: "s:1", collector: SENTINEL MASTERS, status: ok }
+        - { node: "s:2", collector: SENTINEL MASTERS, status: timed_out }
+    expect: [{ node: "s:1" }]
   - name: two names for one master
     given:
       sentinel: [{ node: "s:1", id: aa }, { node: "s:2", id: bb }]

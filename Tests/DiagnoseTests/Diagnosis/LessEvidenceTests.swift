@@ -10,7 +10,7 @@ import Testing
 
 /// With less evidence a diagnosis becomes vaguer, never different.
 ///
-/// These tests know no rule.
+/// These tests know no rule, except those that report an unresponsive node.
 @Suite struct LessEvidenceTests {
     /// Only a sample of the reductions is tested, unless RCDOCTOR_TEST_SLOW=variants is set.
     private static let step = SlowRun.current == .variants ? 1 : 60
@@ -22,6 +22,7 @@ import Testing
 
         @Test func withoutCollector() async throws { try await rest.withoutCollector() }
         @Test func withoutNode() async throws { try await rest.withoutNode() }
+        @Test func withoutReplies() async throws { try await rest.withoutReplies() }
     }
 
     @Test("without the tables of one collector, no error appears that the complete case contradicts")
@@ -65,6 +66,41 @@ import Testing
             }
         }
         #expect(count > RecordedCase.names.count)
+    }
+
+    @Test("a late or missing reply of one node causes no error in a healthy case")
+    func withoutReplies() async throws {
+        var count = 0
+        for name in RecordedCase.names where name.hasPrefix("healthy-") {
+            guard selection == .rest || Self.sampledHealthyCases.contains(name) else { continue }
+            let recorded = try await #require(RecordedCase.all[name]).value
+            let known = Set(recorded.examination.diagnosis.findings.filter { $0.severity >= .error }.map(\.id))
+            let losses = try recorded.examination.store.read { db in
+                try Self.liveNodes(in: db).flatMap { try MissingReplies.all(of: $0, in: db) }
+            }
+            for loss in losses {
+                count += 1
+                let less = try await recorded.diagnosis { try loss.apply(to: $0) }
+                for finding in less.findings where finding.severity >= .error && !known.contains(finding.id) {
+                    guard !loss.isReported(by: finding) else { continue }
+                    Issue.record(
+                        "\(name) without \(loss.batch) of \(loss.node): \(finding.rule.id): \(finding.message)"
+                    )
+                }
+            }
+        }
+        #expect(count > 0)
+    }
+
+    private static let sampledHealthyCases = ["healthy-tunnels", "healthy-docker-sentinels"]
+
+    /// Returns one responding node of each role, or all of them under `make variants`.
+    private static func liveNodes(in db: Database) throws -> [String] {
+        let sql = """
+            SELECT min(node) FROM node WHERE state = 'answered' AND reply_ms IS NOT NULL
+            GROUP BY \(SlowRun.current == .variants ? "node" : "role")
+            """
+        return try String.fetchAll(db, sql: sql)
     }
 
     /// Reductions that once gave a false error: shard ids without the version, and TLS without the Sentinels' view.

@@ -15,6 +15,11 @@ package enum AddressClaimDerivation: Derivation {
                 FROM advertised_endpoint AS t
                 WHERE t.id IS NOT NULL AND t.endpoint NOT IN ('', '?') AND t.port > 0
                 GROUP BY t.id, t.endpoint, t.port, t.source
+            ),
+            -- The reply that would have revealed a tunnel may be among those that timed out.
+            maybe_forwarded AS (
+                SELECT node FROM node
+                WHERE coalesce(forwarded, node IN (SELECT node FROM collection WHERE status = 'timed_out'))
             )
             SELECT c.id AS id, n.node AS node, c.address AS address, max(c.observers) AS observers, max(c.own) AS own,
                 n.bus_port AS bus_port, p.result AS result,
@@ -24,7 +29,7 @@ package enum AddressClaimDerivation: Derivation {
             JOIN node AS n ON n.id = c.id AND n.state = 'answered'
             LEFT JOIN probe AS p ON p.kind = 'announced-address' AND p.node = n.node AND p.target = c.address
                 -- From outside of the cluster's network a failed try means nothing, unless most peers fail there, too.
-                AND (n.forwarded IS NOT 1 OR p.result IN ('same_node', 'clone') OR (
+                AND (n.node NOT IN maybe_forwarded OR p.result IN ('same_node', 'clone') OR (
                     SELECT 2 * total(v.observers * (v.health <> 'ok' OR NOT v.connected)) > total(v.observers)
                     FROM node_view AS v WHERE v.subject_id = c.id AND NOT v.own
                 ))
