@@ -35,11 +35,14 @@ import Testing
     @Test("explain shows an example, and the query only with -v")
     func explain() async throws {
         let short = try await run(["explain", "operations/toolchain"])
-        #expect(short.exit == 0 && short.output.contains("Ruby is not installed"), "\(short.text)")
-        #expect(!short.output.contains("SELECT") && !short.output.contains("MACHINE"))
+        #expect(short.exit == 0, "\(short.text)")
+        #expect(short.output.contains("Ruby is not installed"), "\(short.text)")
+        #expect(!short.output.contains("SELECT"))
+        #expect(short.output.contains("As root on host \"db1\""))
         #expect(try await run(["explain", "toolchain", "-v"]).output.contains("SELECT"))
         let chinese = try await run(["explain", "replication/masterauth-missing", "--lang", "zh"])
-        #expect(chinese.output.contains("示例") && chinese.output.contains("没有设置 masterauth"), "\(chinese.text)")
+        #expect(chinese.output.contains("示例"), "\(chinese.text)")
+        #expect(chinese.output.contains("没有设置 masterauth"), "\(chinese.text)")
     }
 
     @Test("every rule has an example that produces a finding")

@@ -154,7 +154,7 @@ extension RealClusters {
                 try await group.sentinels[0].start()
                 let plan = try await group.doctor("fix", group.sentinels[0].name)
                 #expect(plan.output.contains("--sentinel"), "\(plan.text)")
-                #expect(!plan.output.contains("redis.conf replicaof"), "\(plan.text)")
+                #expect(!plan.output.contains(/replicaof\s+127\.0\.0\.1\s+\d+/), "\(plan.text)")
             }
         }
 
