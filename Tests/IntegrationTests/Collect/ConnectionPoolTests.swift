@@ -8,11 +8,11 @@ import Testing
 @testable import Nodes
 
 @Suite(.scheduled) struct ConnectionPoolTests {
-    private let soon = ContinuousClock.now + .seconds(20)
+    private var soon: ContinuousClock.Instant { .now + BusyHost.timeout }
 
     @Test("the number of sockets never exceeds the limit, and every request is served")
     func bound() async throws {
-        var access = ClusterAccess()
+        var access = ClusterAccess(timeout: BusyHost.currentTimeout)
         access.maxConnections = 3
         let pool = ConnectionPool(access)
         let guests = Guests()
@@ -55,7 +55,7 @@ import Testing
 
     @Test("an unreachable node does not count against the limit")
     func unreachable() async throws {
-        var access = ClusterAccess()
+        var access = ClusterAccess(timeout: BusyHost.currentTimeout)
         access.maxConnections = 1
         let pool = ConnectionPool(access)
         let closed = Endpoint(host: "127.0.0.1", port: try Ports.claim())

@@ -10,10 +10,14 @@ import Testing
     @Test("a scan that is interrupted while it measures rates does not claim that all is well")
     func interrupted() async throws {
         try await TestCluster.with(nodes: 3) { cluster in
-            var sources = Sources(seeds: [cluster.members[0].endpoint], access: ClusterAccess())
+            var sources = Sources(
+                seeds: [cluster.members[0].endpoint],
+                access: ClusterAccess(timeout: BusyHost.currentTimeout)
+            )
             (sources.measuresRates, sources.examinesHost) = (true, false)
             // Rates are measured only while a client is active, so it runs until the scan is over.
-            let client = RepeatingClient(of: cluster.members[0], host: 1, pause: 0.02) { _ in
+            let client = try await RepeatingClient(of: cluster.members[0], host: 1, pause: 0.02, expectsErrors: true) {
+                _ in
                 Array(repeating: ["NOSUCHCOMMAND"], count: 20)
             }
             defer { client.stop() }

@@ -16,10 +16,13 @@ import Testing
     func oldAddress() async throws {
         try await ScriptedNode.with(.neverAnswer) { old in
             try await ScriptedNode.with(ServerScript(port: old.endpoint.port).behaviour) { node in
-                let nodes = await LiveCollector(access: ClusterAccess()).collect(from: [node.endpoint]).first.nodes
+                let nodes = await LiveCollector(access: ClusterAccess(timeout: BusyHost.currentTimeout)).collect(from: [
+                    node.endpoint
+                ]).first.nodes
                 let details = try #require(nodes.first { $0.endpoint == node.endpoint }?.details)
                 #expect(!old.commands.isEmpty)
-                #expect(details.sentQueries.contains(.commandStats) && details.unansweredQueries.isEmpty)
+                #expect(details.sentQueries.contains(.commandStats))
+                #expect(details.unansweredQueries.isEmpty)
             }
         }
     }
@@ -32,7 +35,9 @@ import Testing
             port: port,
             behaviour: .answer { $0.joined(separator: " ").hasPrefix(collector.rawValue) ? .close : script.answer($0) }
         )
-        let nodes = await LiveCollector(access: ClusterAccess()).collect(from: [node.endpoint]).first.nodes
+        let nodes = await LiveCollector(access: ClusterAccess(timeout: BusyHost.currentTimeout)).collect(from: [
+            node.endpoint
+        ]).first.nodes
         await node.stop()
         let facts = nodes.flatMap { $0.collectionFacts + $0.detailCollectionFacts }
         #expect(facts.first { $0.collector == collector }?.status == .timedOut)

@@ -9,7 +9,9 @@ import Testing
     func refusals() async throws {
         try await TestServer.with(settings: ["rename-command LINDEX OTHER"]) { server in
             try server.askAll([["SET", "a", "b"], ["ACL", "SETUSER", "default", "-xinfo"]])
-            let (pool, deadline) = (ConnectionPool(ClusterAccess()), ContinuousClock.now + .seconds(60))
+            let (pool, deadline) = (
+                ConnectionPool(ClusterAccess(timeout: BusyHost.currentTimeout)), ContinuousClock.now + .seconds(60)
+            )
             let refused = await pool.withConnection(to: server.endpoint, until: deadline) { connection in
                 var reader = QueueReader(connection: connection, deadline: deadline)
                 _ = await reader.ask(all: [

@@ -172,11 +172,11 @@ import Testing
     @Test("if a server accepts no more connections, its process and its clients are found")
     func fullServer() async throws {
         try await TestServer.with(settings: ["maxclients 3"]) { server in
-            let access = ClusterAccess()
+            let access = ClusterAccess(timeout: BusyHost.currentTimeout)
             var held: [ServerConnection] = []
             for _ in 0..<3 {
-                let connection = try await access.connect(to: server.endpoint, deadline: .now + .seconds(5))
-                _ = try await connection.send([RESPCommand("PING")], deadline: .now + .seconds(5))
+                let connection = try await access.connect(to: server.endpoint, deadline: .now + BusyHost.timeout)
+                _ = try await connection.send([RESPCommand("PING")], deadline: .now + BusyHost.timeout)
                 held.append(connection)
             }
             let sample = await LiveCollector(access: access).collect(from: [server.endpoint]).first
@@ -190,15 +190,19 @@ import Testing
     @Test("a real server on this host is found, with its disk and its own listeners")
     func real() async throws {
         try await TestServer.with(settings: ["cluster-enabled yes"]) { server in
-            let access = ClusterAccess()
+            let access = ClusterAccess(timeout: BusyHost.currentTimeout)
             let sample = await LiveCollector(access: access).collect(from: [server.endpoint]).first
             let host = await SystemCollector().collect(sample.nodes)
             let process = try #require(host.processes.first)
-            #expect(process.node == server.endpoint.description && (process.rssBytes ?? 0) > 1 << 20)
-            #expect(process.stopped == false && (process.openFiles ?? 0) > 5)
+            #expect(process.node == server.endpoint.description)
+            #expect((process.rssBytes ?? 0) > 1 << 20)
+            #expect(process.stopped == false)
+            #expect((process.openFiles ?? 0) > 5)
             #expect(host.listeners.count(where: { $0.node == process.node }) >= 2)
             let disk = try #require(host.disks.first)
-            #expect((disk.freeBytes ?? 0) > 0 && disk.writable == true && disk.path.contains("rcdoctor"))
+            #expect((disk.freeBytes ?? 0) > 0)
+            #expect(disk.writable == true)
+            #expect(disk.path.contains("rcdoctor"))
             #expect((host.hosts.first?.memoryBytes ?? 0) > 1 << 28)
         }
     }

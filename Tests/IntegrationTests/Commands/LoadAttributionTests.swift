@@ -227,7 +227,7 @@ import Testing
     @Test("a client that is seen to write is not named for keys that another writes within a pipeline")
     func hiddenWriter() async throws {
         try await TestServer.with(settings: Self.settings) { server in
-            let writer = RepeatingClient(of: server, host: 3, pause: 0.01) {
+            let writer = try await RepeatingClient(of: server, host: 3, pause: 0.01) {
                 [["SET", "upload:\($0)", String(repeating: "v", count: 20_000)], ["GET", "other"]]
             }
             defer { writer.stop() }
@@ -238,7 +238,8 @@ import Testing
             let rows = try await server.directory.doctor([
                 "query", file, "SELECT keys, client_host FROM load_share WHERE part = 'keys'",
             ])
-            #expect(rows.output.contains("upload:") && !rows.output.contains("127.0.0.2"), "\(rows.text)")
+            #expect(rows.output.contains("upload:"), "\(rows.text)")
+            #expect(!rows.output.contains("127.0.0.2"), "\(rows.text)")
         }
     }
 

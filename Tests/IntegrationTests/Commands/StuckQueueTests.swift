@@ -17,10 +17,10 @@ import Testing
         let replies = try server.askAll(transaction(0)).last?.array
         try #require(replies?.allSatisfy { $0.error == nil } == true)
         // A thread, because other tests can block the cooperative pool for the whole measurement.
-        let client = RepeatingClient(of: server, host: 1, pause: 0.02) { transaction($0 + 1) }
+        let client = try await RepeatingClient(of: server, host: 1, pause: 0.02) { transaction($0 + 1) }
         defer { client.stop() }
         let run = try await server.directory.doctor([
-            "why", complaint, server.name, "--for", "\(seconds)s", "--timeout", "30", "--no-host",
+            "why", complaint, server.name, "--for", "\(seconds)s", "--no-host",
             "--include-user-data", "--format", "json",
         ])
         let all = try #require(JSON(parsing: Data(run.output.utf8))["candidates"]?.array, "\(run.text)")
@@ -150,7 +150,12 @@ import Testing
             _ = try subscriber.send([["SUBSCRIBE", "prices"]])
             let publish = "EVAL redis.call('PUBLISH','prices',string.rep('x',1e5)) 0"
             try Self.send(Array(repeating: publish, count: 200), to: server)
-            let found = try await why("missing messages", on: server, beside: [publish])
+            // The socket buffers of the kernel fill first.
+            try await wait(for: "unsent messages") {
+                try Self.send([publish], to: server)
+                return try server.ask("CLIENT", "LIST", "TYPE", "pubsub").string?.contains(/omem=\d{7}/) == true
+            }
+            let found = try await why("missing messages", on: server, beside: [publish], seconds: 3)
             #expect(confirmed(found)["subscriber-behind"]?.contains("from 127.0.0.1") == true, "\(found)")
             _ = consume subscriber
         }

@@ -10,7 +10,7 @@ import Testing
         let error = try await connectionError { _ = try await connect(endpoint) }
         #expect(error.kind == .refused)
         #expect(error.description.hasPrefix("\(endpoint) refuses connections"))
-        #expect(await Sockets.probe(endpoint, deadline: .after(.seconds(2))).outcome == .refused)
+        #expect(await Sockets.probe(endpoint, deadline: .after(BusyHost.timeout)).outcome == .refused)
         let byName = Endpoint(host: "localhost", port: endpoint.port)
         let errorByName = try await connectionError { _ = try await connect(byName) }
         #expect(errorByName.kind == .refused)
@@ -33,7 +33,7 @@ import Testing
         defer { queue.close() }
         let endpoint = Endpoint(host: "127.0.0.1", port: queue.port)
         let attempt = Task { try await connect(endpoint, within: .seconds(3600)) }
-        try await Task.sleep(for: .milliseconds(100))
+        try await wait(for: "the attempt") { try queue.hasAttempt() }
         attempt.cancel()
         let error = try await connectionError { _ = try await attempt.value }
         #expect(error.kind == .cancelled)
@@ -70,7 +70,7 @@ import Testing
     @Test("an open port is open, however its server behaves", arguments: [true, false])
     func open(silent: Bool) async throws {
         try await ScriptedNode.with(silent ? .neverAnswer : .closeAtOnce) { node in
-            let probe = await Sockets.probe(node.endpoint, deadline: .after(.seconds(5)))
+            let probe = await Sockets.probe(node.endpoint, deadline: .after(BusyHost.timeout))
             #expect(probe.outcome == .open)
             #expect(probe.milliseconds < 5000)
         }

@@ -1,6 +1,7 @@
 import ClusterModel
 import RESP
 import ServerConnection
+import TestSupport
 import Testing
 
 extension ContinuousClock.Instant {
@@ -11,7 +12,7 @@ func connect(
     _ endpoint: Endpoint,
     tls: TLSOptions? = nil,
     family: ConnectionOptions.AddressFamily = .any,
-    within limit: Duration = .seconds(5)
+    within limit: Duration = BusyHost.timeout
 ) async throws -> ServerConnection {
     let context = try tls.map { options throws(TLSError) in try TLSContext(options) }
     return try await ServerConnection.connect(

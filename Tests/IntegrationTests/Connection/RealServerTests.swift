@@ -10,7 +10,7 @@ import Testing
         try await TestServer.with { server in
             let connection = try await connect(server.endpoint)
             let commands = (0..<10_000).map { RESPCommand("ECHO", .number($0)) }
-            let replies = try await connection.send(commands, deadline: .after(.seconds(20)))
+            let replies = try await connection.send(commands, deadline: .after(BusyHost.timeout))
             #expect(replies.compactMap(\.integer) == (0..<10_000).map(Int64.init))
             #expect(connection.connectMilliseconds > 0)
             await connection.close()
@@ -25,7 +25,7 @@ import Testing
                 for task in 0..<20 {
                     group.addTask {
                         let commands = (0..<50).map { RESPCommand("ECHO", .number(task * 1000 + $0)) }
-                        let replies = try await connection.send(commands, deadline: .after(.seconds(10)))
+                        let replies = try await connection.send(commands, deadline: .after(BusyHost.timeout))
                         #expect(replies.compactMap(\.integer) == (0..<50).map { Int64(task * 1000 + $0) })
                     }
                 }
@@ -45,7 +45,7 @@ import Testing
                     RESPCommand("AUTH", .secret(Secret("right"), named: "password")), RESPCommand("HELLO", "3"),
                     RESPCommand("INFO", "server"),
                 ],
-                deadline: .after(.seconds(5))
+                deadline: .after(BusyHost.timeout)
             )
             #expect(replies[0].error?.code == "NOAUTH")
             #expect(replies[1].error?.code == "WRONGPASS")
@@ -74,7 +74,7 @@ import Testing
             server.thaw()
             // The late PONG must never be taken as the reply to a later command.
             let late = try await connectionError {
-                _ = try await before.send([RESPCommand("ECHO", "x")], deadline: .after(.seconds(2)))
+                _ = try await before.send([RESPCommand("ECHO", "x")], deadline: .after(BusyHost.timeout))
             }
             #expect(late.kind == .replyTimedOut)
             #expect(late.replies.isEmpty)
@@ -88,23 +88,26 @@ import Testing
             let error = try await connectionError {
                 _ = try await connection.send(
                     [RESPCommand("PING"), RESPCommand("SET", "key", .secret("hunter2"))],
-                    deadline: .after(.seconds(5))
+                    deadline: .after(BusyHost.timeout)
                 )
             }
             #expect(error.kind == .wouldWrite(command: "SET"))
             let container = try await connectionError {
-                _ = try await connection.send([RESPCommand("config", "set", "a", "b")], deadline: .after(.seconds(5)))
+                _ = try await connection.send(
+                    [RESPCommand("config", "set", "a", "b")],
+                    deadline: .after(BusyHost.timeout)
+                )
             }
             #expect(container.kind == .wouldWrite(command: "CONFIG SET"))
             let replies = try await connection.send(
                 [RESPCommand("EXISTS", "key"), RESPCommand("INFO", "commandstats")],
-                deadline: .after(.seconds(5))
+                deadline: .after(BusyHost.timeout)
             )
             #expect(replies[0].integer == 0)
             #expect(replies[1].string?.contains("cmdstat_ping") == false)
             let written = try await connection.send(
                 [RESPCommand("SET", "key", "v")],
-                deadline: .after(.seconds(5)),
+                deadline: .after(BusyHost.timeout),
                 permission: .repair
             )
             #expect(written.first?.isOK == true)
@@ -116,14 +119,14 @@ import Testing
     func outOfConnections() async throws {
         try await TestServer.with(settings: ["maxclients 1"]) { server in
             let first = try await connect(server.endpoint)
-            _ = try await first.send([RESPCommand("PING")], deadline: .after(.seconds(5)))
+            _ = try await first.send([RESPCommand("PING")], deadline: .after(BusyHost.timeout))
             // Repeat, because the server's error races with its close and with our commands.
             for _ in 0..<100 {
                 let error = try await connectionError {
                     let second = try await connect(server.endpoint)
                     _ = try await second.send(
                         [RESPCommand("PING"), RESPCommand("PING")],
-                        deadline: .after(.seconds(5))
+                        deadline: .after(BusyHost.timeout)
                     )
                 }
                 #expect(error.kind == .closedByPeer)
@@ -141,7 +144,7 @@ import Testing
             server.kill()
             let error = try await connectionError {
                 for _ in 0..<1000 {
-                    _ = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5)))
+                    _ = try await connection.send([RESPCommand("PING")], deadline: .after(BusyHost.timeout))
                 }
             }
             #expect(error.kind == .closedByPeer)
@@ -152,9 +155,10 @@ import Testing
     func unixSocket() async throws {
         try await TestServer.with(settings: ["unixsocket s"]) { server in
             let address = ServerAddress.unixSocket(server.directory.file("s"))
-            let connection = try await ServerConnection.connect(to: address, deadline: .after(.seconds(5)))
+            let connection = try await ServerConnection.connect(to: address, deadline: .after(BusyHost.timeout))
             #expect(
-                try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5))).first?.string == "PONG"
+                try await connection.send([RESPCommand("PING")], deadline: .after(BusyHost.timeout)).first?.string
+                    == "PONG"
             )
             await connection.close()
             server.kill()

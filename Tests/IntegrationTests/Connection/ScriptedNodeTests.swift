@@ -10,7 +10,9 @@ import Testing
     func closedMidway() async throws {
         try await ScriptedNode.with(.sendAndClose("+PONG\r\n$10\r\nabc")) { node in
             let connection = try await connect(node.endpoint)
-            let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
+            let error = try await connectionError {
+                _ = try await connection.send(two, deadline: .after(BusyHost.timeout))
+            }
             #expect(error.kind == .closedByPeer)
             #expect(error.replies == [.simpleString("PONG")])
             #expect(error.commandCount == 2)
@@ -24,7 +26,7 @@ import Testing
         try await ScriptedNode.with(behaviour) { node in
             let connection = try await connect(node.endpoint)
             let error = try await connectionError {
-                _ = try await connection.send(two, deadline: .after(.seconds(1)))
+                _ = try await connection.send(two, deadline: .after(BusyHost.shortTimeout))
             }
             #expect(error.kind == .replyTimedOut)
             #expect(error.replies == [.simpleString("PONG")])
@@ -40,7 +42,9 @@ import Testing
     func namesGarbage(bytes: String, offset: Int) async throws {
         try await ScriptedNode.with(.sendAndClose(bytes)) { node in
             let connection = try await connect(node.endpoint)
-            let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
+            let error = try await connectionError {
+                _ = try await connection.send(two, deadline: .after(BusyHost.timeout))
+            }
             guard case .protocolViolation(offset, _) = error.kind else {
                 Issue.record("\(error)")
                 return
@@ -53,7 +57,9 @@ import Testing
     func hugeHeader() async throws {
         try await ScriptedNode.with(.send("$536870912\r\n")) { node in
             let connection = try await connect(node.endpoint)
-            let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(30))) }
+            let error = try await connectionError {
+                _ = try await connection.send(two, deadline: .after(BusyHost.timeout))
+            }
             #expect(error.description.contains("declared string length exceeds 16777216 bytes"))
         }
     }
@@ -62,7 +68,7 @@ import Testing
     func drip() async throws {
         try await ScriptedNode.with(.drip("$5\r\nhello\r\n", everyMilliseconds: 2)) { node in
             let connection = try await connect(node.endpoint)
-            let replies = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(10)))
+            let replies = try await connection.send([RESPCommand("PING")], deadline: .after(BusyHost.timeout))
             #expect(replies.first?.string == "hello")
             await connection.close()
         }
@@ -72,7 +78,7 @@ import Testing
     func pushes() async throws {
         try await ScriptedNode.with(.send(">2\r\n+invalidate\r\n*0\r\n+PONG\r\n>1\r\n+more\r\n")) { node in
             let connection = try await connect(node.endpoint)
-            let replies = try await connection.send(two, deadline: .after(.seconds(5)))
+            let replies = try await connection.send(two, deadline: .after(BusyHost.timeout))
             #expect(replies == [.simpleString("PONG"), .simpleString("PONG")])
             let pushes = await connection.drainPushes()
             #expect(pushes.first?.array?.first?.string == "invalidate")
@@ -90,8 +96,10 @@ import Testing
     func turnedAway(errorText: String, code: String) async throws {
         try await ScriptedNode.with(.turnAway(errorText)) { node in
             let connection = try await connect(node.endpoint)
-            try await Task.sleep(for: .milliseconds(50))
-            let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
+            try await wait(for: "the rejection") { await connection.unsolicitedError() != nil }
+            let error = try await connectionError {
+                _ = try await connection.send(two, deadline: .after(BusyHost.timeout))
+            }
             #expect(error.kind == .closedByPeer)
             #expect(error.serverError?.code == code)
         }
@@ -103,7 +111,7 @@ import Testing
         try await ScriptedNode.with(behaviour) { node in
             let connection = try await connect(node.endpoint)
             let auth = RESPCommand("AUTH", .secret("hunter2", named: "password"))
-            let reply = try await connection.send([auth], deadline: .after(.seconds(5))).first?.error
+            let reply = try await connection.send([auth], deadline: .after(BusyHost.timeout)).first?.error
             #expect(reply?.description == "ERR unknown command 'AUTH', with args beginning with: '<password>'")
             await connection.close()
         }
@@ -114,7 +122,7 @@ import Testing
         try await ScriptedNode.with(.neverAnswer) { node in
             let connection = try await connect(node.endpoint)
             let task = Task { try await connection.send(two, deadline: .after(.seconds(60))) }
-            try await Task.sleep(for: .milliseconds(20))
+            try await wait(for: "the commands") { !node.commands.isEmpty }
             task.cancel()
             let error = try await connectionError { _ = try await task.value }
             #expect(error.kind == .cancelled)
@@ -126,7 +134,9 @@ import Testing
         try await ScriptedNode.with(.table(["PING": "+PONG\r\n"])) { node in
             let connection = try await connect(node.endpoint)
             await connection.close()
-            let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
+            let error = try await connectionError {
+                _ = try await connection.send(two, deadline: .after(BusyHost.timeout))
+            }
             #expect(error.kind == .alreadyClosed)
             #expect(node.commands.isEmpty)
         }
@@ -136,7 +146,9 @@ import Testing
     func repliesStayHidden() async throws {
         try await ScriptedNode.with(.sendAndClose("$7\r\nhunter2\r\n")) { node in
             let connection = try await connect(node.endpoint)
-            let error = try await connectionError { _ = try await connection.send(two, deadline: .after(.seconds(5))) }
+            let error = try await connectionError {
+                _ = try await connection.send(two, deadline: .after(BusyHost.timeout))
+            }
             #expect(error.replies.first?.string == "hunter2")
             var dumped = "\(error)" + String(reflecting: error)
             dump(error, to: &dumped)

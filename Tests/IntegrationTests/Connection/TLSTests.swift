@@ -9,7 +9,7 @@ import Testing
 @Suite(.scheduled) struct TLSTests {
     private func ping(_ endpoint: Endpoint, options: TLSOptions) async throws -> String? {
         let connection = try await connect(endpoint, tls: options)
-        let reply = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5))).first
+        let reply = try await connection.send([RESPCommand("PING")], deadline: .after(BusyHost.timeout)).first
         await connection.close()
         return reply?.string
     }
@@ -109,7 +109,7 @@ import Testing
         try await TestServer.withTLS { endpoint, _ in
             let error = try await connectionError {
                 let connection = try await connect(endpoint)
-                _ = try await connection.send([RESPCommand("PING")], deadline: .after(.seconds(5)))
+                _ = try await connection.send([RESPCommand("PING")], deadline: .after(BusyHost.timeout))
             }
             #expect(error.description.contains("--tls"))
         }

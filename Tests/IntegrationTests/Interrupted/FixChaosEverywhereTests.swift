@@ -107,7 +107,7 @@ extension RealClusters {
                     }
                     try await Task.sleep(for: .milliseconds(200))
                     try await cluster.restart(victim, downFor: 1_500)
-                    _ = try await doctor.end(within: .seconds(120))
+                    _ = try await doctor.end()
                     try await cluster.waitUntilAllAnswer()
                     try await recover(cluster, call: call, byResume: true)
                     try await expectWell(cluster, keys: keys, message: "\(victim.name) crashed")

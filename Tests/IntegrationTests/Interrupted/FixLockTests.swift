@@ -28,14 +28,17 @@ extension RealClusters {
                     _ = try other.send([["CLIENT", "SETNAME", "rcdoctor-claim/db7.example/4711/1764000000000/1"]])
                     #expect(try await cluster.apply("--only", rule).exit == 3, "an earlier claim goes first")
 
-                    // A claim of the far future waits for us; it withdraws after a second.
+                    // A claim of the far future waits for us; the test then withdraws that claim.
                     _ = try other.send([["CLIENT", "SETNAME", "rcdoctor-claim/db7.example/4711/9764000000000/1"]])
                     let waiting = try cluster.startDoctor(["fix", cluster.names[0], "--only", rule, "--apply", "--yes"])
                     try await wait(for: "its own claim") {
                         let clients = try member.ask("CLIENT", "LIST").string ?? ""
                         return clients.split(separator: "\n").count { $0.contains("name=rcdoctor-claim/") } == 2
                     }
-                    try await Task.sleep(for: .milliseconds(500))
+                    let checks = try member.calls(of: "client|list")
+                    try await wait(for: "two more checks of the claims") {
+                        try member.calls(of: "client|list") >= checks + 2
+                    }
                     #expect(try cluster.settings("cluster-node-timeout").last == "9000")
                     _ = try other.send([["CLIENT", "SETNAME", ""]])
                     let run = try await waiting.end()

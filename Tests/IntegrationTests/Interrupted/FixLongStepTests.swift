@@ -19,14 +19,14 @@ extension RealClusters {
                 try cluster.writeKeys(count: 6_000, password: password)
                 let doctor = try cluster.startDoctor(["fix", cluster.names[0], "--apply", "--yes"], password: password)
                 var samples: [Bool] = []
-                while doctor.process.isRunning {
+                try await wait(for: "the end of the repair", every: .milliseconds(100)) {
                     samples.append(
                         try masters.contains {
                             try $0.ask("CLIENT", "LIST", password: password).string?.contains("name=rcdoctor-lock/")
                                 == true
                         }
                     )
-                    try await Task.sleep(for: .milliseconds(100))
+                    return !doctor.process.isRunning
                 }
                 let fix = try await doctor.end()
                 #expect(fix.exit == 0, "\(fix.text)")
@@ -65,7 +65,7 @@ extension RealClusters {
                     ] + group.names
                 )
                 func awaitCommand(_ name: String) async throws {
-                    try await wait(for: name, atMost: .seconds(180)) {
+                    try await wait(for: name) {
                         try master.ask("INFO", "commandstats").string?.contains("cmdstat_\(name):") == true
                             || !doctor.process.isRunning
                     }

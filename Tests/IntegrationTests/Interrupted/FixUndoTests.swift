@@ -32,19 +32,18 @@ extension RealClusters {
                 let undo = try await cluster.doctor("fix", "--undo", "--yes")
                 #expect(undo.exit == 0, "\(undo.text)")
                 var after = try State(cluster)
-                for _ in 0..<20 where after != before {
-                    try await Task.sleep(for: .milliseconds(250))
-                    after = try State(cluster)
-                }
-                #expect(after.settings == before.settings)
-                #expect(after.roles == before.roles, "\(undo.text)")
                 // A finished slot migration is undone completely: the slot is closed, and all its keys are on the
                 // source.
-                #expect(after.owners == before.owners, "\(undo.text)")
+                try await wait(for: "the earlier roles and owners after:\n\(undo.text)") {
+                    after = try State(cluster)
+                    return after.roles == before.roles && after.owners == before.owners
+                }
+                #expect(after.settings == before.settings)
                 if repair.name == "close-open-slot" { #expect(after.open == before.open) }
                 if !repair.name.contains("slots") { #expect(try cluster.lostKeys(keys).isEmpty) }
                 let again = try await cluster.doctor("fix", "--undo", "--yes")
-                #expect(again.output.contains("Nothing to undo") && again.exit == 0, "\(again.text)")
+                #expect(again.output.contains("Nothing to undo"), "\(again.text)")
+                #expect(again.exit == 0, "\(again.text)")
             }
         }
 

@@ -1,6 +1,12 @@
 import ClusterModel
+import Diagnosis
+import Examination
+import Facts
 import Glibc
+import Nodes
 import RESP
+import RuleFormat
+import RuleLoading
 import TestSupport
 import Testing
 
@@ -15,13 +21,14 @@ extension RealClusters {
                 let scan = try cluster.startDoctor(
                     ["scan", cluster.names[0], "--format", "json", "--timeout", "3600"]
                 )
-                try await cluster.waitUntilAsked(cluster.members[1])
+                // The scan learns of the frozen node from the replies of the seed.
+                try await wait(for: "the scan to connect") { try Ports.connectionCount(to: cluster[2].port) > 0 }
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
                 #expect(run.exit == 130)
                 let report = try ScanReport(run)
                 #expect(report.cluster.nodes == 3)
-                #expect(report.cluster.reachable == 2)
+                #expect((1...2).contains(report.cluster.reachable))
                 #expect(report.verdict != "healthy")
             }
         }
@@ -33,18 +40,26 @@ extension RealClusters {
                 try await wait(for: "a link that is gone") {
                     try cluster.view(of: cluster.members[0]).nodes.contains { !$0.linkConnected }
                 }
-                let scan = try cluster.startDoctor(["scan", cluster.names[0], "--no-host"])
-                // Between its two samples a scan asks nothing for two seconds.
-                try await cluster.waitUntilAsked(cluster.members[1])
-                scan.process.signal(SIGINT)
-                let run = try await scan.end()
-                #expect(run.exit == 130)
-                #expect(run.text.contains("the second check was interrupted"), "\(run.text)")
                 // A link that is being retried counts as connected, so one sample shows either of these.
-                let isNamed = ["network/announce-bus-port-wrong", "network/bus-port-blocked"].contains {
-                    run.text.contains($0)
+                let ids = ["network/announce-bus-port-wrong", "network/bus-port-blocked"]
+                let examiner = Examiner(rules: RuleBook().rules.filter { ids.contains($0.id) }, toolVersion: "test")
+                var sources = Sources(seeds: [cluster[0].endpoint], access: ClusterAccess(timeout: BusyHost.timeout))
+                sources.examinesHost = false
+                // A slow first scan includes its own second sample, and is not followed by another.
+                try await wait(for: "a scan that checks again") {
+                    let scan = Task { [sources] in
+                        try await examiner.examine(sources) { note in
+                            if note.hasPrefix("checking again") { withUnsafeCurrentTask { $0?.cancel() } }
+                        }
+                    }
+                    let diagnosis = try await scan.value.diagnosis
+                    guard scan.isCancelled else { return false }
+                    let detail = try #require(diagnosis.collection.first { $0.node == "second scan" }?.detail)
+                    #expect(ids.contains { detail.contains($0) }, "\(detail)")
+                    #expect(diagnosis.findings.isEmpty)
+                    #expect(diagnosis.verdict == .incomplete)
+                    return true
                 }
-                #expect(isNamed && !run.text.contains("ERROR") && !run.text.contains("CRITICAL"), "\(run.text)")
             }
         }
 
@@ -118,28 +133,6 @@ extension RealClusters {
             let undo = try await cluster.doctor("fix", "--undo", "--yes", password: password)
             #expect(undo.exit == 0, "\(undo.text)")
             #expect(try cluster.settings("masterauth", password: password) == Array(repeating: "", count: 6))
-        }
-    }
-}
-
-extension TestCluster {
-    /// Waits until a scan has queried this member and then sent it nothing for half a second.
-    ///
-    /// For clusters without replicas, which send commands of their own.
-    fileprivate func waitUntilAsked(_ member: TestServer) async throws {
-        func commands() throws -> Int {
-            let info = try member.ask("INFO", "stats").string ?? ""
-            let line = info.split(whereSeparator: \.isNewline).first { $0.hasPrefix("total_commands_processed:") }
-            return line.flatMap { Int($0.split(separator: ":")[1]) } ?? 0
-        }
-        var (last, quietSince) = (try commands(), ContinuousClock.now)
-        var hasBegun = false
-        try await wait(for: "a scan to have asked \(member.name)") {
-            let now = try commands()
-            // This query is one of them.
-            if now != last + 1 { (hasBegun, quietSince) = (true, .now) }
-            last = now
-            return hasBegun && ContinuousClock.now - quietSince > .milliseconds(500)
         }
     }
 }

@@ -62,7 +62,7 @@ import Testing
             let (dead, frozen) = (lab.ports.all[1], lab.ports.all[4])
             #expect(lab.signal(SIGKILL, port: dead))
             #expect(lab.signal(SIGSTOP, port: frozen))
-            while lab.process(dead) != nil { try await Task.sleep(for: .milliseconds(20)) }
+            try await wait(for: "the server to exit") { lab.process(dead) == nil }
             let status = await lab.status()
             #expect(status[1].condition == .stopped)
             #expect(status[4].condition == .frozen)

@@ -30,8 +30,14 @@ extension RealClusters {
                 let line = try #require(try await nodes("10.78.0.1").first { $0.contains("slave") })
                 let number = try #require(line.firstMatch(of: /10\.78\.0\.(\d)/).flatMap { Int($0.1) })
                 try await hosts.restart(number, bind: "127.0.0.1")
-                try await Task.sleep(for: .seconds(5))
-                let argv = [doctor, "fix", "127.0.0.1:7000", "--apply", "--yes", "--timeout", "1"]
+                for host in 1...6 where host != number {
+                    try await wait(for: "host \(host) to miss the replica") {
+                        try await nodes("10.78.0.\(host)").contains {
+                            $0.contains("10.78.0.\(number):") && $0.contains("disconnected")
+                        }
+                    }
+                }
+                let argv = [doctor, "fix", "127.0.0.1:7000", "--apply", "--yes", "--timeout", "5"]
                 let fix = try await hosts.run(argv, on: number)
                 #expect(fix.text.contains("bind"), "\(fix.text)")
                 for host in 1...6 where host != number {
@@ -42,11 +48,16 @@ extension RealClusters {
                     try await hosts.move(host, to: "10.78.0.1\(host)")
                     try await hosts.restart(host, bind: "10.78.0.1\(host) 127.0.0.1")
                 }
-                try await Task.sleep(for: .seconds(4))
+                for host in 1...6 {
+                    try await wait(for: "host \(host) to miss all other nodes") {
+                        try await nodes("10.78.0.1\(host)").count { $0.contains("fail") } == 5
+                    }
+                }
                 let moved = (1...6).map { "10.78.0.1\($0):7000" }
-                let again = try await hosts.run([doctor, "fix"] + moved + ["--apply", "--yes", "--timeout", "1"])
+                let again = try await hosts.run([doctor, "fix"] + moved + ["--apply", "--yes", "--timeout", "5"])
                 let views = try await nodes("10.78.0.11")
-                #expect(views.count == 6 && !views.contains { $0.contains("fail") }, "\(again.text)\n\(views)")
+                #expect(views.count == 6, "\(again.text)\n\(views)")
+                #expect(!views.contains { $0.contains("fail") }, "\(again.text)\n\(views)")
                 let value = try await hosts.run(["redis-cli", "-c", "-h", "10.78.0.11", "-p", "7000", "GET", "key"])
                 #expect(value.output.contains("value"), "\(value.text)")
             }

@@ -29,7 +29,7 @@ extension RealClusters {
                 let script =
                     "i=0; while [ $i -lt 100000 ]; do echo SET live:$i v$i; i=$((i+1)); done | redis-cli -c -p \(port)"
                 let writer = try ProcessRun.start("sh", arguments: ["-c", script], environment: cluster.environment)
-                try await Task.sleep(for: .milliseconds(500))
+                try await wait(for: "the first writes") { writer.output.contains("OK") }
                 // Close the open slot first, because open slots prevent rebalancing.
                 for only in [[], ["--only", "slots/slots-unbalanced"]] {
                     let fix = try await cluster.doctor(
@@ -37,7 +37,6 @@ extension RealClusters {
                     )
                     #expect([0, 1].contains(fix.exit), "\(fix.text)")
                 }
-                #expect(writer.process.isRunning || writer.output.contains("OK"))
                 for running in [benchmark, writer] {
                     // The writer is a child of the shell.
                     running.process.signal(SIGTERM)

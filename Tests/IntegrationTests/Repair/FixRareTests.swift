@@ -98,14 +98,14 @@ extension RealClusters {
             let doctor = try cluster.startDoctor([
                 "fix", cluster.names[0], "--apply", "--yes", "--only", "topology/fail-flag-stuck",
             ])
-            try await wait(for: "the FORGET", atMost: .seconds(60)) {
+            try await wait(for: "the FORGET") {
                 // The node rejoins at once, but the command statistics show the commands.
                 guard doctor.process.isRunning else { return true }
                 let asked = try observer.ask("INFO", "commandstats").string?.contains("cmdstat_cluster|forget:calls=1")
                 if asked == true { storm.cancel() }
                 return asked == true
             }
-            return try await doctor.end(within: .seconds(150))
+            return try await doctor.end()
         }
 
         @Test(

@@ -62,14 +62,12 @@ extension RealClusters {
                         try cluster.view(of: member).nodes.count { $0.flags.contains(.pfail) } == 2
                     }
                 }
-                let scan = try await cluster.scan(from: [seen.name], options: "--timeout", "1")
+                let scan = try await cluster.scan(from: [seen.name])
                 #expect(scan.report.problems.first?.rule == "topology/minority-side", "\(scan.run.text)")
                 #expect(scan.report.findings(of: "topology/master-majority-lost").isEmpty)
                 let fix = try await cluster.doctor(
                     "fix",
                     seen.name,
-                    "--timeout",
-                    "1",
                     "--apply",
                     "--yes",
                     "--allow",

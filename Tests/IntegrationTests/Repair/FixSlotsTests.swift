@@ -61,7 +61,9 @@ extension RealClusters {
                 let owner = try cluster.id(of: source)
                 try target.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
                 try source.askAll([meet])
-                try await Task.sleep(for: .milliseconds(500))
+                try await wait(for: "the target to reply to the MEET") {
+                    try cluster.view(of: source).nodes.allSatisfy { !$0.flags.contains(.handshake) }
+                }
                 try source.execute("CLUSTER", "SETSLOT", "\(slot)", "NODE", owner)
                 let keys = try fill(slot, count: 5, at: source)
                 try open(slot, from: source, to: target, in: cluster)

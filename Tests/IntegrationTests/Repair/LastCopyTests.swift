@@ -130,12 +130,11 @@ extension RealClusters {
                     "fix",
                     "--apply",
                     "--yes",
-                    "--timeout",
-                    "1",
                     "--only",
                     "failover-stuck"
                 )
-                #expect(fix.text.contains(/size\s+unknown/) && fix.exit == 3, "\(fix.text)")
+                #expect(fix.text.contains(/size\s+unknown/), "\(fix.text)")
+                #expect(fix.exit == 3, "\(fix.text)")
                 #expect(try group[replica].info("role") == "slave", "\(fix.text)")
                 group[0].thaw()
                 #expect(try group[0].keyCount() == 50)
@@ -228,10 +227,8 @@ extension RealClusters {
                 try group[2].writeKeys(count: 600, prefix: TestCluster.key(inSlot: 16_000), size: 4_000)
                 try await giveMostSlotsToFirst(group)
                 let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
-                #expect(
-                    fix.output.contains(/would\s+evict\s+keys/) && !fix.output.contains("MOVE SLOTS"),
-                    "\(fix.text)"
-                )
+                #expect(fix.output.contains(/would\s+evict\s+keys/), "\(fix.text)")
+                #expect(!fix.output.contains(/move\s+[\d,]+\s+slots?\s+from/), "\(fix.text)")
                 #expect(try group[0].info("maxmemory_policy") == "noeviction")
                 #expect(try [group[0].keyCount(), group[2].keyCount()] == [full, 600])
             }
@@ -258,7 +255,7 @@ extension RealClusters {
                     "cd \(group[0].path) && sed -i '/myself/!s/127.0.0.1:[0-9]*@[0-9]*/127.0.0.1:9001@9002/' nodes.conf"
                 )
                 try await group[0].start()
-                let fix = try await group.doctorOnAll("fix", "--apply", "--yes", "--timeout", "1")
+                let fix = try await group.doctorOnAll("fix", "--apply", "--yes")
                 #expect(try [group[0].keyCount(), group[1].keyCount()] == [20, 0], "\(fix.text)")
                 #expect(fix.exit == 3, "\(fix.text)")
             }

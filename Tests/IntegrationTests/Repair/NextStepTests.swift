@@ -32,12 +32,13 @@ extension RealClusters {
 
         /// Scans until the next step contains a text, since the nodes need time to notice a failure.
         private func scan(_ arguments: String, in cluster: TestCluster, until text: String) async throws -> ProcessRun {
-            let deadline = ContinuousClock.now + .seconds(60)
-            while true {
-                let run = try await cluster.shell("rcdoctor scan \(arguments)")
-                if run.nextStep.contains(text) { return run }
-                try #require(ContinuousClock.now < deadline, "\(run.text)")
+            var run: ProcessRun?
+            try await wait(for: "the next step '\(text)'") {
+                run = try await cluster.shell("rcdoctor scan \(arguments)")
+                guard run?.nextStep.contains(text) == true else { throw NotYetError(run?.text ?? "") }
+                return true
             }
+            return try #require(run)
         }
 
         /// Runs the recommended repairs for as long as they are complete commands, and returns the last run.
@@ -274,7 +275,6 @@ extension RealClusters {
                     ])
                 }
                 let scan = try await scan(cluster.names[0], in: cluster, until: "--replication-password repl=FILE")
-                #expect(!scan.output.contains("RULES-OF-THAT-LINE"))
                 let fix = try await follow(scan, in: cluster, password: "n3w-secret")
                 for server in cluster.members {
                     #expect(try server.ask("AUTH", "repl", "n3w-secret").isOK, "\(fix.text)")

@@ -10,13 +10,14 @@ extension RealClusters {
 
         /// The command with which a scan ends, once the others have noticed the loss.
         private func printedCommand(_ group: TestCluster, from targets: [String]) async throws -> String {
-            let deadline = ContinuousClock.now + .seconds(60)
-            while true {
-                let scan = try await group.shell("rcdoctor scan --no-host " + targets.joined(separator: " "))
-                let last = String(scan.output.split(separator: "\n").last ?? "")
-                if last.contains("--gone") { return last }
-                try #require(ContinuousClock.now < deadline, "\(scan.text)")
+            var command = ""
+            try await wait(for: "a command with --gone") {
+                let output = try await group.shell("rcdoctor scan --no-host " + targets.joined(separator: " ")).output
+                command = String(output.split(separator: "\n").last ?? "")
+                guard command.contains("--gone") else { throw NotYetError(output) }
+                return true
             }
+            return command
         }
 
         @Test(

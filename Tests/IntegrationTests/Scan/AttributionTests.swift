@@ -19,15 +19,16 @@ extension RealClusters {
         @Test("Redis 8.6.2, 8.8.0 and Valkey 9.1.0 count a script without #!lua for no slot", arguments: servers)
         func script(executable: ServerExecutable) async throws {
             try await withMaster(executable) { cluster, server in
-                let script = "for i = 1, 100 do redis.call('BITCOUNT', KEYS[1]) end"
+                let script = "for i = 1, 10 do redis.call('BITCOUNT', KEYS[1]) end"
                 try server.askAll(Array(repeating: ["INCR", "b"], count: 100))
                 try await wait(for: "the scripts to take most of the time") {
                     try server.ask("EVAL", script, "1", "{a}large")
-                    return try time(of: "eval", on: server) > max(200_000, time(of: "incr", on: server) * 2)
+                    return try time(of: "eval", on: server) > max(500_000, time(of: "incr", on: server) * 2)
                 }
                 #expect(try metric("cpu-usec", on: server) == 0)
                 let unranked = try await keys(cluster)
-                #expect(unranked.slots.isEmpty && unranked.notes.contains("slot_time_unattributed"))
+                #expect(unranked.slots.isEmpty)
+                #expect(unranked.notes.contains("slot_time_unattributed"))
                 #expect(try await messages(of: "clients/hot-key-or-slot", in: cluster).isEmpty)
 
                 try await makeSlotHot(on: server, with: [["EVAL", "#!lua\n" + script, "1", "{a}large"]])
@@ -40,16 +41,21 @@ extension RealClusters {
             try await withMaster(executable) { cluster, server in
                 // The hot slot is not among those with the most keys.
                 try server.askAll((0..<90).map { ["SET", "{\($0 / 3)}\($0)", "v"] })
-                let commands = transaction(Array(repeating: ["BITCOUNT", "{a}large"], count: 500))
+                let commands = transaction(Array(repeating: ["BITCOUNT", "{a}large"], count: 10))
+                // The node must be busy for a tenth of its uptime, so the load continues during the scan.
+                let client = try await RepeatingClient(of: server, host: 1, pause: 0.02) { _ in commands }
+                defer { client.stop() }
                 var found: [String] = []
-                // The node must be busy for a tenth of its uptime, which grows while the scan starts.
-                for _ in 0..<10 where found.isEmpty {
-                    try await makeSlotHot(on: server, with: commands)
+                try await wait(for: "the finding", every: .seconds(1)) {
                     found = try await messages(of: "clients/hot-key-or-slot", in: cluster)
+                    return !found.isEmpty
                 }
-                #expect(found.count == 1 && found[0].hasPrefix("Slot \(Self.slot) ("))
+                client.stop()
+                #expect(found.count == 1)
+                #expect(found[0].hasPrefix("Slot \(Self.slot) ("))
+                let counted = try metric("cpu-usec", on: server)
                 let listed = try time(of: "exec", on: server) + time(of: "bitcount", on: server)
-                #expect(try listed > metric("cpu-usec", on: server) * 3 / 2)
+                #expect(listed > counted * 3 / 2)
             }
         }
 
@@ -151,14 +157,14 @@ extension RealClusters {
         }
 
         private func keys(_ cluster: TestCluster) async throws -> (slots: [JSON], notes: [String]) {
-            let run = try await cluster.doctor("keys", cluster[0].name, "--format", "json", "--timeout", "30")
+            let run = try await cluster.doctor("keys", cluster[0].name, "--format", "json")
             try #require(run.exit == 0, "\(run.text)")
             let report = try JSON(parsing: Data(run.output.utf8))
             return (report["busy_slots"]?.array ?? [], (report["notes"]?.array ?? []).compactMap { $0["code"]?.string })
         }
 
         private func messages(of rule: String, in cluster: TestCluster) async throws -> [String] {
-            try await cluster.scan(options: "--timeout", "30").report.findings.filter { $0.rule == rule }.map(\.message)
+            try await cluster.scan().report.findings.filter { $0.rule == rule }.map(\.message)
         }
     }
 }

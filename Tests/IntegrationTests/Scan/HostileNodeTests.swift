@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Nodes that send false data, flood, stall or disconnect cause an error or a finding, and never a hang.
-@Suite(.scheduled) struct HostileNodeTests {
+@Suite(.scheduled, .tags(.allRules)) struct HostileNodeTests {
     static let floods: [(name: String, behaviour: ScriptedBehaviour, expectedText: String)] = [
         ("an endless line", .flood("+", then: "x"), "a line of more than"),
         ("10 GB announced", .flood("$10737418240\r\n", then: "x"), "declared string length exceeds 16777216 bytes"),
@@ -34,7 +34,7 @@ import Testing
         // The timeout is long, because the size limit must stop the flood.
         let isStall = expectedText == "topology/node-unresponsive"
         let scan = try await ScriptedNode.with(behaviour) {
-            try await HostileScan.of($0, options: isStall ? [] : ["--timeout", "40"])
+            try await HostileScan.of($0, options: isStall ? ["--timeout", "3"] : ["--timeout", "40"])
         }
         #expect(scan.run.text.contains(expectedText), "\(name): \(scan.run.text)")
         #expect(scan.run.exit == (isStall ? 1 : 69), "\(name): \(scan.run.text)")

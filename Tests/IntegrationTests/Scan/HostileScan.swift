@@ -17,7 +17,7 @@ struct HostileScan {
         let directory = try TemporaryDirectory("hostile")
         defer { directory.remove() }
         let (run, peak) = try await directory.startDoctor(
-            ["scan", node.endpoint.description, "--no-host", "--timeout", "3"] + options
+            ["scan", node.endpoint.description, "--no-host"] + options
         ).endMeasured()
         #expect([0, 1, 2, 69, 77].contains(run.exit), "\(run.exit): \(run.text.prefix(2000))")
         #expect(peak < megabytes, "peak of \(peak) MB")

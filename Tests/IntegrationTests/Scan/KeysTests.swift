@@ -162,23 +162,22 @@ extension RealClusters {
                 let fill = "for i = 1, 5000 do redis.call('SET', 'sess:' .. (ARGV[1] + i), 'v') end"
                 for part in 0..<10 { _ = try server.askAll([["EVAL", fill, "0", "\(part * 5_000)"]]) }
                 let sample = try await server.keys(server.name, "--sample", "500")
-                #expect(sample["sampled"] == .bool(true) && sample["measured_keys"]?.number == 500)
+                #expect(sample["sampled"] == .bool(true))
+                #expect(sample["measured_keys"]?.number == 500)
                 #expect(sample.list("prefixes").map { $0["keys"]?.number } == [50_000])
 
                 _ = try server.askAll([["CONFIG", "RESETSTAT"]])
                 let slow = try server.directory.startDoctor(["keys", server.name, "--max-load", "1"])
-                let deadline = ContinuousClock.now + .seconds(60)
-                while try server.askAll([["INFO", "commandstats"]])[0].string?.contains("cmdstat_type") != true {
-                    try #require(ContinuousClock.now < deadline)
-                    try await Task.sleep(for: .milliseconds(10))
-                }
+                try await wait(for: "the first keys to be read") { try server.calls(of: "type") > 0 }
                 slow.process.signal(SIGINT)
                 let interrupted = try await slow.end()
-                #expect(interrupted.exit == 130 && interrupted.output.contains("Interrupted"), "\(interrupted.text)")
+                #expect(interrupted.exit == 130, "\(interrupted.text)")
+                #expect(interrupted.output.contains("Interrupted"), "\(interrupted.text)")
 
                 _ = try server.askAll([["ACL", "SETUSER", "default", "-memory"]])
                 let refused = try await server.directory.doctor(["keys", server.name, "--sample", "500"])
-                #expect(refused.exit == 2 && refused.output.contains("rejected MEMORY USAGE"), "\(refused.text)")
+                #expect(refused.exit == 2, "\(refused.text)")
+                #expect(refused.output.contains("rejected MEMORY USAGE"), "\(refused.text)")
             }
         }
 
@@ -188,15 +187,10 @@ extension RealClusters {
                 _ = try server.askAll(
                     (0..<100).map { ["SET", "k:\($0)", "v"] } + [["SAVE"], ["CONFIG", "SET", "appendonly", "yes"]]
                 )
-                let deadline = ContinuousClock.now + .seconds(60)
-                while try server.askAll([["INFO", "persistence"]])[0].string?.contains("aof_rewrite_in_progress:0")
-                    != true
-                {
-                    try #require(ContinuousClock.now < deadline)
-                    try await Task.sleep(for: .milliseconds(10))
-                }
+                try await wait(for: "the AOF rewrite") { try server.info("aof_rewrite_in_progress") == "0" }
                 let base = try await server.keys(server.directory.file("appendonlydir"))
-                #expect(base["total"]?["keys"]?.number == 100 && base.list("notes").isEmpty)
+                #expect(base["total"]?["keys"]?.number == 100)
+                #expect(base.list("notes").isEmpty)
                 _ = try server.askAll([["CONFIG", "SET", "appendfsync", "always"], ["SET", "later", "v"]])
                 let behind = try await server.keys(server.directory.file("appendonlydir"), exit: 2)
                 #expect(behind.list("notes").first?["code"]?.string == "later_writes")
@@ -221,7 +215,8 @@ extension RealClusters {
                 #expect(try Data(contentsOf: URL(fileURLWithPath: dump)) == whole)
                 for name in ["redis.log", "missing.rdb"] {
                     let run = try await server.directory.doctor(["keys", server.directory.file(name)])
-                    #expect(run.exit == 66 && run.errors.contains(name), "\(run.text)")
+                    #expect(run.exit == 66, "\(run.text)")
+                    #expect(run.errors.contains(name), "\(run.text)")
                 }
             }
         }

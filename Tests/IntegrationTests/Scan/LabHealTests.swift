@@ -14,16 +14,14 @@ extension RealClusters {
                 ]
                 for (fault, rule) in faults {
                     let node = try await lab.inject(fault).first
-                    let found = try await lab.scan(until: { $0.hasFinding(rule, on: node) })
-                    #expect(found.hasFinding(rule, on: node), "\(fault)\n\(found.overview)")
+                    try await lab.scan(until: { $0.hasFinding(rule, on: node) })
                 }
                 let spare = try await lab.inject("isolated-node")
                 #expect(spare.isEmpty, "it does not belong to the six")
                 let heal = try await lab.runLab("heal")
                 #expect(heal.output.contains("stopped 1 background process"), "\(heal.text)")
                 #expect(heal.output.contains("removed"), "\(heal.text)")
-                let healed = try await lab.scan(until: \.findings.isEmpty)
-                #expect(healed.findings.isEmpty, "\(healed.overview)")
+                try await lab.scan(until: \.findings.isEmpty)
                 #expect(try await lab.runLab("heal").output.contains("all six servers are running"))
             }
         }
@@ -36,11 +34,9 @@ extension RealClusters {
             try await TestCluster.withLab { lab in
                 let node = try await lab.inject("bus-port-refused").first
                 let rule = "network/announce-bus-port-wrong"
-                let blocked = try await lab.scan(until: { $0.hasFinding(rule, on: node) })
-                #expect(blocked.hasFinding(rule, on: node), "\(blocked.overview)")
+                try await lab.scan(until: { $0.hasFinding(rule, on: node) })
                 try await lab.runLab("heal")
-                let healed = try await lab.scan(until: \.findings.isEmpty)
-                #expect(healed.findings.isEmpty, "\(healed.overview)")
+                try await lab.scan(until: \.findings.isEmpty)
             }
         }
     }

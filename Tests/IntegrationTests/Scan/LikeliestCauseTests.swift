@@ -59,7 +59,7 @@ extension RealClusters {
                     in: directory
                 )
                 let run = try await directory.doctor(
-                    ["scan", group.names[0], "--format", "json", "--no-host"],
+                    ["scan", group.names[0], "--format", "json", "--no-host", "--timeout", "5"],
                     environment: ["LD_PRELOAD": library, "REDISCLI_AUTH": TestCluster.daemonPassword]
                 )
                 #expect(

@@ -36,14 +36,11 @@ extension RealClusters {
                 var client = try NodeClient(port: server.endpoint.port)
                 _ = try client.send([["SET", "k", "v"]] + Array(repeating: ["LPOP", "k"], count: 500))
                 #expect(try await scan(server, ["\(server.endpoint)"]).run.exit == 0)
-                let application = Task { [port = server.endpoint.port] in
-                    var client = try NodeClient(port: port)
-                    while true {
-                        _ = try client.send([["HGET", "k", "field"]])
-                        try await Task.sleep(for: .milliseconds(50))
-                    }
+                let application = try await RepeatingClient(of: server, host: 1, pause: 0.05, expectsErrors: true) {
+                    _ in
+                    [["HGET", "k", "field"]]
                 }
-                defer { application.cancel() }
+                defer { application.stop() }
                 try await wait(for: "the failing command to be named") {
                     let run = try await scan(server, ["\(server.endpoint)"]).run
                     return run.exit == 1 && run.text.contains("replies to HGET with WRONGTYPE")
@@ -51,7 +48,7 @@ extension RealClusters {
             }
         }
 
-        @Test("a FLUSHALL and a KEYS of the past are no cause of anything now")
+        @Test("a FLUSHALL and a KEYS of the past are no cause of anything now", .tags(.allRules))
         func past() async throws {
             try await TestServer.with(settings: ["slowlog-log-slower-than 0"]) { server in
                 var client = try NodeClient(port: server.endpoint.port)
@@ -59,7 +56,8 @@ extension RealClusters {
                 let (run, report) = try await scan(server, ["\(server.endpoint)"])
                 #expect(report.serious.isEmpty, "\(run.text)")
                 let why = try await server.directory.doctor(["why", "slow", "\(server.endpoint)", "--for", "1s"])
-                #expect(why.output.contains("\(server.endpoint)") && !why.output.contains("KEYS"), "\(why.text)")
+                #expect(why.output.contains("\(server.endpoint)"), "\(why.text)")
+                #expect(!why.output.contains("KEYS"), "\(why.text)")
             }
         }
 
@@ -116,14 +114,14 @@ extension RealClusters {
             // After its failover, in half a minute, the dead server would be a replica.
             sentinel.kill()
             master.kill()
-            var seen = ""
-            try await wait(for: "the dead master to be the first finding, not:\n\(seen)") {
+            try await wait(for: "the dead master to be the first finding") {
                 let report = try await scan(replica, ["\(replica.endpoint)"]).report
-                seen = report.overview
                 // On this host the scan also sees that nobody has restarted it.
                 let first = report.problems.first?.rule ?? ""
-                return ["host/server-not-started", "replication/master-down"].contains(first)
-                    && report.findings.prefix(3).contains { $0.rule == "replication/master-down" }
+                guard ["host/server-not-started", "replication/master-down"].contains(first),
+                    report.findings.prefix(3).contains(where: { $0.rule == "replication/master-down" })
+                else { throw NotYetError(report.overview) }
+                return true
             }
         }
 
@@ -187,12 +185,5 @@ extension RealClusters {
             return (run, try ScanReport(run))
         }
 
-        private func wait(for what: @autoclosure () -> String, until condition: () async throws -> Bool) async throws {
-            let deadline = ContinuousClock.now + .seconds(60)
-            while try await !condition() {
-                guard ContinuousClock.now < deadline else { throw TestError("timed out waiting for \(what())") }
-                try await Task.sleep(for: .milliseconds(50))
-            }
-        }
     }
 }

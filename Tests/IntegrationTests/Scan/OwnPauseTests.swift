@@ -23,9 +23,10 @@ extension RealClusters {
                 server.freeze()
                 defer { server.thaw() }
                 let scan = try server.directory.startDoctor([
-                    "scan", "\(server.endpoint)", "--format", "json", "--no-host",
+                    "scan", "\(server.endpoint)", "--format", "json", "--no-host", "--timeout", "3",
                 ])
                 try await pause(scan, after: .milliseconds(100))
+                // The delay of the reply is the fault under test.
                 try await Task.sleep(for: .milliseconds(100))
                 server.thaw()
                 let run = try await scan.end()
@@ -58,7 +59,7 @@ extension RealClusters {
                     (try? files.destinationOfSymbolicLink(atPath: "\(directory)/\($0)"))?.hasPrefix("socket:") == true
                 }
             }
-            while scan.process.isRunning, !hasSocket() { try await Task.sleep(for: .microseconds(200)) }
+            try await wait(for: "a socket", every: .microseconds(200)) { !scan.process.isRunning || hasSocket() }
             try await Task.sleep(for: delay)
             scan.process.signal(SIGSTOP)
             try? await Task.sleep(for: .milliseconds(3500))

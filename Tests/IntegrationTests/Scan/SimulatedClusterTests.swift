@@ -18,18 +18,15 @@ import Testing
                 ],
                 environment: directory.environment
             )
-            var peak = 0
-            while run.process.isRunning {
-                peak = max(peak, run.process.peakKilobytes)
-                try await Task.sleep(for: .milliseconds(20))
-            }
-            let end = try await run.end()
+            let (end, peak) = try await run.endMeasured()
             let report = try ScanReport(end)
             let failed = report.collection.filter { !["ok", "unsupported", "not_asked"].contains($0.status) }
             #expect(end.exit == 0, "\(end.errors) \(failed) \(report.rules.broken)")
-            #expect(report.cluster.reachable == 100 && report.cluster.masters == 50 && report.cluster.replicas == 50)
+            #expect(report.cluster.reachable == 100)
+            #expect(report.cluster.masters == 50)
+            #expect(report.cluster.replicas == 50)
             #expect(report.findings.isEmpty, "\(report.findings.map(\.message))")
-            #expect((20_000...160_000).contains(peak), "peak \(peak) kB")
+            #expect((20...156).contains(peak), "peak \(peak) MB")
         }
     }
 

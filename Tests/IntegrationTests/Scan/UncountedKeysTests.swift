@@ -11,24 +11,26 @@ import Testing
             argv.first == "CLUSTER" && argv.dropFirst().first == "COUNTKEYSINSLOT" ? nil : script.answer(argv)
         }
         try await ScriptedNode.with(stalls) { node in
-            let scan = try await HostileScan.of(node)
+            let scan = try await HostileScan.of(node, options: ["--timeout", "5"])
             #expect(scan.run.exit == 1, "\(scan.run.text)")
             #expect(scan.run.output.contains("not examined"), "\(scan.run.text)")
             #expect(scan.run.output.contains("Its keys were not counted"), "\(scan.run.text)")
 
-            let json = try await HostileScan.of(node, options: ["--format", "json"])
+            let json = try await HostileScan.of(node, options: ["--format", "json", "--timeout", "5"])
             let report = try ScanReport(json.run)
             let row = try #require(report.collection.first { $0.collector == "CLUSTER COUNTKEYSINSLOT" })
-            #expect(row.status == "timed_out" && row.node == node.endpoint.description, "\(row)")
+            #expect(row.status == "timed_out", "\(row)")
+            #expect(row.node == node.endpoint.description, "\(row)")
             let unasked = report.rules.notEvaluated.filter { $0.rule == "slots/keys-in-unowned-slot" }
             #expect(unasked.first?.because.contains("Its keys were not counted") == true, "\(unasked)")
 
             let directory = try TemporaryDirectory("uncounted")
             defer { directory.remove() }
             let fix = try await directory.doctor([
-                "fix", node.endpoint.description, "--no-host", "--timeout", "3", "--only", "slots/keys-in-unowned-slot",
+                "fix", node.endpoint.description, "--no-host", "--timeout", "5", "--only", "slots/keys-in-unowned-slot",
             ])
-            #expect(fix.exit == 2 && fix.output.contains("Not everything could be examined"), "\(fix.text)")
+            #expect(fix.exit == 2, "\(fix.text)")
+            #expect(fix.output.contains("Not everything could be examined"), "\(fix.text)")
         }
     }
 

@@ -32,7 +32,7 @@ extension RealClusters {
                 }
 
                 let snapshot = cluster.directory.file("wide.rcd")
-                let scan = try await cluster.doctor("scan", cluster.names[0], "--save", snapshot, "--timeout", "30")
+                let scan = try await cluster.doctor("scan", cluster.names[0], "--save", snapshot)
                 func count(_ rows: String) async throws -> Int? {
                     let run = try await cluster.doctor("query", snapshot, "SELECT count(*) AS n FROM \(rows)")
                     return run.output.split(separator: "\n").last.flatMap {

@@ -1,21 +1,52 @@
 import Foundation
-import Testing
+import Synchronization
+package import Testing
 
-/// What keeps the load of this host out of the reports of rcdoctor, in tests that are tagged `.quick`.
-enum BusyHost {
-    static let timeoutSeconds = 30
+/// Timeouts and settings that keep the load of this host out of the results of `.scheduled` tests.
+package enum BusyHost {
+    private final class SilentPorts: Sendable {
+        let ports = Mutex<Set<Int>>([])
+    }
 
-    static var applies: Bool { Test.current?.tags.contains(.quick) ?? false }
+    /// The timeout for a reply that is expected to arrive.
+    package static let timeout: Duration = .seconds(30)
+    /// The timeout for a test that has to wait for its expiry.
+    package static let shortTimeout: Duration = .seconds(5)
 
-    /// Leads to settings that ignore the rules on time, load and the kernel.
+    /// The ports of the current test that never reply; nil outside a scheduled test.
+    @TaskLocal private static var silent: SilentPorts?
+
+    /// The timeout for rcdoctor, which is short while the test has a frozen server or another silent peer.
+    package static var currentTimeout: Duration {
+        silent?.ports.withLock { $0.isEmpty } == false ? shortTimeout : timeout
+    }
+
+    /// Variables that give rcdoctor the current timeout, and make it ignore the rules on time, load and the kernel.
     static var environment: [String: String] {
-        guard applies, let project = try? ProjectDirectory.url() else { return [:] }
-        return ["XDG_CONFIG_HOME": project.appending(path: "Tests/Support/busy-machine").path]
+        guard silent != nil else { return [:] }
+        var variables = ["RCDOCTOR_TEST_TIMEOUT": "\(currentTimeout.components.seconds)"]
+        if Test.current?.tags.contains(.allRules) != true {
+            variables["XDG_CONFIG_HOME"] = try? ProjectDirectory.url().appending(path: "Tests/Support/busy-machine")
+                .path
+        }
+        return variables
     }
 
-    /// A long timeout, if these arguments name a command that queries servers.
-    static func options(for arguments: [String]) -> [String] {
-        let queriesServers = ["scan", "fix", "why", "keys", "watch", "upgrade"].contains(arguments.first)
-        return applies && queriesServers && !arguments.contains("--timeout") ? ["--timeout", "\(timeoutSeconds)"] : []
+    /// The timeout for the test's own commands to a port.
+    static func replyTimeout(port: Int) -> Duration {
+        silent?.ports.withLock { $0.contains(port) } == true ? shortTimeout : timeout
     }
+
+    static func addSilentPort(_ port: Int) { silent?.ports.withLock { _ = $0.insert(port) } }
+    static func removeSilentPort(_ port: Int) { silent?.ports.withLock { _ = $0.remove(port) } }
+
+    /// Runs one test, which starts without silent ports.
+    static func withScope(_ test: () async throws -> Void) async rethrows {
+        try await $silent.withValue(SilentPorts(), operation: test)
+    }
+}
+
+extension Tag {
+    /// A test that also needs the rules on time, load and the kernel, which ``BusyHost`` otherwise ignores.
+    @Tag package static var allRules: Self
 }

@@ -23,7 +23,9 @@ package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
             Task { await Scheduler.shared.leave() }
         }
         // `NodeClient` blocks while it waits for a reply, which must not hold up the shared threads of all tasks.
-        try await withTaskExecutorPreference(DedicatedExecutor()) { try await Ports.releasingClaims(after: function) }
+        try await withTaskExecutorPreference(DedicatedExecutor()) {
+            try await BusyHost.withScope { try await Ports.releasingClaims(after: function) }
+        }
     }
 }
 

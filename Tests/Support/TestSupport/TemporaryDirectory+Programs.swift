@@ -38,7 +38,7 @@ extension TemporaryDirectory {
     ) throws -> ProcessRun.Running {
         try ProcessRun.start(
             try BuiltBinary.path(),
-            arguments: arguments + BusyHost.options(for: arguments),
+            arguments: arguments,
             environment: environment.merging(more) { $1 }
         )
     }

@@ -15,7 +15,7 @@ enum TestLevel: String {
 extension Tag {
     /// An integration test that runs in `make test`.
     ///
-    /// It needs only what `.ci/install` installs, freezes no server, and passes on a busy host; see ``BusyHost``.
+    /// It needs only what `.ci/install` installs, and freezes no server.
     @Tag package static var quick: Self
 }
 

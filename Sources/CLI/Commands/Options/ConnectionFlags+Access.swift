@@ -92,7 +92,7 @@ extension ConnectionFlags {
             username: user ?? login.user,
             password: given ?? login.password,
             options: options,
-            timeout: .milliseconds(Int((timeout ?? 3) * 1000))
+            timeout: .milliseconds(Int((requestedTimeout ?? 3) * 1000))
         )
         access.maxConnections = try FileLimit.sockets(wanted: parallel)
         for entry in map where !access.routes.add(entry) {

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterModel
 import Foundation
 import Logging
+import Platform
 import ServerConnection
 
 /// The connection options of redis-cli, under the same names.
@@ -125,6 +126,15 @@ struct ConnectionFlags: ParsableArguments {
         transform: LogLevel.parse
     )
     var logLevel: Logger.Level?
+
+    /// The seconds of `--timeout`, for which the tests can set a default in a debug build.
+    var requestedTimeout: Double? {
+        #if DEBUG
+            timeout ?? Environment.variables["RCDOCTOR_TEST_TIMEOUT"].flatMap { UInt8($0) }.map { Double($0) }
+        #else
+            timeout
+        #endif
+    }
 
     func validate() throws {
         guard (1...10_000).contains(parallel) else {

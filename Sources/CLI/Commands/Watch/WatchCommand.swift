@@ -184,7 +184,7 @@ struct WatchCommand: AsyncParsableCommand {
         try hostFlags.configure(&access)
         let every = Duration.milliseconds(Int(every.seconds * 1000))
         // A hung node must not stretch a scan beyond the interval, which would delay other events.
-        if connection.timeout == nil, access.containers == nil {
+        if connection.requestedTimeout == nil, access.containers == nil {
             access.timeout = min(access.timeout, max(.seconds(1), every))
         }
         ExaminationRun.prepareSQLite(for: book)

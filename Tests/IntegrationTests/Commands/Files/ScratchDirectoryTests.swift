@@ -23,18 +23,12 @@ import Testing
             environment: directory.environment
         )
         func files() -> [String] { (try? FileManager.default.subpathsOfDirectory(atPath: directory.file("tmp"))) ?? [] }
-        func wait(until isReached: () -> Bool) async throws {
-            let deadline = ContinuousClock.now + .seconds(60)
-            while !isReached(), ContinuousClock.now < deadline { try await Task.sleep(for: .milliseconds(20)) }
-        }
-        try await wait { files().contains { $0.hasSuffix("redis.conf") } }
-        #expect(files().contains { $0.hasSuffix("redis.conf") })
+        try await wait(for: "the unpacked files") { files().contains { $0.hasSuffix("redis.conf") } }
         scan.process.signal(number)
         let run = try await scan.end()
         #expect([-Int(number), 130].contains(run.exit), "\(run.text)")
-        try await wait {
+        try await wait(for: "the removal of the files") {
             (try? FileManager.default.contentsOfDirectory(atPath: directory.file("tmp")))?.isEmpty == true
         }
-        #expect(files() == [])
     }
 }

@@ -58,17 +58,12 @@ extension RealClusters {
                 let victim = cluster.members[2]
                 victim.freeze()
                 let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "20"])
-                // Foundation reads nothing from a file that reports no size.
-                #expect(symlink("/proc/net/tcp", cluster.directory.file("tcp")) == 0)
-                // An established connection to its client port: address, peer, state.
-                let port = String(format: "%04X", victim.port)
-                try await wait(for: "the scan to connect") {
-                    cluster.directory.read("tcp")?.contains(":\(port) 01 ") == true
-                }
+                try await wait(for: "the scan to connect") { try Ports.connectionCount(to: victim.port) > 0 }
                 victim.kill()
                 let run = try await scan.end()
                 let report = try ScanReport(run)
-                #expect(run.exit == 1 && report.findings.contains { $0.nodes.first == victim.name }, "\(run.text)")
+                #expect(run.exit == 1, "\(run.text)")
+                #expect(report.findings.contains { $0.nodes.first == victim.name }, "\(run.text)")
             }
         }
 

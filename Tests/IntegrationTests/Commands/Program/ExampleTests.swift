@@ -87,10 +87,7 @@ extension RealClusters {
                 let listen = " --listen 127.0.0.1:"
                 let running = try start("exec \(command.replacing(listen + "9188", with: ""))\(listen)\(port)")
                 var isDone: Bool { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
-                let deadline = ContinuousClock.now + .seconds(120)
-                while !isDone, running.process.isRunning, ContinuousClock.now < deadline {
-                    try await Task.sleep(for: .milliseconds(50))
-                }
+                try await wait(for: "the first scan") { isDone || !running.process.isRunning }
                 running.process.signal(SIGTERM)
                 return try await running.end()
             }
@@ -182,12 +179,10 @@ extension RealClusters {
                 }
                 let servers = try ports.map { try session.start("cd running/\($0) && exec redis-server redis.conf") }
                 defer { for server in servers { server.process.signal(SIGKILL) } }
-                let deadline = ContinuousClock.now + .seconds(120)
-                while !servers.allSatisfy({ $0.output.contains("Ready to accept") }), ContinuousClock.now < deadline {
-                    try await Task.sleep(for: .milliseconds(50))
-                }
+                try await wait(for: "the servers") { servers.allSatisfy { $0.output.contains("Ready to accept") } }
                 let running = try await session.run("cd running && rcdoctor scan .")
-                #expect(running.exit == 1 && running.output.contains("topology/cluster-not-formed"), "\(running.text)")
+                #expect(running.exit == 1, "\(running.text)")
+                #expect(running.output.contains("topology/cluster-not-formed"), "\(running.text)")
                 #expect(running.output.contains("3 of 3 nodes responded"), "\(running.text)")
                 for command in ["rcdoctor scan copy", "rcdoctor scan running --no-host"] {
                     let files = try await session.run(command)
@@ -198,11 +193,10 @@ extension RealClusters {
 
                 try session.directory.write("port 9001\ncluster-enabled：启用集群模式。\nappendonly:yes\n", to: "redis.conf")
                 let prose = try await session.run("rcdoctor scan redis.conf --brief").output
-                #expect(
-                    prose.contains("Line 2 of") && prose.contains("invalid: this line is plain text")
-                        && prose.contains("Line 3 of") && prose.contains("invalid: a directive and"),
-                    "\(prose)"
-                )
+                #expect(prose.contains("Line 2 of"), "\(prose)")
+                #expect(prose.contains("invalid: this line is plain text"), "\(prose)")
+                #expect(prose.contains("Line 3 of"), "\(prose)")
+                #expect(prose.contains("invalid: a directive and"), "\(prose)")
                 for server in servers {
                     server.process.signal(SIGKILL)
                     _ = try await server.end()

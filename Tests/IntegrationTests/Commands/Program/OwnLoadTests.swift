@@ -6,10 +6,6 @@ import Testing
 
 /// The commands of rcdoctor are not reported as the load of applications.
 @Suite(.scheduled) struct OwnLoadTests {
-    private func calls(of command: String, on server: TestServer) throws -> Int {
-        let statistics = InfoText(try server.ask("INFO", "commandstats").string ?? "")
-        return InfoPairs(statistics["cmdstat_\(command)"] ?? "").integer("calls") ?? 0
-    }
 
     @Test(
         "beside scans and each other, watch and why show the rate of the application",
@@ -20,7 +16,7 @@ import Testing
             try cluster.writeKeys(count: 100)
             let (key, start, port) = (TestCluster.key(inSlot: 0), Date.now, try Ports.claim())
             // The client keeps to a schedule, so that a busy host does not lower its rate.
-            let application = RepeatingClient(of: cluster[0], host: 1, pause: 0) { number in
+            let application = try await RepeatingClient(of: cluster[0], host: 1, pause: 0) { number in
                 Thread.sleep(until: start + Double(number) / 100)
                 return [["GET", key]]
             }
@@ -54,7 +50,7 @@ import Testing
             try cluster[0].writeKeys(count: 2000, prefix: TestCluster.key(inSlot: 7))
             let report = try await cluster.scan().report
             #expect(report.subjects(of: "slots/one-slot-holds-most") == [cluster.names[0]], "\(report.overview)")
-            #expect(try cluster.members.map { try calls(of: "cluster|countkeysinslot", on: $0) } == [0, 0, 0])
+            #expect(try cluster.members.map { try $0.calls(of: "cluster|countkeysinslot") } == [0, 0, 0])
         }
     }
 }

@@ -51,10 +51,12 @@ extension RealClusters {
                 let fixes = before.findings.filter { $0.rule == rule }.compactMap(\.fix)
                 let commands = fixes.flatMap(\.adviceSteps).flatMap(\.commands)
                 try #require(!commands.isEmpty, "\(before.overview)")
-                #expect(!fixes.contains(where: \.available) && !commands.contains { $0.hasPrefix("rcdoctor fix") })
+                #expect(fixes.allSatisfy { !$0.available })
+                #expect(!commands.contains { $0.hasPrefix("rcdoctor fix") })
                 let run = try await lab.shell((["NEW_HOSTNAME=localhost"] + commands).joined(separator: "\n"))
-                let after = try await lab.scan(from: lab.names) { !$0.findings.contains { $0.rule == rule } }
-                #expect(!after.findings.contains { $0.rule == rule }, "\(commands)\n\(run.text)")
+                try await wait(for: "the finding to go after \(commands)\n\(run.text)") {
+                    try await lab.scan(from: lab.names).report.findings(of: rule).isEmpty
+                }
             }
         }
 

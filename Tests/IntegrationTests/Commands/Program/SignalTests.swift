@@ -11,24 +11,20 @@ import Testing
     )
     func scan(number: CInt) async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in
-            let port = try Ports.claim()
-            let healthy = try await ScriptedNode.start(port: port, behaviour: ServerScript(port: port).behaviour)
+            // The scan learns of the silent address only from the complete replies of the other node.
+            let healthy = try await ScriptedNode.start(behaviour: ServerScript(port: silent.endpoint.port).behaviour)
             try await with { directory in
                 let scan = try directory.startDoctor([
-                    "scan", "\(healthy.endpoint)", "\(silent.endpoint)", "--timeout", "3600", "--format", "json",
+                    "scan", "\(healthy.endpoint)", "--timeout", "3600", "--format", "json",
                     "--no-host",
                 ])
-                // Wait until one node has received a query and the other node has received all of its queries.
-                var asked = -1
-                while silent.commands.isEmpty || asked != healthy.commands.count || asked == 0 {
-                    asked = healthy.commands.count
-                    try await Task.sleep(for: .milliseconds(700))
-                }
+                try await wait(for: "a query") { !silent.commands.isEmpty }
                 scan.process.signal(number)
                 let run = try await scan.end()
                 #expect(run.exit == 130, "\(run.text)")
                 let report = try ScanReport(run)
-                #expect(report.cluster.reachable == 1 && report.verdict != "healthy")
+                #expect(report.cluster.reachable == 1)
+                #expect(report.verdict != "healthy")
             }
             await healthy.stop()
         }
@@ -39,7 +35,7 @@ import Testing
         try await ScriptedNode.with(.neverAnswer) { silent in
             try await with { directory in
                 let scan = try directory.startDoctor(["scan", "\(silent.endpoint)", "--timeout", "60"])
-                while silent.commands.isEmpty { try await Task.sleep(for: .milliseconds(20)) }
+                try await wait(for: "a query") { !silent.commands.isEmpty }
                 scan.process.signal(SIGINT)
                 let run = try await scan.end()
                 #expect(run.exit == 130, "\(run.text)")
@@ -78,10 +74,11 @@ import Testing
                     ],
                     environment: directory.environment
                 )
-                while silent.commands.isEmpty { try await Task.sleep(for: .milliseconds(20)) }
+                try await wait(for: "a query") { !silent.commands.isEmpty }
                 scan.process.signal(SIGHUP)
                 let run = try await scan.end()
-                #expect(run.exit == 1 && run.output.contains("topology/node-unresponsive"), "\(run.text)")
+                #expect(run.exit == 1, "\(run.text)")
+                #expect(run.output.contains("topology/node-unresponsive"), "\(run.text)")
             }
         }
     }
@@ -100,9 +97,9 @@ import Testing
                 ],
                 environment: directory.environment
             )
-            while directory.read("sent") == nil { try await Task.sleep(for: .milliseconds(20)) }
+            try await wait(for: "the packets to be read") { directory.read("sent") != nil }
             pcap.process.signal(SIGTERM)
-            let run = try await pcap.end(within: .seconds(30))
+            let run = try await pcap.end()
             #expect([66, 130].contains(run.exit), "\(run.exit) \(run.text.prefix(1000))")
             #expect(run.output.hasPrefix("{"), "\(run.text.prefix(1000))")
         }

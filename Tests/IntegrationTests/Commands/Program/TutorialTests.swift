@@ -67,8 +67,7 @@ extension RealClusters {
             var prelude = "cd '\(directory.path)'\n"
 
             func run(_ step: Step) async throws {
-                let deadline = ContinuousClock.now + .seconds(60)
-                while true {
+                try await wait(for: "the documented output", every: .milliseconds(500)) {
                     let run = try await ProcessRun.start(
                         "bash",
                         arguments: ["-c", prelude + step.command],
@@ -76,11 +75,12 @@ extension RealClusters {
                     )
                     .end()
                     let piece = Self.missing(step.output, in: run.output)
-                    if piece == nil, run.exit == 0 || run.exit == 1 && step.command.hasPrefix("rcdoctor") { return }
-                    guard step.isRepeatable, ContinuousClock.now < deadline else {
-                        throw TestError("\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)")
+                    if piece == nil, run.exit == 0 || run.exit == 1 && step.command.hasPrefix("rcdoctor") {
+                        return true
                     }
-                    try await Task.sleep(for: .milliseconds(500))
+                    let failure = "\(step.command)\nexits \(run.exit), lacks '\(piece ?? "")':\n\(run.text)"
+                    guard step.isRepeatable else { throw TestError(failure) }
+                    throw NotYetError(failure)
                 }
             }
 
@@ -88,7 +88,8 @@ extension RealClusters {
             let quoted = try ["README.md", "README.zh-CN.md"].flatMap { Self.steps(try read($0)) }
             #expect(quoted.count == 6)
             #expect(steps.contains { $0.command == "rcdoctor fix" })
-            #expect(steps.contains { $0.killsServers } && steps.contains { $0.isRecovery })
+            #expect(steps.contains { $0.killsServers })
+            #expect(steps.contains { $0.isRecovery })
             for step in steps {
                 if step.command.hasPrefix("export ") { prelude += step.command + "\n" }
                 if step.command == "rcdoctor fix" || step.isRecovery {

@@ -4,7 +4,7 @@ import Testing
 
 extension RealClusters {
     /// A watch that runs while a fault begins names the causes that a scan names.
-    @Suite struct WatchAgreementTests {
+    @Suite(.tags(.allRules)) struct WatchAgreementTests {
         /// `make watched` goes through all faults of the lab.
         private static let faults = SlowRun.selectedCases
 
@@ -22,24 +22,18 @@ extension RealClusters {
                     environment: password
                 )
                 defer { watch.process.signal(SIGKILL) }
-                var deadline = ContinuousClock.now + Self.patience
-                while LoopbackHTTP.get("/healthz", port: port)?.status != 200, ContinuousClock.now < deadline {
-                    try await Task.sleep(for: .milliseconds(100))
-                }
+                try await wait(for: "the first scan") { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
                 // Like the watch, the scan has seen the cluster before.
                 _ = try await lab.directory.doctor(["scan"] + options, environment: password)
                 try await lab.inject(fault)
 
-                deadline = .now + Self.patience
                 var (scanned, watched): ([String], Set<String>) = ([], [])
-                repeat {
+                let end = ContinuousClock.now + Self.patience
+                try await wait(for: "agreement", every: .seconds(3)) {
                     scanned = try causes(await lab.directory.doctor(["scan"] + options, environment: password))
-                    for _ in 1...15 {
-                        watched = open(in: watch.output)
-                        if agree(scanned: scanned, watched: watched) { break }
-                        try await Task.sleep(for: .milliseconds(200))
-                    }
-                } while !agree(scanned: scanned, watched: watched) && ContinuousClock.now < deadline
+                    watched = open(in: watch.output)
+                    return agree(scanned: scanned, watched: watched) || ContinuousClock.now >= end
+                }
                 // Some faults of the lab do not show in a scan of one node.
                 let isHidden = scanned.isEmpty && watched.isEmpty && Self.faults.count > 3
                 #expect(

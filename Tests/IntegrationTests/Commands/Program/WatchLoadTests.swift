@@ -11,19 +11,20 @@ import RESP
 import Reports
 import RuleFormat
 import RuleLoading
+import Synchronization
 import TestSupport
 import Testing
 import Watch
 
 /// A watch measures who causes the load, and remembers it.
-@Suite(.scheduled) struct WatchLoadTests {
+@Suite(.scheduled, .tags(.allRules)) struct WatchLoadTests {
     private static let slowLog = ["slowlog-log-slower-than 10000"]
 
-    /// Runs the body beside a server on which KEYS is slow, and which has an innocent client on 127.0.0.2.
+    /// Runs the body beside a server with that many keys and an innocent client on 127.0.0.2.
     private func withServer(
         executable: String = TestServer.executable,
         settings: [String] = [],
-        keys: Int = 700_000,
+        keys: Int = 0,
         body: (TestServer) async throws -> Void
     )
         async throws
@@ -31,38 +32,42 @@ import Watch
         // In protected mode, Redis 7.0 accepts no loopback address but 127.0.0.1.
         try await TestServer.with(
             executable: executable,
-            settings: ["enable-debug-command local", "protected-mode no"] + settings
+            settings: ["enable-debug-command yes", "protected-mode no"] + settings
         ) { server in
             for part in 0..<(keys / 100_000) { try server.execute("DEBUG", "POPULATE", "100000", "key\(part)") }
             try server.execute("SLOWLOG", "RESET")
-            let innocent = RepeatingClient(of: server, host: 2, pause: 0.02) { [["GET", "key0:\($0)"]] }
+            let innocent = try await RepeatingClient(of: server, host: 2, pause: 0.02) { [["GET", "key0:\($0)"]] }
             defer { innocent.stop() }
-            try await wait(for: "the client") {
-                try server.ask("INFO", "commandstats").string?.contains("cmdstat_get:") == true
-            }
             try await WaitClock.skippingWaits { try await body(server) }
         }
     }
 
-    private func runKeys(on server: TestServer, host: UInt32 = 7, name: String = "nightly-export") -> RepeatingClient {
-        RepeatingClient(of: server, host: host, name: name, pause: 0.7) { _ in [["KEYS", "*invoice:*"]] }
+    /// Starts a client that blocks the server most of the time, equally on any host and without using a CPU.
+    ///
+    /// Servers count this time as busy since 7.2.
+    private func block(_ server: TestServer, from host: UInt32) async throws -> RepeatingClient {
+        try await RepeatingClient(of: server, host: host, pause: 0.02) { _ in [["DEBUG", "SLEEP", "0.15"]] }
     }
 
     @Test("after a client has run KEYS and left, alerts, history and the page name it", .requires(.chromium))
     func remembered() async throws {
-        try await withServer(settings: Self.slowLog) { server in
+        try await withServer(settings: Self.slowLog, keys: 500_000) { server in
             let directory = try TemporaryDirectory("watch")
             defer { directory.remove() }
             let port = try Ports.claim()
             let call = [
-                "watch", server.name, "--listen", "127.0.0.1:\(port)", "--on-change",
+                "watch", server.name, "--every", "6s", "--no-host", "--listen", "127.0.0.1:\(port)", "--on-change",
                 "cat >> \(directory.file("hook"))",
             ]
             var watch = try directory.startDoctor(call)
             defer { watch.process.signal(SIGKILL) }
             try await wait(for: "the first scan") { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
-            let (client, sentence) = (runKeys(on: server), "KEYS, from 127.0.0.7 (counted)")
-            try await wait(for: "the hook", atMost: .seconds(180)) {
+            let client = try await RepeatingClient(of: server, host: 7, name: "nightly-export", pause: 0.1) { _ in
+                [["KEYS", "*invoice:*"]]
+            }
+            defer { client.stop() }
+            let sentence = "KEYS, from 127.0.0.7 (counted)"
+            try await wait(for: "the hook") {
                 directory.read("hook")?.contains(sentence) == true
             }
             client.stop()
@@ -78,7 +83,8 @@ import Watch
             try await wait(for: "the next watch") { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
             for options in [[], ["--at", "\(Event.day(time)) \(Event.timeOfDay(time))"]] {
                 let text = try await directory.doctor(["history"] + options).output.replacing(/\s+/, with: " ")
-                #expect(text.contains(sentence) && !text.contains("127.0.0.2"), "\(text)")
+                #expect(text.contains(sentence), "\(text)")
+                #expect(!text.contains("127.0.0.2"), "\(text)")
             }
             let past = LoopbackHTTP.get("/at?time=\(time.timeIntervalSince1970)", port: port)
             #expect(past?.body.contains(sentence) == true)
@@ -95,23 +101,26 @@ import Watch
         .requires(.chromium)
     )
     func userData() async throws {
-        try await withServer(settings: Self.slowLog) { server in
+        try await withServer(settings: Self.slowLog, keys: 500_000) { server in
             let directory = try TemporaryDirectory("watch")
             defer { directory.remove() }
             let port = try Ports.claim()
-            let client = RepeatingClient(of: server, host: 7, name: "<i>export</i>", pause: 0.7) { _ in
+            let client = try await RepeatingClient(of: server, host: 7, name: "<i>export</i>", pause: 0.1) { _ in
                 [["KEYS", "*\u{1b}[2J"]]
             }
             defer { client.stop() }
             let watch = try directory.startDoctor([
-                "watch", server.name, "--listen", "127.0.0.1:\(port)", "--include-user-data", "--format", "terminal",
+                "watch", server.name, "--every", "6s", "--no-host", "--listen", "127.0.0.1:\(port)",
+                "--include-user-data", "--format", "terminal",
             ])
             defer { watch.process.signal(SIGKILL) }
-            try await wait(for: "the name", atMost: .seconds(180)) { watch.output.contains("<i>export</i>") }
+            try await wait(for: "the name") { watch.output.contains("<i>export</i>") }
             client.stop()
-            #expect(watch.output.contains("[2J") && !watch.output.contains("\u{1b}[2J"), "\(watch.output)")
+            #expect(watch.output.contains("[2J"), "\(watch.output)")
+            #expect(!watch.output.contains("\u{1b}[2J"), "\(watch.output)")
             let page = try await page(port: port)
-            #expect(page.contains("&lt;i&gt;export") && !page.contains("<i>export"))
+            #expect(page.contains("&lt;i&gt;export"))
+            #expect(!page.contains("<i>export"))
             let file = try #require(
                 FileManager.default.subpaths(atPath: directory.path)?.first { $0.hasSuffix(".history") }
             )
@@ -127,72 +136,79 @@ import Watch
         }
     }
 
-    @Test("the next client is measured after a minute, and does not get the name of the first until then")
+    @Test(
+        "the next client is measured after a minute, and does not get the name of the first until then",
+        .requires(.server(.redis88))
+    )
     func secondClient() async throws {
-        try await withServer(settings: Self.slowLog) { server in
-            var rounds = try WatchRounds(of: server, rules: ["clients/slow-commands"])
-            var client = runKeys(on: server)
+        try await withServer(executable: ServerExecutable.redis88.path, settings: Self.slowLog) { server in
+            let rounds = try WatchRounds(of: server, rules: ["clients/slow-commands"])
+            var client = try await block(server, from: 7)
             defer { client.stop() }
             try await rounds.run(until: "the first client") {
                 $0.open.first?.measurement?.text.contains("127.0.0.7") == true
             }
+            let before = try rounds.measurementCalls()
             client.stop()
-            client = runKeys(on: server, host: 8)
+            client = try await block(server, from: 8)
             try await rounds.run(until: "the first name to go") { round in
                 !(round.measurements + round.open.compactMap(\.measurement)).contains { $0.text.contains("127.0.0.7") }
             }
+            try await rounds.runOnce()
+            #expect(try rounds.measurementCalls() == before)
+
+            await WaitClock.wait(for: .seconds(60))
             try await rounds.run(until: "the second client") {
                 $0.open.first?.measurement?.text.contains("127.0.0.8") == true
             }
-            let times = rounds.measured.map(\.time)
-            #expect(times.count == 2 && zip(times, times.dropFirst()).allSatisfy { $1.timeIntervalSince($0) > 55 })
+            #expect(rounds.measured.count == 2)
         }
     }
 
-    @Test("without a slow log, a node is measured too, but not near maxclients, nor soon after a failure")
+    @Test(
+        "without a slow log, a node is measured too, but not near maxclients, nor soon after a failure",
+        .requires(.server(.redis88))
+    )
     func backOff() async throws {
-        try await withServer(settings: ["slowlog-log-slower-than -1", "maxclients 10"]) { server in
-            var rounds = try WatchRounds(of: server)
-            let client = runKeys(on: server)
+        let settings = ["slowlog-log-slower-than -1", "maxclients 9"]
+        try await withServer(executable: ServerExecutable.redis88.path, settings: settings) { server in
+            let rounds = try WatchRounds(of: server)
+            var client = try await block(server, from: 7)
             defer { client.stop() }
-            try await rounds.run(serverSeconds: 8)
-            #expect(try rounds.calls(of: "client|id") == 0)
+            try await rounds.runThroughWindow()
+            #expect(try rounds.measurementCalls() == 0)
 
             try server.execute("CONFIG", "SET", "maxclients", "100")
             await WaitClock.wait(for: .seconds(60))
-            try await rounds.run(until: "a measurement") { [rounds] _ in try rounds.calls(of: "client|id") > 0 }
-            // Rounds continue during a measurement.
-            #expect(rounds.measured.isEmpty)
+            try await rounds.waitForWindow()
+            let round = try await rounds.runAndFreezeBeforeMeasurement()
             client.stop()
-            server.freeze()
+            #expect(round.notes.isEmpty, "a round does not wait for its measurement")
             try await rounds.run(until: "the failure") { $0.notes.contains { $0.contains("suspended for 2 min") } }
             server.thaw()
-            let (next, before) = (runKeys(on: server, host: 8), try rounds.calls(of: "client|id"))
-            defer { next.stop() }
+            client = try await block(server, from: 8)
+            let before = try rounds.measurementCalls()
             await WaitClock.wait(for: .seconds(60))
-            try await rounds.run(serverSeconds: 8)
-            #expect(try rounds.calls(of: "client|id") == before)
+            try await rounds.runThroughWindow()
+            #expect(try rounds.measurementCalls() == before)
 
             await WaitClock.wait(for: .seconds(60))
-            // Naming the client takes three samples, and on a loaded host KEYS may run only twice per measurement.
             try await rounds.run(until: "the cause") {
-                $0.events.contains { $0.kind == .measured && $0.text.contains("KEYS") }
+                $0.events.contains { $0.kind == .measured && $0.text.contains("DEBUG") }
             }
         }
     }
 
     @Test("a quiet server is not measured, and gets no further full examination")
     func quiet() async throws {
-        try await withServer(keys: 0) { server in
-            var rounds = try WatchRounds(of: server)
+        try await withServer { server in
+            let rounds = try WatchRounds(of: server)
             for _ in 1...3 {
-                let uptime = try rounds.uptime()
-                // Each query opens a connection, and a server with twenty new connections per second is not quiet.
-                while try rounds.uptime() <= uptime + 5 { try await Task.sleep(for: .milliseconds(500)) }
-                try await rounds.run(until: "one round") { _ in true }
+                try await rounds.waitForWindow()
+                try await rounds.runOnce()
             }
-            #expect(try rounds.calls(of: "client|list") == 1)
-            #expect(try rounds.calls(of: "client|id") == 0)
+            #expect(try server.calls(of: "client|list") == 1)
+            #expect(try rounds.measurementCalls() == 0)
         }
     }
 
@@ -202,27 +218,36 @@ import Watch
     )
     func growth() async throws {
         // Older servers do not count the bytes of each connection.
-        try await withServer(executable: ServerExecutable.redis88.path, keys: 0) { server in
+        try await withServer(executable: ServerExecutable.redis88.path) { server in
             // The rule takes three connections of such a user for an application.
             try server.execute("ACL", "SETUSER", "admin", "on", ">secret", "~*", "+@all")
-            let operators = (3...4).map { host in
-                RepeatingClient(of: server, host: UInt32(host), pause: 1) { _ in [["AUTH", "admin", "secret"]] }
+            var operators: [RepeatingClient] = []
+            for host: UInt32 in 3...4 {
+                operators.append(
+                    try await RepeatingClient(of: server, host: host, pause: 1) { _ in [["AUTH", "admin", "secret"]] }
+                )
             }
-            let client = RepeatingClient(of: server, host: 7, pause: 0.02) { number in
+            let client = try await RepeatingClient(of: server, host: 7, pause: 0.02) { number in
                 (0..<10).map { ["SET", "upload:\(number * 10 + $0)", String(repeating: "v", count: 4000)] }
             }
             defer { for client in operators + [client] { client.stop() } }
-            var rounds = try WatchRounds(of: server, rules: ["auth/dangerous-commands-open"], user: "admin")
+            let rounds = try WatchRounds(of: server, rules: ["auth/dangerous-commands-open"], user: "admin")
             try await rounds.run(until: "the writer") { round in
                 #expect(round.report?.diagnosis.findings.map(\.message) == [])
+                // A measurement that can't name the writer is repeated.
+                await WaitClock.wait(for: .seconds(10))
                 return round.events.contains { $0.subject == "memory" && $0.text.contains("from 127.0.0.7") }
             }
             client.stop()
-            try await rounds.run(until: "the end of the growth") { $0.measurements.isEmpty }
-            let before = try rounds.calls(of: "client|id")
+            try await rounds.runThroughWindow()
+            try await rounds.run(until: "the end of the growth") { round in
+                await WaitClock.wait(for: .seconds(10))
+                return round.measurements.isEmpty
+            }
+            let before = try rounds.measurementCalls()
             await WaitClock.wait(for: .seconds(60))
-            try await rounds.run(serverSeconds: 7)
-            #expect(try rounds.calls(of: "client|id") == before)
+            try await rounds.runThroughWindow()
+            #expect(try rounds.measurementCalls() == before)
         }
     }
 
@@ -251,10 +276,15 @@ import Watch
 }
 
 /// A watch within the test's process, whose waits between measurements can be skipped.
-struct WatchRounds {
+final class WatchRounds {
+    private final class Flag: Sendable {
+        let value = Atomic(false)
+    }
+
     static let style = TerminalStyle(color: false, unicode: false, width: 200)
 
     private let server: TestServer
+    private let freezes = Flag()
     private var watch: Watch
     private(set) var measured: [Event] = []
 
@@ -262,15 +292,18 @@ struct WatchRounds {
         self.server = server
         let access = ClusterAccess()
         let plan = Watch.Plan(
-            sources: {
+            sources: { [freezes] in
                 var sources = Sources(seeds: [server.endpoint], access: access)
+                // A measurement inherits the timeout of its round.
+                sources.access.timeout = freezes.value.load(ordering: .relaxed) ? .seconds(8) : BusyHost.currentTimeout
                 sources.examinesHost = examinesHost
                 if let user { (sources.access.username, sources.access.password) = (user, Secret("secret")) }
                 return sources
             },
             examiner: Examiner(rules: RuleBook().rules.filter { rules.contains($0.id) }, toolVersion: "0"),
             symptoms: try SymptomBook.read(directories: []).book,
-            report: {
+            report: { [freezes] in
+                if freezes.value.exchange(false, ordering: .relaxed) { server.freeze() }
                 let source = ReportSource(kind: "live", targets: [], started: "", seconds: 0)
                 return Report(diagnosis: $0.diagnosis, source: source, toolVersion: "0", fixes: [:], facts: $0.store)
             },
@@ -281,35 +314,48 @@ struct WatchRounds {
         watch = Watch(plan)
     }
 
-    mutating func run(until goal: String, condition: (Watch.Round) throws -> Bool) async throws {
-        for _ in 1...150 {
-            guard let round = await watch.scan() else { break }
-            measured += round.events.filter { $0.kind == .measured }
-            if try condition(round) { return }
-            try await Task.sleep(for: round.pause)
-        }
-        throw TestError("waited without success for \(goal); measured: \(measured.map(\.text))")
+    @discardableResult
+    func runOnce() async throws -> Watch.Round {
+        guard let round = await watch.scan() else { throw CancellationError() }
+        measured += round.events.filter { $0.kind == .measured }
+        return round
     }
 
-    /// Runs one round at once, and throws unless it meets the condition.
-    mutating func expectNext(_ goal: String, condition: (Watch.Round) -> Bool) async throws {
-        try await run(until: goal) { round in
-            guard condition(round) else { throw TestError("the next round did not show \(goal)") }
+    func run(until goal: String, condition: (Watch.Round) async throws -> Bool) async throws {
+        try await wait(for: goal, every: .seconds(1)) {
+            guard try await condition(runOnce()) else { throw NotYetError("measured: \(measured.map(\.text))") }
             return true
         }
     }
 
-    /// Runs rounds until the server's uptime has risen by that much.
-    mutating func run(serverSeconds: Int) async throws {
-        let end = try uptime() + serverSeconds
-        try await run(until: "a later uptime") { [self] _ in try uptime() >= end }
+    /// Runs one round at once, and throws unless it meets the condition.
+    func expectNext(_ goal: String, condition: (Watch.Round) -> Bool) async throws {
+        guard condition(try await runOnce()) else { throw TestError("the next round did not show \(goal)") }
     }
 
-    func uptime() throws -> Int { try server.info("uptime_in_seconds").flatMap { Int($0) } ?? 0 }
-
-    /// Only a measurement sends CLIENT ID; a full examination sends CLIENT LIST once.
-    func calls(of command: String) throws -> Int {
-        let statistics = InfoText(try server.ask("INFO", "commandstats").string ?? "")
-        return InfoPairs(statistics["cmdstat_\(command)"] ?? "").integer("calls") ?? 0
+    /// Runs one round, and freezes the server between the examination and the start of a measurement.
+    func runAndFreezeBeforeMeasurement() async throws -> Watch.Round {
+        freezes.value.store(true, ordering: .relaxed)
+        return try await runOnce()
     }
+
+    /// Waits until the server has run for the five seconds over which the next round judges its load.
+    func waitForWindow() async throws {
+        let start = try uptime()
+        // Each query opens a connection, and a server with twenty new connections per second is not quiet.
+        try await wait(for: "a later uptime", every: .milliseconds(500)) { try uptime() > start + 5 }
+    }
+
+    /// Runs a round at each end of such a window, and a third during which a measurement would begin.
+    func runThroughWindow() async throws {
+        try await runOnce()
+        try await waitForWindow()
+        try await runOnce()
+        try await runOnce()
+    }
+
+    /// The number of CLIENT ID calls, which only a measurement sends.
+    func measurementCalls() throws -> Int { try server.calls(of: "client|id") }
+
+    private func uptime() throws -> Int { try server.info("uptime_in_seconds").flatMap { Int($0) } ?? 0 }
 }

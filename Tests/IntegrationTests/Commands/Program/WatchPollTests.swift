@@ -19,18 +19,17 @@ import Watch
         password: String? = nil,
         change: () async throws -> Void
     ) async throws {
-        let access = ClusterAccess(password: password.map { Secret($0) }, timeout: .seconds(2))
-        for _ in 1...100 {
+        let access = ClusterAccess(password: password.map { Secret($0) }, timeout: BusyHost.shortTimeout)
+        var poller: ClusterPoller?
+        try await wait(for: "a quiet poll before \"\(name)\"", every: .milliseconds(300)) {
+            if let poll = await poller?.poll(), poll.change <= .minor { return true }
             let sample = await LiveCollector(access: access).collect(from: [seed.endpoint]).first
-            try await Task.sleep(for: .milliseconds(300))
-            guard var poller = ClusterPoller(after: sample, access: access), await poller.poll().change <= .minor
-            else { continue }
-            try await change()
-            let found = await poller.poll().change
-            #expect(found >= expected, "\(name)")
-            return
+            poller = ClusterPoller(after: sample, access: access)
+            return false
         }
-        throw TestError("the polls before \"\(name)\" never became quiet")
+        try await change()
+        let found = await poller?.poll().change
+        #expect(try #require(found) >= expected, "\(name)")
     }
 
     @Test("the outages of a cluster, and their ends")
@@ -95,8 +94,16 @@ import Watch
             var clients: [RepeatingClient] = []
             try await expect(.state, after: "maxclients", from: server) {
                 try await wait(for: "a refusal") {
-                    clients.append(RepeatingClient(of: server, host: 1, pause: 0.1) { _ in [["PING"]] })
-                    return clients.count > 12 && (try? server.ask("PING").string) != "PONG"
+                    guard
+                        let client = try? await RepeatingClient(
+                            of: server,
+                            host: 1,
+                            pause: 0.1,
+                            batch: { _ in [["PING"]] }
+                        )
+                    else { return clients.count >= 7 }
+                    clients.append(client)
+                    return false
                 }
             }
             try await expect(.state, after: "free connections", from: server) {
@@ -121,11 +128,11 @@ import Watch
             let master = try cluster.masters()[0]
             let replica = try #require(try cluster.shards().first { $0.master != master }?.replicas.first)
             // Two thirds of the keys belong to other masters.
-            let client = RepeatingClient(of: master, host: 1, pause: 0.05) { number in
+            let client = try await RepeatingClient(of: master, host: 1, pause: 0.05, expectsErrors: true) { number in
                 (0..<30).map { ["SET", "key:\(number):\($0)", String(repeating: "v", count: 2000)] }
             }
             defer { client.stop() }
-            var rounds = try WatchRounds(of: master, rules: ["topology/replica-node-down"])
+            let rounds = try WatchRounds(of: master, rules: ["topology/replica-node-down"])
             try await rounds.run(until: "a poll") { $0.isPoll }
             replica.kill()
             try await rounds.expectNext("the dead replica") { $0.report?.diagnosis.cluster.reachable == 5 }
@@ -149,7 +156,7 @@ import Watch
 
     private func editConfigFile(of server: TestServer) async throws {
         try server.execute("ACL", "SETUSER", "admin", "on", ">secret", "~*", "+@all")
-        var rounds = try WatchRounds(of: server, user: "admin", examinesHost: true)
+        let rounds = try WatchRounds(of: server, user: "admin", examinesHost: true)
         try await rounds.run(until: "a poll") { $0.isPoll }
         #expect(truncate(server.configFile, 0) == 0)
         try await rounds.expectNext("the edit") { !$0.isPoll }

@@ -13,16 +13,17 @@ extension RealClusters {
                 let canCapture = geteuid() == 0
                 let call =
                     ["watch", cluster.names[0], "--every", "1s", "--no-host", "--listen", "127.0.0.1:\(port)"]
-                    + (canCapture ? ["--capture", "60s"] : [])
+                    // The watch starts before the replica is frozen.
+                    + ["--timeout", "5"] + (canCapture ? ["--capture", "60s"] : [])
                 var watch = try cluster.startDoctor(call)
-                try await wait(for: "the first scan", atMost: .seconds(60)) {
+                try await wait(for: "the first scan") {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
                 }
 
                 let replica = try #require(try cluster.replicas().first)
                 replica.freeze()
                 let fault = "topology/node-unresponsive"
-                try await wait(for: "the frozen replica to be told", atMost: .seconds(60)) {
+                try await wait(for: "the frozen replica to be told") {
                     has("opened", rule: fault, in: watch)
                 }
                 let metrics = LoopbackHTTP.get("/metrics", port: port)?.body ?? ""
@@ -32,33 +33,35 @@ extension RealClusters {
                 watch.process.signal(SIGKILL)
                 _ = try await watch.end()
                 watch = try cluster.startDoctor(call)
-                try await wait(for: "the first scan", atMost: .seconds(60)) {
+                try await wait(for: "the first scan") {
                     LoopbackHTTP.get("/healthz", port: port)?.status == 200
                 }
                 replica.thaw()
-                try await wait(for: "the end of the fault", atMost: .seconds(60)) {
+                try await wait(for: "the end of the fault") {
                     has("closed", rule: fault, in: watch)
                 }
 
                 // The failure of the entire cluster, with the preceding packets.
                 for member in cluster.members { member.kill() }
-                try await wait(for: "the silence to be told", atMost: .seconds(60)) {
+                try await wait(for: "the silence to be told") {
                     has("opened", rule: "watch/no-answer", in: watch)
                 }
                 if canCapture {
                     let traffic = try await cluster.doctor("pcap", packets(watch))
-                    #expect([0, 1].contains(traffic.exit) && traffic.output.contains("bus"), "\(traffic.text)")
+                    #expect([0, 1].contains(traffic.exit), "\(traffic.text)")
+                    #expect(traffic.output.contains("bus"), "\(traffic.text)")
                 }
 
                 watch.process.signal(SIGTERM)
-                let run = try await watch.end(within: .seconds(10))
+                let run = try await watch.end()
                 #expect(run.exit == 0, "\(run.text)")
 
                 let history = try await cluster.doctor("history", "--format", "json")
                 let reported = history.output.split(separator: "\n").filter { $0.contains(fault) }
                 #expect(reported.count == 2, "\(history.text)")
                 let then = try await cluster.doctor("history", "--at", "1s", "--brief")
-                #expect([0, 1].contains(then.exit) && then.output.contains("of 6 nodes responded"), "\(then.text)")
+                #expect([0, 1].contains(then.exit), "\(then.text)")
+                #expect(then.output.contains("of 6 nodes responded"), "\(then.text)")
             }
         }
 

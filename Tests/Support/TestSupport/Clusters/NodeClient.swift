@@ -4,7 +4,6 @@ package import RESP
 
 /// A plain connection to one server, without an event loop and without the client under test.
 package struct NodeClient: ~Copyable {
-    static var timeoutSeconds: Int { BusyHost.applies ? BusyHost.timeoutSeconds : 5 }
 
     private let descriptor: CInt
     /// The port or socket, for errors.
@@ -23,7 +22,7 @@ package struct NodeClient: ~Copyable {
     ) throws {
         peer = "port \(port)"
         descriptor = LoopbackSocket.make()
-        setTimeout()
+        setTimeout(BusyHost.replyTimeout(port: port))
         if let source, !LoopbackSocket.bind(descriptor, port: 0, address: source) {
             throw TestError("can't bind to the address \(source)")
         }
@@ -37,7 +36,7 @@ package struct NodeClient: ~Copyable {
     package init(socket path: String) throws {
         peer = path
         descriptor = socket(AF_UNIX, CInt(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
-        setTimeout()
+        setTimeout(BusyHost.timeout)
         let address = try SocketAddress(unixDomainSocketPath: path)
         guard address.withSockAddr({ [descriptor] in connect(descriptor, $0, socklen_t($1)) }) == 0 else {
             throw TestError("can't connect to \(path)")
@@ -46,8 +45,8 @@ package struct NodeClient: ~Copyable {
 
     deinit { close(descriptor) }
 
-    private func setTimeout() {
-        var limit = timeval(tv_sec: Self.timeoutSeconds, tv_usec: 0)
+    private func setTimeout(_ timeout: Duration) {
+        var limit = timeval(tv_sec: Int(timeout.components.seconds), tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
     }
 
@@ -64,7 +63,7 @@ package struct NodeClient: ~Copyable {
             let count = bytes[sent...].withUnsafeBytes {
                 Glibc.send(descriptor, $0.baseAddress, $0.count, CInt(MSG_NOSIGNAL))
             }
-            guard count > 0 else { throw TestError("can't send to \(peer)") }
+            guard count > 0 else { throw ConnectionClosedError(peer: peer) }
             sent += count
         }
         var replies: [RESPValue] = []
@@ -77,9 +76,17 @@ package struct NodeClient: ~Copyable {
             let count = recv(descriptor, &chunk, chunk.count, 0)
             // A call with a timeout is not restarted, even after the SIGCHLD of another test's process.
             if count < 0, errno == EINTR { continue }
+            if count == 0 || count < 0 && errno == ECONNRESET { throw ConnectionClosedError(peer: peer) }
             guard count > 0 else { throw TestError("\(peer) does not answer \(commands[replies.count])") }
             parser.append(chunk[..<count])
         }
         return replies
     }
+}
+
+/// A server has closed the connection of a ``NodeClient`` before its last reply.
+struct ConnectionClosedError: Error, CustomStringConvertible {
+    let peer: String
+
+    var description: String { "\(peer) closed the connection" }
 }

@@ -1,4 +1,4 @@
-import Glibc
+import Foundation
 import Synchronization
 
 /// Hands out ports of loopback that nobody else uses, also to test processes side by side.
@@ -36,6 +36,17 @@ package enum Ports {
             return Array(first..<first + count)
         }
         throw TestError("all \(blocks.count) blocks of ports from \(blocks[0]) on are in use")
+    }
+
+    /// The number of IPv4 connections to a port that are established or being attempted.
+    package static func connectionCount(to port: Int) throws -> Int {
+        let file = try FileHandle(forReadingFrom: URL(filePath: "/proc/net/tcp"))
+        defer { try? file.close() }
+        var table = Data()
+        while let part = try file.read(upToCount: 1 << 16), !part.isEmpty { table += part }
+        let text = String(decoding: table, as: UTF8.self)
+        // The port of the peer is followed by the state: 01 is ESTABLISHED, and 02 is SYN_SENT.
+        return [1, 2].reduce(0) { $0 + text.components(separatedBy: String(format: ":%04X %02X ", port, $1)).count - 1 }
     }
 
     static func releasingClaims<Result>(after body: () async throws -> Result) async rethrows -> Result {

@@ -78,7 +78,6 @@ extension TestCluster {
     {
         _ = try? member.askAll([["DEBUG", "CRASH-AND-RECOVER", "\(milliseconds)"]])
         try body()
-        try await Task.sleep(for: .milliseconds(milliseconds))
         try await wait(for: "\(member.name) to come back") { (try? member.ask("PING").string) == "PONG" }
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Testing
 
 extension TestCluster {
     package var environment: [String: String] {
@@ -74,14 +75,18 @@ extension TestCluster {
         }
     }
 
-    /// Scans until a report meets the condition, for at most 20 seconds, and returns the last report.
+    /// Scans until a report meets the condition, and returns that report.
+    @discardableResult
     package func scan(from targets: [String]? = nil, until condition: (ScanReport) -> Bool) async throws -> ScanReport {
-        let deadline = ContinuousClock.now + .seconds(20)
-        while true {
-            let report = try await scan(from: targets, options: "--timeout", "2").report
-            if condition(report) || ContinuousClock.now > deadline { return report }
-            try await Task.sleep(for: .milliseconds(300))
+        var last: ScanReport?
+        try await wait(for: "the expected report", every: .milliseconds(300)) {
+            // The faults of the lab include silent servers.
+            last = try await scan(from: targets, options: "--timeout", "\(BusyHost.shortTimeout.components.seconds)")
+                .report
+            guard last.map(condition) == true else { throw NotYetError(last?.overview ?? "") }
+            return true
         }
+        return try #require(last)
     }
 
     /// `scan --format json` from the given members, by default the first.

@@ -34,13 +34,13 @@ package struct TestHosts: Sendable {
         let environment = [
             "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "HOME": directory.path,
             "XDG_STATE_HOME": directory.file("state"), "LANG": "C.UTF-8",
-        ]
+        ].merging(BusyHost.environment) { $1 }
         return try await ProcessRun.start(
             "ip",
             arguments: ["netns", "exec", name(host)] + argv,
             environment: environment
         )
-        .end(within: .seconds(150))
+        .end()
     }
 
     /// Restarts the server of a host in the same directory.
@@ -83,9 +83,7 @@ package struct TestHosts: Sendable {
                 "on \(host) ip link set eth0 up", "on \(host) ip address add 10.78.0.\(number)/24 dev eth0",
             ]
         }
-        let run = try await ProcessRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end(
-            within: .seconds(60)
-        )
+        let run = try await ProcessRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end()
         guard run.exit == 0 else { throw TestError("no machines: \(run.text)") }
     }
 
@@ -93,9 +91,7 @@ package struct TestHosts: Sendable {
         let lines = (0...count).map { number in
             "ip netns pids \(name(number)) | xargs -r kill -9; ip netns delete \(name(number))"
         }
-        _ = try? await ProcessRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end(
-            within: .seconds(60)
-        )
+        _ = try? await ProcessRun.start("sh", arguments: ["-c", lines.joined(separator: "\n")]).end()
         directory.remove()
     }
 }

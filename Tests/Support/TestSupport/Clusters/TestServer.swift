@@ -91,13 +91,22 @@ package struct TestServer: Sendable, Hashable {
     }
 
     package func signal(_ number: Int32) { for process in directory.processIDs { Glibc.kill(process, number) } }
+
     /// Suspends the process, while the kernel continues to accept connections for it.
-    package func freeze() { signal(SIGSTOP) }
-    package func thaw() { signal(SIGCONT) }
+    package func freeze() {
+        signal(SIGSTOP)
+        BusyHost.addSilentPort(port)
+    }
+
+    package func thaw() {
+        signal(SIGCONT)
+        BusyHost.removeSilentPort(port)
+    }
 
     /// Kills it, and returns when its ports are closed.
     package func kill() {
         directory.killProcesses()
+        BusyHost.removeSilentPort(port)
         unlink(directory.file("pid"))
     }
 
@@ -130,7 +139,19 @@ package struct TestServer: Sendable, Hashable {
 
     /// A field of INFO.
     package func info(_ field: String, password: String? = nil) throws -> String? {
-        InfoText(try ask("INFO", password: password).string ?? "")[field]
+        func read() throws -> String? { InfoText(try ask("INFO", password: password).string ?? "")[field] }
+        do {
+            return try read()
+        } catch is ConnectionClosedError {
+            // A Sentinel disconnects all clients of a server whose role it changes.
+            return try read()
+        }
+    }
+
+    /// The number of calls in INFO commandstats, for a name such as `client|list`.
+    package func calls(of command: String) throws -> Int {
+        let statistics = InfoText(try ask("INFO", "commandstats").string ?? "")
+        return InfoPairs(statistics["cmdstat_\(command)"] ?? "").integer("calls") ?? 0
     }
 
     package func keyCount() throws -> Int { Int(try ask("DBSIZE").integer ?? -1) }
@@ -138,7 +159,9 @@ package struct TestServer: Sendable, Hashable {
     /// Writes the keys `PREFIX0`, `PREFIX1` and so on, with values of `size` bytes, and waits for that many replicas.
     package func writeKeys(count: Int, prefix: String, size: Int = 10, replicas: Int = 0) throws {
         let writes = (0..<count).map { ["SET", "\(prefix)\($0)", String(repeating: "v", count: size)] }
-        let replies = try askAll(writes + [["WAIT", "\(replicas)", "\((NodeClient.timeoutSeconds - 1) * 1000)"]])
+        let replies = try askAll(
+            writes + [["WAIT", "\(replicas)", "\((BusyHost.timeout.components.seconds - 1) * 1000)"]]
+        )
         guard replies.dropLast().allSatisfy(\.isOK) else { throw TestError("\(name) refuses keys: \(replies[0])") }
     }
 

@@ -18,9 +18,14 @@ package struct FullAcceptQueue: Sendable {
             return client
         }
         descriptors = [listener] + clients
+        BusyHost.addSilentPort(port)
     }
 
+    /// Whether a client other than those that fill the queue is trying to connect.
+    package func hasAttempt() throws -> Bool { try Ports.connectionCount(to: port) >= descriptors.count }
+
     package func close() {
+        BusyHost.removeSilentPort(port)
         for descriptor in descriptors { Glibc.close(descriptor) }
     }
 }

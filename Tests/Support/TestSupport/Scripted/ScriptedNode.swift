@@ -44,6 +44,7 @@ package final class ScriptedNode: Sendable {
         do {
             let channel = try await bootstrap.bind(host: host, port: port).get()
             guard let port = channel.localAddress?.port else { throw TestError("the scripted node has no port") }
+            if case .neverAnswer = behaviour { BusyHost.addSilentPort(port) }
             let endpoint = Endpoint(host: host, port: port)
             return ScriptedNode(endpoint: endpoint, channel: channel, group: group, record: record)
         } catch {
@@ -53,6 +54,7 @@ package final class ScriptedNode: Sendable {
     }
 
     package func stop() async {
+        BusyHost.removeSilentPort(endpoint.port)
         _ = try? await channel.close().get()
         try? await group.shutdownGracefully()
     }

@@ -1,4 +1,4 @@
-# The settings of tests that are tagged .quick: these rules would judge the host that runs them.
+# The settings of scheduled tests without the tag .allRules: these rules would judge the host that runs them.
 ignore:
   - clients/connection-churn
   - clients/cpu-saturated
