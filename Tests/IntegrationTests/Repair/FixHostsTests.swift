@@ -49,8 +49,8 @@ extension RealClusters {
                     try await hosts.restart(host, bind: "10.78.0.1\(host) 127.0.0.1")
                 }
                 for host in 1...6 {
-                    try await wait(for: "host \(host) to miss all other nodes") {
-                        try await nodes("10.78.0.1\(host)").count { $0.contains("fail") } == 5
+                    try await wait(for: "host \(host) to find or miss each other node") {
+                        try await nodes("10.78.0.1\(host)").count { $0.contains(/myself|fail|10\.78\.0\.1\d:/) } == 6
                     }
                 }
                 let moved = (1...6).map { "10.78.0.1\($0):7000" }

@@ -32,7 +32,7 @@ import Watch
         // In protected mode, Redis 7.0 accepts no loopback address but 127.0.0.1.
         try await TestServer.with(
             executable: executable,
-            settings: ["enable-debug-command yes", "protected-mode no"] + settings
+            settings: ["enable-debug-command local", "protected-mode no"] + settings
         ) { server in
             for part in 0..<(keys / 100_000) { try server.execute("DEBUG", "POPULATE", "100000", "key\(part)") }
             try server.execute("SLOWLOG", "RESET")
@@ -40,6 +40,12 @@ import Watch
             defer { innocent.stop() }
             try await WaitClock.skippingWaits { try await body(server) }
         }
+    }
+
+    /// Starts a client whose scripts take 40 ms of CPU time on any host; `os.clock` needs Redis 7.4.
+    private func runScripts(on server: TestServer, from host: UInt32) async throws -> RepeatingClient {
+        let script = "local start = os.clock() while os.clock() - start < 0.04 do end"
+        return try await RepeatingClient(of: server, host: host, pause: 0.01) { _ in [["EVAL", script, "0"]] }
     }
 
     /// Starts a client that blocks the server most of the time, equally on any host and without using a CPU.
@@ -143,14 +149,14 @@ import Watch
     func secondClient() async throws {
         try await withServer(executable: ServerExecutable.redis88.path, settings: Self.slowLog) { server in
             let rounds = try WatchRounds(of: server, rules: ["clients/slow-commands"])
-            var client = try await block(server, from: 7)
+            var client = try await runScripts(on: server, from: 7)
             defer { client.stop() }
             try await rounds.run(until: "the first client") {
                 $0.open.first?.measurement?.text.contains("127.0.0.7") == true
             }
             let before = try rounds.measurementCalls()
             client.stop()
-            client = try await block(server, from: 8)
+            client = try await runScripts(on: server, from: 8)
             try await rounds.run(until: "the first name to go") { round in
                 !(round.measurements + round.open.compactMap(\.measurement)).contains { $0.text.contains("127.0.0.7") }
             }
@@ -170,7 +176,7 @@ import Watch
         .requires(.server(.redis88))
     )
     func backOff() async throws {
-        let settings = ["slowlog-log-slower-than -1", "maxclients 9"]
+        let settings = ["slowlog-log-slower-than -1", "maxclients 9", "enable-debug-command yes"]
         try await withServer(executable: ServerExecutable.redis88.path, settings: settings) { server in
             let rounds = try WatchRounds(of: server)
             var client = try await block(server, from: 7)
