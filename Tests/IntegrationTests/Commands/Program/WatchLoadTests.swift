@@ -38,7 +38,7 @@ import Watch
             try server.execute("SLOWLOG", "RESET")
             let innocent = try await RepeatingClient(of: server, host: 2, pause: 0.02) { [["GET", "key0:\($0)"]] }
             defer { innocent.stop() }
-            try await WaitClock.skippingWaits { try await body(server) }
+            try await body(server)
         }
     }
 
@@ -163,7 +163,7 @@ import Watch
             try await rounds.runOnce()
             #expect(try rounds.measurementCalls() == before)
 
-            await WaitClock.wait(for: .seconds(60))
+            rounds.clock.advance(by: .seconds(60))
             try await rounds.run(until: "the second client") {
                 $0.open.first?.measurement?.text.contains("127.0.0.8") == true
             }
@@ -185,7 +185,7 @@ import Watch
             #expect(try rounds.measurementCalls() == 0)
 
             try server.execute("CONFIG", "SET", "maxclients", "100")
-            await WaitClock.wait(for: .seconds(60))
+            rounds.clock.advance(by: .seconds(60))
             try await rounds.waitForWindow()
             let round = try await rounds.runAndFreezeBeforeMeasurement()
             client.stop()
@@ -194,11 +194,11 @@ import Watch
             server.thaw()
             client = try await block(server, from: 8)
             let before = try rounds.measurementCalls()
-            await WaitClock.wait(for: .seconds(60))
+            rounds.clock.advance(by: .seconds(60))
             try await rounds.runThroughWindow()
             #expect(try rounds.measurementCalls() == before)
 
-            await WaitClock.wait(for: .seconds(60))
+            rounds.clock.advance(by: .seconds(60))
             try await rounds.run(until: "the cause") {
                 $0.events.contains { $0.kind == .measured && $0.text.contains("DEBUG") }
             }
@@ -241,17 +241,17 @@ import Watch
             try await rounds.run(until: "the writer") { round in
                 #expect(round.report?.diagnosis.findings.map(\.message) == [])
                 // A measurement that can't name the writer is repeated.
-                await WaitClock.wait(for: .seconds(10))
+                rounds.clock.advance(by: .seconds(10))
                 return round.events.contains { $0.subject == "memory" && $0.text.contains("from 127.0.0.7") }
             }
             client.stop()
             try await rounds.runThroughWindow()
             try await rounds.run(until: "the end of the growth") { round in
-                await WaitClock.wait(for: .seconds(10))
+                rounds.clock.advance(by: .seconds(10))
                 return round.measurements.isEmpty
             }
             let before = try rounds.measurementCalls()
-            await WaitClock.wait(for: .seconds(60))
+            rounds.clock.advance(by: .seconds(60))
             try await rounds.runThroughWindow()
             #expect(try rounds.measurementCalls() == before)
         }
@@ -289,6 +289,8 @@ final class WatchRounds {
 
     static let style = TerminalStyle(color: false, unicode: false, width: 200)
 
+    /// Schedules the measurements, which themselves take real time.
+    let clock = VirtualClock()
     private let server: TestServer
     private let freezes = Flag()
     private var watch: Watch
@@ -297,7 +299,7 @@ final class WatchRounds {
     init(of server: TestServer, rules: [String] = [], user: String? = nil, examinesHost: Bool = false) throws {
         self.server = server
         let access = ClusterAccess()
-        let plan = Watch.Plan(
+        var plan = Watch.Plan(
             sources: { [freezes] in
                 var sources = Sources(seeds: [server.endpoint], access: access)
                 // A measurement inherits the timeout of its round.
@@ -317,6 +319,7 @@ final class WatchRounds {
             style: Self.style,
             histories: nil
         )
+        plan.clock = clock
         watch = Watch(plan)
     }
 

@@ -4,7 +4,6 @@ package import RESP
 
 /// A plain connection to one server, without an event loop and without the client under test.
 package struct NodeClient: ~Copyable {
-
     private let descriptor: CInt
     /// The port or socket, for errors.
     private let peer: String
