@@ -1,4 +1,4 @@
-package import Platform
+import Platform
 import Synchronization
 
 /// A clock that moves only when a task sleeps or a test advances it, so the speed of the host has no effect.
