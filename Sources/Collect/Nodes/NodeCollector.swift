@@ -161,11 +161,10 @@ struct NodeCollector {
         guard let id = sample.id, let advertised, advertised != reached,
             !access.routes.isRemapped(endpoint)
         else { return reached }
-        let probe = await AddressProbe(id: id, node: sample.name, target: advertised, run: sample.info?["run_id"]).run(
-            access,
-            until: deadline
-        )
-        return probe.ok ? advertised : reached
+        let probe = AddressProbe(id: id, node: sample.name, target: advertised, run: sample.info?["run_id"])
+        // The other nodes wait for the seed. An address that fails here is probed again later.
+        let result = await probe.run(access, until: min(deadline, access.clock.now + .seconds(1)))
+        return result.ok ? advertised : reached
     }
 
     /// Queries over an existing connection; used for the recheck.

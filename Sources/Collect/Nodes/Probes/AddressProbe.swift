@@ -17,6 +17,8 @@ struct AddressProbe: Hashable {
     /// Whether the target is a host name that the node itself does not announce; such names are not resolved.
     var isContradicted = false
 
+    /// Long enough for one lost SYN, which TCP retransmits after one second (RFC 6298).
+    static let timeout: Duration = .milliseconds(1_500)
     /// Limit per node: enough for a few interfaces and their names.
     private static let maxPerNode = 8
     private static let maxCount = 2_048
@@ -63,7 +65,7 @@ struct AddressProbe: Hashable {
 
     func run(_ access: ClusterAccess, until deadline: ContinuousClock.Instant) async -> ProbeFact {
         let started = access.clock.now
-        let limit = min(deadline, started + .seconds(1))
+        let limit = min(deadline, started + Self.timeout)
         let (result, answer) = await ask(access, until: limit)
         return ProbeFact(
             kind: .announcedAddress,

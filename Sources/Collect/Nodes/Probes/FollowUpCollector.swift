@@ -54,7 +54,7 @@ struct FollowUpCollector {
     /// Waits for a pool permit, then runs the probe with the time left.
     private func withPermit(_ probe: (ContinuousClock.Instant) async -> ProbeFact) async -> ProbeFact {
         let hasWaited = await pool.acquirePermit()
-        let fact = await probe(hasWaited ? max(deadline, access.clock.now + .seconds(1)) : deadline)
+        let fact = await probe(hasWaited ? max(deadline, access.clock.now + AddressProbe.timeout) : deadline)
         await pool.releasePermit()
         return fact
     }
