@@ -68,6 +68,13 @@ extension RealClusters {
             #expect(replies.count { $0.error == nil && !$0.isNull } == reads.count, "\(run.text)")
         }
 
+        /// Lowers the node timeout, so that a replica of the first master is elected.
+        private func allowFailover(in cluster: TestCluster) throws {
+            for server in cluster.members.dropFirst() {
+                try server.execute("CONFIG", "SET", "cluster-node-timeout", "15000")
+            }
+        }
+
         private func remove(_ server: TestServer) {
             server.kill()
             unlink(server.path + "/nodes.conf")
@@ -148,9 +155,11 @@ extension RealClusters {
 
         @Test("a hung master is neither started nor treated as lost")
         func hungMaster() async throws {
-            try await withCluster(nodeTimeout: 15_000) { cluster in
+            // The longest election for which rcdoctor advises to wait takes a minute.
+            try await withCluster(nodeTimeout: 55_000) { cluster in
                 cluster[0].freeze()
                 _ = try await scan(cluster.names[1], in: cluster, until: "for \(cluster.names[3]) to be promoted")
+                try allowFailover(in: cluster)
                 let fix = try await cluster.doctor("fix", cluster.names[1], "--apply", "--yes")
                 #expect(fix.exit == 1)
                 #expect(fix.nextStep.contains("kill -CONT"), "\(fix.text)")

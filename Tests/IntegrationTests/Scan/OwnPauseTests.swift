@@ -6,6 +6,7 @@ extension RealClusters {
     /// Scans during which rcdoctor itself is stopped for longer than its timeout.
     @Suite struct OwnPauseTests {
         private static let points = Variants.of([0, 3, 6], more: [1, 2, 4, 5] + (7..<24))
+        private let timeout = "\(BusyHost.shortTimeout.components.seconds)"
 
         @Test("a healthy cluster is healthy, wherever the scan is stopped", arguments: points)
         func healthy(point: Int) async throws {
@@ -13,7 +14,8 @@ extension RealClusters {
                 // Most points are early, while the nodes are queried.
                 let run = try await scan(cluster, stoppedAfter: .microseconds(point * 500 + point * point * point * 8))
                 let report = try ScanReport(run)
-                #expect(report.verdict == "healthy" && report.cluster.reachable == 6, "\(run.text)")
+                #expect(report.verdict == "healthy", "\(run.text)")
+                #expect(report.cluster.reachable == 6, "\(run.text)")
             }
         }
 
@@ -23,7 +25,7 @@ extension RealClusters {
                 server.freeze()
                 defer { server.thaw() }
                 let scan = try server.directory.startDoctor([
-                    "scan", "\(server.endpoint)", "--format", "json", "--no-host", "--timeout", "3",
+                    "scan", "\(server.endpoint)", "--format", "json", "--no-host", "--timeout", timeout,
                 ])
                 try await pause(scan, after: .milliseconds(100))
                 // The delay of the reply is the fault under test.
@@ -46,14 +48,15 @@ extension RealClusters {
         }
 
         private func scan(_ cluster: TestCluster, stoppedAfter delay: Duration) async throws -> ProcessRun {
-            let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", "3"])
+            let scan = try cluster.startDoctor(["scan", cluster.names[0], "--format", "json", "--timeout", timeout])
             try await pause(scan, after: delay)
             return try await scan.end()
         }
 
         /// - Parameter delay: counts from the first socket that the scan opens.
         private func pause(_ scan: ProcessRun.Running, after delay: Duration) async throws {
-            let (files, directory) = (FileManager.default, "/proc/\(scan.process.processID)/fd")
+            let files = FileManager.default
+            let directory = "/proc/\(scan.process.processID)/fd"
             func hasSocket() -> Bool {
                 ((try? files.contentsOfDirectory(atPath: directory)) ?? []).contains {
                     (try? files.destinationOfSymbolicLink(atPath: "\(directory)/\($0)"))?.hasPrefix("socket:") == true
@@ -62,7 +65,7 @@ extension RealClusters {
             try await wait(for: "a socket", every: .microseconds(200)) { !scan.process.isRunning || hasSocket() }
             try await Task.sleep(for: delay)
             scan.process.signal(SIGSTOP)
-            try? await Task.sleep(for: .milliseconds(3500))
+            try? await Task.sleep(for: BusyHost.shortTimeout + .milliseconds(500))
             scan.process.signal(SIGCONT)
         }
     }

@@ -190,7 +190,10 @@ import Watch
             let round = try await rounds.runAndFreezeBeforeMeasurement()
             client.stop()
             #expect(round.notes.isEmpty, "a round does not wait for its measurement")
-            try await rounds.run(until: "the failure") { $0.notes.contains { $0.contains("suspended for 2 min") } }
+            try await rounds.run(until: "the failure") { round in
+                try #require(server.isFrozen, "the server must not run during the measurement")
+                return round.notes.contains { $0.contains("suspended for 2 min") }
+            }
             server.thaw()
             client = try await block(server, from: 8)
             let before = try rounds.measurementCalls()
@@ -199,8 +202,11 @@ import Watch
             #expect(try rounds.measurementCalls() == before)
 
             rounds.clock.advance(by: .seconds(60))
-            try await rounds.run(until: "the cause") {
-                $0.events.contains { $0.kind == .measured && $0.text.contains("DEBUG") }
+            try await rounds.run(until: "the next measurement") { _ in try rounds.measurementCalls() > before }
+            try await rounds.run(until: "the cause") { _ in
+                // On a busy host, a measurement may name the wait for a CPU instead, and is then repeated.
+                rounds.clock.advance(by: .seconds(10))
+                return rounds.measured.contains { $0.text.contains("DEBUG") }
             }
         }
     }

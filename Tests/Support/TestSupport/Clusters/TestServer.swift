@@ -98,6 +98,13 @@ package struct TestServer: Sendable, Hashable {
         BusyHost.addSilentPort(port)
     }
 
+    /// Whether the process is suspended, according to proc_pid_status(5).
+    package var isFrozen: Bool {
+        guard let processID else { return false }
+        let status = try? String(contentsOfFile: "/proc/\(processID)/status", encoding: .utf8)
+        return status?.contains("State:\tT") == true
+    }
+
     package func thaw() {
         signal(SIGCONT)
         BusyHost.removeSilentPort(port)
