@@ -5,11 +5,15 @@ import Synchronization
 
 /// Results go to standard output; progress, prompts and warnings to standard error.
 enum Output {
+    private final class ResultBuffer: Sendable {
+        let data = Mutex(Data())
+    }
+
     /// The descriptors written to; a test binds its own for a command that it runs.
     @TaskLocal static var streams = (result: STDOUT_FILENO, errors: STDERR_FILENO)
 
     /// Receives the result in place of standard output.
-    @TaskLocal private static var collector: (@Sendable (Data) -> Void)?
+    @TaskLocal private static var buffer: ResultBuffer?
 
     /// The errno of a failed write to standard output; 0 if none failed.
     private static let failure = Atomic<Int32>(0)
@@ -30,7 +34,7 @@ enum Output {
     static func line(_ text: String) { result(text + "\n") }
 
     static func result(_ data: Data) {
-        if let collector { return collector(data) }
+        if let buffer { return buffer.data.withLock { $0 += data } }
         guard !hasLostResult else { return }
         let number = write(data, to: streams.result)
         guard number != 0 else { return }
@@ -47,18 +51,17 @@ enum Output {
     /// Runs a command and writes its result to a file, which stays unchanged if the command prints no result.
     static func redirect(to path: String, command: () async throws -> Void) async throws {
         try ReportFile.requireReplaceable(path)
-        let collected = Mutex(Data())
-        let collect: @Sendable (Data) -> Void = { data in collected.withLock { $0 += data } }
+        let collected = ResultBuffer()
         var failure: (any Error)?
         do {
             // Without a descriptor, the result is not styled for a terminal.
             try await $streams.withValue((-1, streams.errors)) {
-                try await $collector.withValue(collect) { try await command() }
+                try await $buffer.withValue(collected) { try await command() }
             }
         } catch {
             failure = error
         }
-        let data = collected.withLock { $0 }
+        let data = collected.data.withLock { $0 }
         do {
             if !data.isEmpty || failure == nil { try ReportFile.write(data, to: path) }
         } catch {
