@@ -33,7 +33,9 @@ struct FileTargets {
                 localized: "the last scan read an archive or pasted text. Specify a directory: rcdoctor fix DIR"
             )
         }
-        (directories, files, nodes) = (inputs.directories, inputs.files, [])
+        directories = inputs.directories
+        files = inputs.files
+        nodes = []
     }
 
     /// Returns sources that examine the files and the installed binaries, but no running nodes.

@@ -157,7 +157,8 @@ extension TrafficSummary {
         guard quality.respConnections + quality.busMessages + quality.replicationConnections == 0 else { return nil }
         let ports = "'tcp portrange 7000-7005 or tcp portrange 17000-17005'"
         let command = "on a node, with its client and bus ports: tcpdump -i any -s 0 -w redis.pcap \(ports)"
-        let (encrypted, unknown) = (quality.encryptedFrames ?? 0, quality.unknownFrames ?? 0)
+        let encrypted = quality.encryptedFrames ?? 0
+        let unknown = quality.unknownFrames ?? 0
         let reason =
             if quality.frames == 0 {
                 "no frame matches the filter. Change it, or capture \(command)"

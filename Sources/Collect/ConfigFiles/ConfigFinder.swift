@@ -58,7 +58,8 @@ package enum ConfigFinder {
 
     /// Whether one file includes another; if two include each other, one must still count as a node.
     private static func isPart(_ part: ConfigSample, of whole: ConfigSample) -> Bool {
-        let (inner, outer) = (part.files.identity(part.file), whole.files.identity(whole.file))
+        let inner = part.files.identity(part.file)
+        let outer = whole.files.identity(whole.file)
         guard inner != outer, whole.lines.included.contains(inner) else { return false }
         guard part.lines.included.contains(outer) else { return true }
         return hasStandardName(whole) == hasStandardName(part) ? whole.file < part.file : hasStandardName(whole)

@@ -178,7 +178,8 @@ package struct ConfigLines: Sendable {
             config = ConfigFile(bytes: try files.read(file))
         } catch {
             if error.mayExistElsewhere, includer != nil {
-                (isPartial, skipped) = (true, "the included file \(file) is not among the examined files")
+                isPartial = true
+                skipped = "the included file \(file) is not among the examined files"
                 return
             }
             if failure == nil { failure = error }
@@ -196,7 +197,8 @@ package struct ConfigLines: Sendable {
     }
 
     private mutating func consume(_ line: Line) {
-        let (directive, at) = (line.directive, (line.file, line.number))
+        let directive = line.directive
+        let at = (line.file, line.number)
         // A module adds its own directives, module.name.
         guard !KnownDirectives.contains(directive.name), !directive.name.contains(".") else {
             lines.append(line)
@@ -218,7 +220,8 @@ package struct ConfigLines: Sendable {
         for _ in 0...(isStartDirectoryKnown ? 0 : Self.maxLevelsUp) {
             let found = paths(argument, in: FilePath.absolute(dir ?? ".", in: directory))
             if found.contains(where: files.isFile) {
-                (startDirectory, isStartDirectoryKnown) = (directory, true)
+                startDirectory = directory
+                isStartDirectoryKnown = true
                 return found
             }
             directory = FilePath.directory(of: directory)

@@ -47,10 +47,14 @@ package struct DataFileSample: Sendable {
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
         guard !isAOF, facts[0].bytes ?? .max <= Self.maxFullReadBytes else { return }
         if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
-            (facts[0].state, facts[0].problem) = ("corrupt", damage)
+            facts[0].state = "corrupt"
+            facts[0].problem = damage
         } else if facts[0].state == "corrupt" {
             let dump = DumpFile(file) { _, _ in }
-            if dump.descriptor >= 0, Self.isReadable(dump.read) { (facts[0].state, facts[0].problem) = ("ok", nil) }
+            if dump.descriptor >= 0, Self.isReadable(dump.read) {
+                facts[0].state = "ok"
+                facts[0].problem = nil
+            }
         }
     }
 
@@ -93,8 +97,10 @@ package struct DataFileSample: Sendable {
                 fact.rdbVersion = header.version
                 fact.serverVersion = header.serverVersion
                 fact.createdSeconds = header.created.map(files.clock.age)
-                (fact.replid, fact.offset) = (header.position?.id, header.position?.offset)
-                (fact.hasKeys, fact.keys) = (!header.isEmpty, header.keys)
+                fact.replid = header.position?.id
+                fact.offset = header.position?.offset
+                fact.hasKeys = !header.isEmpty
+                fact.keys = header.keys
                 if header.version >= 5, !RDBHeader.isComplete(end: tail), !hasTrailingBytes(path, size: fact.bytes ?? 0)
                 {
                     fact.state = "corrupt"

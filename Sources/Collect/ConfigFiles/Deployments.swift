@@ -195,7 +195,8 @@ struct Deployments {
         var names: Set<String> = []
         for var starts in manifests.starts() {
             guard let pod = starts.first?.container else { continue }
-            let (path, directory) = (pod.place.file, FilePath.directory(of: pod.place.file))
+            let path = pod.place.file
+            let directory = FilePath.directory(of: pod.place.file)
             // Two workloads with one name are alternatives.
             let deployment = names.insert("\(directory)/\(pod.workload)").inserted ? directory : pod.place.description
             for index in starts.indices { starts[index].deployment = deployment }

@@ -94,7 +94,8 @@ package struct DumpCollector {
     private static func incrementalBytes(after base: String) -> Int? {
         // A base is named NAME.SEQUENCE.base.rdb, and its manifest NAME.manifest.
         guard let stem = base.wholeMatch(of: /(.*)\.\d+\.base\.rdb/)?.1 else { return nil }
-        let (manifest, name) = (manifest(at: stem + ".manifest"), FilePath.name(of: base))
+        let manifest = manifest(at: stem + ".manifest")
+        let name = FilePath.name(of: base)
         guard manifest.base?.name == name else { return nil }
         var bytes = 0
         for file in manifest.incremental {

@@ -45,7 +45,8 @@ struct Layout {
             if config.files.isFile(config.nodesPath) { return config.nodesPath }
             // The server of this host would not find its file either.
             guard !config.files.isLocalHost else { return nil }
-            let (name, home) = (FilePath.name(of: config.nodesFile), home(of: config, root: "/"))
+            let name = FilePath.name(of: config.nodesFile)
+            let home = home(of: config, root: "/")
             return nodesConfs.filter { FilePath.name(of: $0) == name && FilePath.isWithin($0, of: home) }.only
         }
         return zip(configs, candidates).map { config, path in

@@ -50,7 +50,9 @@ package struct LogSample: Sendable {
         self.node = node
         self.summary = summary
         self.clock = clock
-        (file, size, readBytes) = (source, bytes, bytes)
+        file = source
+        size = bytes
+        readBytes = bytes
     }
 
     /// The last process that wrote to it.

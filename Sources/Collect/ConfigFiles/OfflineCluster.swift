@@ -420,7 +420,8 @@ extension OfflineCluster {
             }
             for (id, place) in places {
                 guard var line = servers[place].own else { continue }
-                (line.host, line.port) = (servers[place].endpoint.host, servers[place].endpoint.port)
+                line.host = servers[place].endpoint.host
+                line.port = servers[place].endpoint.port
                 line.busPort = servers[place].config.busPort ?? line.busPort
                 lines[id] = line
             }

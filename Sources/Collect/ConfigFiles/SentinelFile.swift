@@ -156,7 +156,8 @@ struct SentinelFile: Sendable {
         if arguments[1].isKnown, monitors.contains(where: { $0.name == arguments[1] }) {
             return "an earlier line monitors a master of the same name"
         }
-        let (port, quorum) = (arguments[3].known.map(Self.number), arguments[4].known.map(Self.number))
+        let port = arguments[3].known.map(Self.number)
+        let quorum = arguments[4].known.map(Self.number)
         let place = "\(line.file):\(line.number)"
         monitors.append(Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place))
         if quorum ?? 1 < 1 { return "the quorum of sentinel monitor must be 1 or more" }

@@ -62,7 +62,8 @@ struct DockerCommand {
             let (name, value) = entry.text.halves(at: "=") ?? (entry.text, .unknown)
             container.variables.values[name] = SourceText(value, at: entry.place)
         }
-        let (directory, project) = (shell.state.directory, FilePath.name(of: container.place.file))
+        let directory = shell.state.directory
+        let project = FilePath.name(of: container.place.file)
         for volume in values("-v", "--volume") { container.mount(volume.text, from: directory, project: project) }
         for mount in values("--mount") {
             let pairs = mount.text.split(separator: ",").compactMap { String($0).halves(at: "=") }

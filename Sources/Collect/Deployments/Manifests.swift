@@ -174,8 +174,10 @@ package struct Manifests {
         func arguments(_ list: YAMLValue) -> [SourceText] {
             list.items.compactMap(\.source).map { SourceText(Self.expand($0.text, container: container), at: $0.place) }
         }
-        let (entrypoint, command) = (spec["command"].map(arguments), spec["args"].map(arguments))
-        (container.entrypoint, container.command) = (entrypoint, command)
+        let entrypoint = spec["command"].map(arguments)
+        let command = spec["args"].map(arguments)
+        container.entrypoint = entrypoint
+        container.command = command
         container.undefinedVariables = Self.undefinedVariables(in: spec, container: container)
         for entry in spec["volumeMounts"]?.items ?? [] {
             guard let target = entry["mountPath"]?.text, let volume = volumes[entry["name"]?.text ?? ""] else {

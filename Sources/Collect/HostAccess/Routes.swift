@@ -13,7 +13,8 @@ package struct Routes: Sendable {
     /// Reads `10.0.0.5=203.0.113.7` or `10.0.0.5:6379=127.0.0.1:7001`; false for anything else.
     package mutating func add(_ text: String) -> Bool {
         guard let sign = text.firstIndex(of: "=") else { return false }
-        let (inside, outside) = (String(text[..<sign]), String(text[text.index(after: sign)...]))
+        let inside = String(text[..<sign])
+        let outside = String(text[text.index(after: sign)...])
         if let inside = Endpoint(inside) {
             guard let outside = Endpoint(outside) else { return false }
             endpoints[inside] = .tcp(outside)

@@ -239,8 +239,11 @@ package struct HostSample: Sendable {
 
     /// Adds the data from Kubernetes or Docker; a log file in a container takes precedence over its output.
     mutating func add(_ platform: ContainerCollector.Sample) {
-        (containers, allContainers) = (platform.containers, platform.listed)
-        (system.pods, system.podSecrets, system.podServices) = (platform.pods, platform.secrets, platform.services)
+        containers = platform.containers
+        allContainers = platform.listed
+        system.pods = platform.pods
+        system.podSecrets = platform.secrets
+        system.podServices = platform.services
         // Many images have no shell, and many users lack exec permission; the servers are still examined.
         cachedFiles.collections += system.refusals.map { refusal in
             let reason = ContainerError(

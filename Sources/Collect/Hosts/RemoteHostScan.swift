@@ -42,7 +42,9 @@ struct RemoteHostScan: Sendable {
         } catch {
             var sample = HostSample()
             // Unread files would look missing, so keep only network data and settings, which may explain the failure.
-            (sample.system.cards, sample.system.paths, sample.system.probes) = (seen.cards, seen.paths, seen.probes)
+            sample.system.cards = seen.cards
+            sample.system.paths = seen.paths
+            sample.system.probes = seen.probes
             sample.system.settings = seen.settings
             sample.system.refusals = nodes.map { .refused($0.name, failure: error) }
             return (name, sample)

@@ -12,7 +12,9 @@ struct ContainerGroup {
     private(set) var passwords: Set<Secret?> = []
 
     init(_ containers: [ServerContainer], samples: [NodeSample] = [], passwords: Set<Secret?> = []) {
-        (self.containers, self.samples, self.passwords) = (containers, samples, passwords)
+        self.containers = containers
+        self.samples = samples
+        self.passwords = passwords
     }
 
     /// Merges related groups, starting from one group per workload.
@@ -62,7 +64,8 @@ struct ContainerGroup {
     // MARK: - Evidence from the servers
 
     private func claims(_ other: ContainerGroup) -> Bool {
-        let (ids, histories) = (knownIDs, replicationIDs)
+        let ids = knownIDs
+        let histories = replicationIDs
         if other.samples.contains(where: { $0.id.map(ids.contains) == true }) { return true }
         // A server that loaded a copied RDB file also has the replication ID of the source.
         if isRelated(to: other), !histories.isDisjoint(with: other.replicationIDs) { return true }

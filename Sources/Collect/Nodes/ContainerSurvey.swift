@@ -11,7 +11,8 @@ package struct ContainerSurvey {
     /// Nil without `--kubernetes` or `--docker`.
     package init?(_ access: ClusterAccess) {
         guard let set = access.containers else { return nil }
-        (self.access, self.set) = (access, set)
+        self.access = access
+        self.set = set
     }
 
     /// Chooses the members for the first time.
@@ -52,7 +53,8 @@ package struct ContainerSurvey {
         var unasked = Dictionary(grouping: set.all, by: \.workloadKey).mapValues { ContainerGroup($0) }
         let isDecided = unasked.count == 1 || set.startWorkloads?.isSuperset(of: unasked.keys) == true
         if isDecided, set.all.allSatisfy(\.declaresServer) { return start.compactMap { unasked[$0] } }
-        var (asked, found): ([ContainerGroup], [ContainerGroup]) = ([], [])
+        var asked: [ContainerGroup] = []
+        var found: [ContainerGroup] = []
         var next = Array(start)
         while !next.isEmpty {
             let workloads = next.sorted().compactMap { unasked.removeValue(forKey: $0) }

@@ -119,7 +119,8 @@ package struct LiveCollector: Sendable {
         var (first, second) = discovery.samples()
         if let containers = access.containers {
             let identity = ContainerIdentity(containers: containers)
-            (first, second) = (identity.merged(first), second.map(identity.merged))
+            first = identity.merged(first)
+            second = second.map(identity.merged)
         }
         let pause = visit.pauses.paused
         first.discount(pause: pause, timeout: access.timeout)
@@ -163,7 +164,8 @@ package struct LiveCollector: Sendable {
         -> (first: LiveSample, second: LiveSample?)
     {
         let visit = visited.context
-        var (first, second) = (visited.first, visited.second)
+        var first = visited.first
+        var second = visited.second
         // A large cluster takes longer, but each follow-up query still gets its share of time.
         let share = max(access.timeout * (1 - Self.firstBatchShare), Self.minFollowUpTime)
         let window = waitsForRates ? Self.rateWindow : .zero

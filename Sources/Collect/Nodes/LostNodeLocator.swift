@@ -99,7 +99,8 @@ package struct LostNodeLocator: Sendable {
         let local = nodes.filter { $0.nodes != nil && $0.endpoint.isOnlyLocal }.map(\.endpoint).sorted()
         guard let host = local.first?.host else {
             let members = nodes.filter { $0.nodes != nil }.map(\.endpoint)
-            let (hosts, ports) = (Set(members.map(\.host)), Set(members.map(\.port)))
+            let hosts = Set(members.map(\.host))
+            let ports = Set(members.map(\.port))
             guard hosts.count * ports.count - members.count <= Self.maxUnusedAddresses else { return [] }
             return hosts.flatMap { host in ports.map { Endpoint(host: host, port: $0) } }.sorted()
         }

@@ -54,7 +54,8 @@ struct NodeCollector {
         } catch {
             var sample = failureSample(for: error)
             if case .handshakeTimedOut = error.kind, await speaksPlainText() {
-                (sample.state, sample.tlsFailure) = (.tls, .tlsOff)
+                sample.state = .tls
+                sample.tlsFailure = .tlsOff
                 sample.detail = "\(endpoint) does not use TLS on this port."
             }
             return (sample, nil)
@@ -64,7 +65,8 @@ struct NodeCollector {
     /// Determines why the connection was closed: a TLS-only port, a proxy, or a server that has just exited.
     private func diagnoseClosedConnection(_ sample: inout NodeSample, until deadline: ContinuousClock.Instant) async {
         if await speaksTLS(deadline) {
-            (sample.state, sample.tlsFailure) = (.tls, .tlsOnly)
+            sample.state = .tls
+            sample.tlsFailure = .tlsOnly
             sample.detail = "\(endpoint) accepts only TLS connections. Use --tls, and --cacert with its CA certificate."
             return
         }

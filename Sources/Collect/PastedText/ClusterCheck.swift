@@ -49,7 +49,8 @@ package struct ClusterCheck: Sendable {
 
     /// Reads a line; false if it is not one of the tool's.
     mutating func consume(_ line: PastedLine) -> Bool {
-        let (tokens, text) = (line.tokens, line.text)
+        let tokens = line.tokens
+        let text = line.text
         guard let first = tokens.first, stated.count + migrating.count + importing.count + unreachable.count < 1000
         else { return false }
         if first == "M:" || first == "S:", tokens.count >= 3, tokens[2].contains(":"),
@@ -84,7 +85,8 @@ package struct ClusterCheck: Sendable {
     }
 
     private mutating func consumeVerdict(_ line: PastedLine) -> Bool {
-        let (text, node) = (line.text, Self.address(in: line.tokens))
+        let text = line.text
+        let node = Self.address(in: line.tokens)
         if text.contains("16384 slots") {
             coverage = !text.contains("Not all")
         } else if text.contains("don't agree about configuration") {
@@ -108,7 +110,8 @@ package struct ClusterCheck: Sendable {
             return
         }
         var node = ClusterNode(id: id)
-        (node.host, node.port) = (address.host, address.port)
+        node.host = address.host
+        node.port = address.port
         node.flags = isMaster ? .master : .replica
         nodes.append(node)
         complete(tokens.dropFirst(3))

@@ -56,7 +56,8 @@ struct InfoFields {
 
     private static func entry(_ word: Substring) -> InfoText.Entry? {
         guard let colon = word.firstIndex(of: ":") else { return nil }
-        let (name, value) = (String(word[..<colon]), word[colon...].dropFirst())
+        let name = String(word[..<colon])
+        let value = word[colon...].dropFirst()
         guard !value.isEmpty || name == "config_file", !value.hasEllipsis,
             name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || "_-|.".contains($0)) })
         else { return nil }

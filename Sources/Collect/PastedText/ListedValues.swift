@@ -37,14 +37,18 @@ struct ListedValues {
         guard ["{\"", "[\"", "[[", "[{", "\""].contains(where: line.text.hasPrefix), line.text.contains(",") else {
             return nil
         }
-        var (values, value, isInside, isEscaped) = ([String](), "", false, false)
+        var values = [String]()
+        var value = ""
+        var isInside = false
+        var isEscaped = false
         for character in line.text {
             if isInside, isEscaped || character != "\"" {
                 isEscaped = !isEscaped && character == "\\"
                 if !isEscaped { value.append(character) }
             } else if character == "\"" || "[]{},: ".contains(character) {
                 if isInside || !value.isEmpty { values.append(value) }
-                (value, isInside) = ("", character == "\"" && !isInside)
+                value = ""
+                isInside = character == "\"" && !isInside
             } else if character.isNumber || character == "-" {
                 value.append(character)
             } else {
@@ -166,13 +170,15 @@ struct ListedValues {
     /// `first, last, (host, port, id, metadata…)…` for each range; the master comes first.
     private var slots: NodeList {
         var nodes: [NodeID: ClusterNode] = [:]
-        var (range, master) = (SlotSet(), NodeID?.none)
+        var range = SlotSet()
+        var master = NodeID?.none
         var rest = values[...]
         while let value = rest.popFirst(), let next = rest.first {
             guard let number = Int(next) else { continue }
             rest.removeFirst()
             if value.isNumber {
-                (range, master) = (SlotSet(text: "\(value)-\(number)") ?? SlotSet(), nil)
+                range = SlotSet(text: "\(value)-\(number)") ?? SlotSet()
+                master = nil
                 continue
             }
             let id = rest.first.flatMap { NodeID($0) } ?? NodeLines.id("\(value):\(number)")

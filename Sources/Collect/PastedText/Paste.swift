@@ -78,7 +78,9 @@ package struct Paste: Sendable {
         let typed = Prompt(line, after: prompt)
         if let typed {
             endReply()
-            (prompt, isAnswered, currentLog) = (typed, false, nil)
+            prompt = typed
+            isAnswered = false
+            currentLog = nil
         }
         if consumeReply(line) || typed != nil { return }
         if !InfoFields.skips(line.tokens) || info.entries.isEmpty, list.acceptsRaw(line, after: prompt?.command ?? "") {
@@ -86,7 +88,8 @@ package struct Paste: Sendable {
             return list.add([String(line.text)], isRaw: true)
         }
         if line.isEllipsis || nodes.isFragment(line.tokens) {
-            (nodes.isTruncated, list.isTruncated) = (true, true)
+            nodes.isTruncated = true
+            list.isTruncated = true
         } else if info.entries.isEmpty || !InfoFields.skips(line.tokens), !Self.isBanner(line) {
             endReply()
             if isAnswered { prompt = nil }
@@ -163,12 +166,16 @@ package struct Paste: Sendable {
             add("CLUSTER NODES", content: .nodes(nodes.list()))
         }
         let isCluster = { (entry: InfoText.Entry) in entry.section == InfoFields.clusterInfo }
-        let (cluster, server) = (info.entries.filter(isCluster), info.entries.filter { !isCluster($0) })
+        let cluster = info.entries.filter(isCluster)
+        let server = info.entries.filter { !isCluster($0) }
         if !cluster.isEmpty { add("CLUSTER INFO", content: .clusterInfo(cluster)) }
         if !server.isEmpty { add("INFO", content: .info(server)) }
         if let reply = list.reply() { add(reply.command, content: reply.content) }
         if !clients.isEmpty { add("CLIENT LIST", content: .detail(.bulk(Array(clients.joined(separator: "\n").utf8)))) }
-        (nodes, info, list, clients) = (NodeLines(), InfoFields(), ListedValues(), [])
+        nodes = NodeLines()
+        info = InfoFields()
+        list = ListedValues()
+        clients = []
     }
 
     private mutating func add(_ command: String, content: PastedReply.Content) {

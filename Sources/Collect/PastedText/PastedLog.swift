@@ -19,7 +19,8 @@ package struct PastedLog: Sendable {
 
     /// The oldest line first, though some log viewers show it last.
     package var text: String {
-        let (first, last) = (lines.first.flatMap { LogLine($0) }, lines.last.flatMap { LogLine($0) })
+        let first = lines.first.flatMap { LogLine($0) }
+        let last = lines.last.flatMap { LogLine($0) }
         guard let first, let last, first.time.year != nil,
             (first.time.clock, first.time.millisecond) > (last.time.clock, last.time.millisecond)
         else { return lines.joined(separator: "\n") }
@@ -39,7 +40,8 @@ package struct PastedLog: Sendable {
         guard let last = lines.last, last.utf8.count >= 72, !last.hasSuffix("."), let start = LogLine(last)?.message,
             Self.lines(in: line) == nil
         else { return false }
-        let (own, other) = (LogEventKind(message: start), LogEventKind(message: String(line.text)))
+        let own = LogEventKind(message: start)
+        let other = LogEventKind(message: String(line.text))
         for rest in [" " + line.text, String(line.text)] {
             guard let kind = LogEventKind(message: start + rest), kind != own, kind != other else { continue }
             lines[lines.count - 1] += rest

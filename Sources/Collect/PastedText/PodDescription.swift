@@ -26,9 +26,11 @@ package struct PodDescription: Sendable {
     /// False if the line is none of the fields that are read.
     mutating func consume(_ line: PastedLine) -> Bool {
         guard let colon = line.text.firstIndex(of: ":") else { return false }
-        let (field, value) = (line.text[..<colon], line.tokens.last.flatMap(Endpoint.plainHost))
+        let field = line.text[..<colon]
+        let value = line.tokens.last.flatMap(Endpoint.plainHost)
         if field == "Name", line.tokens.count == 2 {
-            (pod, isInServer) = (value, false)
+            pod = value
+            isInServer = false
         } else if pod != nil, line.tokens.count == 1 {
             title = Endpoint.plainHost(field)
         } else if field == "Namespace" {

@@ -355,7 +355,8 @@ package struct SnapshotMetadata: Sendable {
 
     private init(_ texts: [String], hasTraffic: Bool, nodes: [String]) {
         self.nodes = nodes
-        (started, kind) = (texts[0], texts[1])
+        started = texts[0]
+        kind = texts[1]
         targets = texts[2].split(separator: " ").map(String.init)
         self.hasTraffic = hasTraffic
     }

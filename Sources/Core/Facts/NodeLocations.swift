@@ -58,7 +58,8 @@ package struct NodeLocations: Sendable {
                 WHERE state = 'answered' AND id IS NOT NULL AND node IS NOT NULL LIMIT 16384
                 """
             return try Row.fetchAll(db, sql: sql).reduce(into: [:]) { addresses, row in
-                let (id, node): (String, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                let id: String = try row.decode(atIndex: 0)
+                let node: String = try row.decode(atIndex: 1)
                 addresses[id] = node
             }
         }

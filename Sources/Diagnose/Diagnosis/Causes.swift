@@ -49,7 +49,10 @@ enum Causes {
         let explains: Set<String>
 
         init(_ rule: Rule, listed: [String: [String]], names: RuleNames) {
-            (id, breaks, symptomOf, isSuspect) = (rule.id, Set(rule.breaks), rule.symptomOf, rule.isSuspect)
+            id = rule.id
+            breaks = Set(rule.breaks)
+            symptomOf = rule.symptomOf
+            isSuspect = rule.isSuspect
             let direct = rule.explains.map(names.current)
             explains = Set(direct + (isSuspect ? [] : direct.flatMap { listed[$0] ?? [] }.map(names.current)))
         }

@@ -103,7 +103,8 @@ package struct Diagnosis: Sendable {
 
     /// Removes findings, and the rows that they were made of.
     private static func drop(_ unwanted: [Finding], findings: inout [Finding], outcomes: inout [RuleOutcome]) {
-        let (ids, rules) = (Set(unwanted.map(\.id)), Set(unwanted.map(\.rule.id)))
+        let ids = Set(unwanted.map(\.id))
+        let rules = Set(unwanted.map(\.rule.id))
         findings.removeAll { ids.contains($0.id) }
         for (index, outcome) in outcomes.enumerated() where rules.contains(outcome.rule.id) {
             let left = outcome.rows.filter { !ids.contains(Fingerprint.of(outcome.rule, row: $0)) }

@@ -103,7 +103,9 @@ final class EvidenceQuoter {
             WHERE node = ? AND name = ? AND shadowed IS NULL
             """
         return try Row.fetchAll(db.cachedStatement(sql: sql), arguments: [node, name]).map { row in
-            let (value, place, line): (String, String?, Int?) = (row[0], row[1], row[2])
+            let value: String = row[0]
+            let place: String? = row[1]
+            let line: Int? = row[2]
             // CONFIG GET shows what was never set as empty; only for save does that mean something else.
             let isUnset = value.isEmpty && line == nil && name != "save"
             return Evidence(source: place ?? source, text: isUnset ? "\(name) <not set>" : "\(name) \"\(value)\"")

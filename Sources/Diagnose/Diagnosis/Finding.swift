@@ -77,7 +77,8 @@ extension NodeLabels {
     package func applied(to advice: [Instruction]) -> [Instruction] {
         advice.map { step in
             var step = step
-            (step.text, step.notes) = (applied(to: step.text), step.notes.map(applied(to:)))
+            step.text = applied(to: step.text)
+            step.notes = step.notes.map(applied(to:))
             return step
         }
     }

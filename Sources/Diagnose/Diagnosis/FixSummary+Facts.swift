@@ -9,11 +9,15 @@ extension FixSummary {
         if !advice.isEmpty {
             let encoder = JSONEncoder()
             encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-            (fact.advice, fact.adviceSteps) = (advice.text, String(decoding: try encoder.encode(advice), as: UTF8.self))
+            fact.advice = advice.text
+            fact.adviceSteps = String(decoding: try encoder.encode(advice), as: UTF8.self)
         }
         if steps.isEmpty { return [fact] }
         return steps.enumerated().map { index, step in
-            (fact.step, fact.target, fact.command, fact.undo) = (index + 1, step.on, step.run, step.undo)
+            fact.step = index + 1
+            fact.target = step.on
+            fact.command = step.run
+            fact.undo = step.undo
             return fact
         }
     }

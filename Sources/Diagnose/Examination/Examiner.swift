@@ -38,7 +38,8 @@ package struct Examiner: Sendable {
         {
             let later = await sources.refreshed()
             if later.seeds != sources.seeds {
-                (sources, scan) = (later, try await later.scan(toolVersion: toolVersion, note: note))
+                sources = later
+                scan = try await later.scan(toolVersion: toolVersion, note: note)
             }
         }
         var outcomes = try await evaluate(scan.store, from: sources)

@@ -60,7 +60,8 @@ package enum ScanStore {
             var merged = newest ?? places
             // A scan without access to the host lacks the binary and the user; an older scan of that process may have them.
             guard merged.pid == places.pid else { break }
-            (merged.executable, merged.user) = (places.executable, merged.user ?? places.user)
+            merged.executable = places.executable
+            merged.user = merged.user ?? places.user
             if merged.executable != nil { return merged }
             newest = merged
         }

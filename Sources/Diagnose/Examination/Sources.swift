@@ -96,8 +96,11 @@ package struct Sources: Sendable {
             try await firstPass(toolVersion: toolVersion, note: note)
         }
         let pass = try await isLive ? PauseMonitor.repeatingIfPaused(collect) : collect()
-        let (store, second) = (pass.scan.store, pass.scan.second)
-        var (sample, hosts, numbers) = (pass.scan.sample, pass.scan.hosts, pass.numbers)
+        let store = pass.scan.store
+        let second = pass.scan.second
+        var sample = pass.scan.sample
+        var hosts = pass.scan.hosts
+        var numbers = pass.numbers
         let history = GroupHistory(of: sample, in: sample.hasUncertainRoles ? recordedGroups() : [])
         if let wider = widened(after: pass.scan, history: history) {
             return try await wider.scan(toolVersion: toolVersion, note: note)

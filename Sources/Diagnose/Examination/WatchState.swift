@@ -65,7 +65,8 @@ package final class WatchState: Sendable {
     /// Records each node's memory, connections and largest output buffer, and returns those that grow steadily.
     func growth(with sample: LiveSample) -> [GrowthFact] {
         state.withLock { state in
-            (state.trends, state.lastTrendReading) = (trends(state.trends, adding: sample), clock.now)
+            state.trends = trends(state.trends, adding: sample)
+            state.lastTrendReading = clock.now
             return sample.nodes.flatMap { state.trends[$0.name]?.growth(on: $0.name) ?? [] }
         }
     }
@@ -80,7 +81,8 @@ package final class WatchState: Sendable {
                 if updated.contains(where: { $0.value.growth(on: $0.key).contains(where: \.isNearLimit) }) {
                     return false
                 }
-                (state.trends, state.lastTrendReading) = (updated, clock.now)
+                state.trends = updated
+                state.lastTrendReading = clock.now
             }
             state.addCounters(at: time) { poll.counters }
             return true

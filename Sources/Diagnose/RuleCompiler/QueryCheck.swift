@@ -73,7 +73,8 @@ enum QueryCheck {
     static func unusedParameters(_ file: RuleFile) -> [RuleFileError] {
         func problems(of parameters: [RuleParameter], at path: String, queries: [String]) -> [RuleFileError] {
             parameters.flatMap { parameter in
-                let (name, path) = (":\(parameter.name)", "\(path).\(parameter.name)")
+                let name = ":\(parameter.name)"
+                let path = "\(path).\(parameter.name)"
                 let isUsed = { (sql: String) in SQLTokens(sql).parameters.contains { $0.text == name } }
                 var problems: [RuleFileError] = []
                 if !queries.allSatisfy(isUsed) {

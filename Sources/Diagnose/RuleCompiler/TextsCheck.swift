@@ -37,8 +37,11 @@ package struct TextsCheck {
             return report(name, message: "there is no rule '\(name)' in this area\(hint)")
         }
         var own = RuleCase(name)
-        (own.title, own.cause, own.fixes) = (rule.title, rule.cause, rule.fixes)
-        (own.message, own.impact) = (rule.message.isEmpty ? nil : rule.message, rule.impact.isEmpty ? nil : rule.impact)
+        own.title = rule.title
+        own.cause = rule.cause
+        own.fixes = rule.fixes
+        own.message = rule.message.isEmpty ? nil : rule.message
+        own.impact = rule.impact.isEmpty ? nil : rule.impact
         compare(texts, original: own, name: name)
         for original in rule.cases {
             compare(
@@ -51,7 +54,8 @@ package struct TextsCheck {
             report("\(name).cases.\(unknown)", message: "the rule has no case '\(unknown)'")
         }
         for column in Set(texts.words.keys).union(rule.words.keys).sorted() {
-            let (here, there) = (texts.words[column] ?? [:], rule.words[column] ?? [:])
+            let here = texts.words[column] ?? [:]
+            let there = rule.words[column] ?? [:]
             for code in Set(here.keys).union(there.keys).sorted() {
                 compare(here[code], original: there[code], path: "\(name).words.\(column).\(code)")
             }
@@ -92,7 +96,8 @@ package struct TextsCheck {
         }
         // A rule that can't be parsed is reported elsewhere.
         guard let model = try? Template(original) else { return }
-        let (here, there) = (Set(parsed.columns), Set(model.columns))
+        let here = Set(parsed.columns)
+        let there = Set(model.columns)
         for column in there.subtracting(here).sorted() {
             report(path, message: "the translation lacks the placeholder {\(column)}")
         }

@@ -102,10 +102,12 @@ extension RuleReader {
         if kinds.count > 1 { context.report("a step has at most one action; add a step for each", at: node) }
         if kinds.isEmpty || path.hasSuffix(".0") { _ = map.required("text") }
         var step = AdviceStep(map.optionalString("text") ?? "", kind: kinds.first)
-        (step.text.chinese, step.nodes) = (map.optionalString("zh"), map.optionalString("on"))
+        step.text.chinese = map.optionalString("zh")
+        step.nodes = map.optionalString("on")
         let conditions = map.node("if").map { $0.sequence.map(Array.init) ?? [$0] } ?? []
         step.conditions = conditions.compactMap { condition($0, in: context) }
-        (step.isReadOnly, step.isOptional) = (map.flag("read_only") ?? false, map.flag("optional") ?? false)
+        step.isReadOnly = map.flag("read_only") ?? false
+        step.isOptional = map.flag("optional") ?? false
         if map.node("where") != nil { step.place = map.choice("where", type: AdviceStep.Place.self) ?? .server }
         guard let kind = step.kind else { return step }
         if kind == .server { _ = map.choice("server", type: AdviceStep.Operation.self) }
@@ -134,7 +136,8 @@ extension RuleReader {
 
     /// Splits a line at spaces, except in an argument that is enclosed in quotes; empty if a quote is not closed.
     private static func arguments(in line: String) -> [String] {
-        var (arguments, rest) = ([String](), line.drop { $0 == " " })
+        var arguments = [String]()
+        var rest = line.drop { $0 == " " }
         while let first = rest.first {
             let isQuoted = first == "'" || first == "\""
             let argument = isQuoted ? rest.dropFirst().prefix { $0 != first } : rest.prefix { $0 != " " }

@@ -142,8 +142,10 @@ extension Rule {
 
     private mutating func replace(with new: RuleCase) {
         if let sql = new.sql {
-            (self.sql, tableUsage) = (sql, new.tableUsage)
-            (optionalTables, confirmMilliseconds) = (new.optionalTables, nil)
+            self.sql = sql
+            tableUsage = new.tableUsage
+            optionalTables = new.optionalTables
+            confirmMilliseconds = nil
         }
         parameters = parameters.filter { own in !new.parameters.contains { $0.name == own.name } } + new.parameters
         title = new.title ?? title

@@ -28,10 +28,15 @@ package enum RuleReader {
             throw InvalidRulesError(problems: context.problems)
         }
         var rule = Rule(id: id, parts: parts(top, of: ""))
-        (rule.applies, rule.explain) = (applies(top), top.string("explain"))
-        (rule.tables, rule.words, rule.cases) = (tables(top), words(top), cases(top))
-        (rule.falsePositives, rule.references) = (top.strings("falsepositives"), top.strings("references"))
-        (rule.isFallback, rule.stopsRepairs) = (top.flag("fallback") ?? false, top.flag("stops_repairs") ?? false)
+        rule.applies = applies(top)
+        rule.explain = top.string("explain")
+        rule.tables = tables(top)
+        rule.words = words(top)
+        rule.cases = cases(top)
+        rule.falsePositives = top.strings("falsepositives")
+        rule.references = top.strings("references")
+        rule.isFallback = top.flag("fallback") ?? false
+        rule.stopsRepairs = top.flag("stops_repairs") ?? false
         rule.isProvedByFiles = top.flag("proved_by_files")
         if top.node("blocks_restart") != nil {
             rule.blocksRestart = top.choice("blocks_restart", type: RestartScope.self)

@@ -69,7 +69,8 @@ struct EvaluationScope {
                 unfillable[table.name] = coverage.reasonForMissingRows(from: table.filledBy)
             }
         }
-        (self.inapplicable, self.unfillable) = (inapplicable, unfillable)
+        self.inapplicable = inapplicable
+        self.unfillable = unfillable
         emptyTables = try FactCatalogue.emptyTables(in: db)
         let isPasted = try String.fetchOne(db, sql: "SELECT kind FROM run") == "pasted"
         partialInputReason = isPasted ? Self.pastedTextReason : nil

@@ -81,7 +81,8 @@ package struct NodeLabels: Sendable {
     }
 
     private func applied(toLine line: Substring) -> String {
-        var (result, rest) = ("", line)
+        var result = ""
+        var rest = line
         var previous: Substring = ""
         var isArgument = false
         while let start = rest.firstIndex(where: Self.isWordCharacter) {
@@ -93,7 +94,8 @@ package struct NodeLabels: Sendable {
             result += word.suffix(punctuation)
             let takesArgument = word.hasPrefix("-") || previous == "rcdoctor" || previous == "--cluster"
             isArgument = punctuation == 0 && (takesArgument || isArgument && address.contains(":"))
-            (previous, rest) = (word, rest[word.endIndex...])
+            previous = word
+            rest = rest[word.endIndex...]
         }
         return result + rest
     }

@@ -44,7 +44,8 @@ package struct Complaint: Sendable {
         var rank: Int { Symptom.Kind.allCases.firstIndex(of: symptom.kind) ?? 0 }
 
         func covers(_ other: Hit) -> Bool {
-            let (own, inner) = (match.range, other.match.range)
+            let own = match.range
+            let inner = other.match.range
             return pattern.weight > other.pattern.weight && own.lowerBound <= inner.lowerBound
                 && own.upperBound >= inner.upperBound
         }

@@ -71,7 +71,8 @@ package struct Inquiry {
         findings = diagnosis.unmutedFindings
         isLive = try store.run()?.kind == "live"
         if isLive { replies = try CollectedReplies(store) }
-        let (addresses, slot) = (complaint.address.map(Self.spellings) ?? [], complaint.slot)
+        let addresses = complaint.address.map(Self.spellings) ?? []
+        let slot = complaint.slot
         unreachableByRole = try store.read { db -> [String: [String]] in
             let sql = "SELECT role, node FROM member WHERE answered = 0 AND role IS NOT NULL AND node IS NOT NULL"
             let pairs = try Row.fetchAll(db, sql: sql).map { ($0["role"] as String, [$0["node"] as String]) }

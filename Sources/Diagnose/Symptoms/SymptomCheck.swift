@@ -83,7 +83,8 @@ package struct SymptomCheck {
     }
 
     private func candidate(_ candidate: Candidate) -> [RuleFileError] {
-        let (name, source) = (candidate.name, candidate.source)
+        let name = candidate.name
+        let source = candidate.source
         var problems: [RuleFileError] = []
         var columns: [String] = []
         let lists = [

@@ -27,10 +27,12 @@ struct PastedText {
             if byte == UInt8(ascii: "\\"), "\"'".utf8.contains(next) { continue }
             if byte == UInt8(ascii: "\\"), "nrt".utf8.contains(next) {
                 // A stack trace inside a JSON log.
-                (byte, index) = (0x20, index + 1)
+                byte = 0x20
+                index = index + 1
             } else if byte == 0xE2, next == 0x80, index + 1 < raw.count, (0x98...0x9D).contains(raw[index + 1]) {
                 // Typographic quotes.
-                (byte, index) = (UInt8(ascii: "'"), index + 2)
+                byte = UInt8(ascii: "'")
+                index = index + 2
             } else if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "`") {
                 byte = UInt8(ascii: "'")
             }

@@ -69,7 +69,8 @@ enum NodeFileFaults {
             steps: [
                 .stop(.all),
                 .edit(.other, file: "nodes.conf", what: "config epoch set to that of another master") { text, run in
-                    let (own, other) = (run.members(.other).first?.id.text, run.members(.master).first?.id.text)
+                    let own = run.members(.other).first?.id.text
+                    let other = run.members(.master).first?.id.text
                     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
                     let epoch = lines.first { line in other.map { line.hasPrefix($0) } ?? false }
                         .map { $0.split(separator: " ")[6] }

@@ -29,7 +29,8 @@ struct FaultRun: Sendable {
         guard shards.count >= min(masters, replicas, 2) else { throw missing("a replica for each of its masters") }
         guard let master = shards.first ?? orphaned.first else { throw missing("a master with slots") }
         let others = shards.count > 1 ? Array(shards.dropFirst()) : orphaned.filter { $0 != master }
-        let (other, last) = (others.first, others.last ?? master)
+        let other = others.first
+        let last = others.last ?? master
         self.cluster = cluster
         self.fault = fault
         let slots = Array(master.slots)

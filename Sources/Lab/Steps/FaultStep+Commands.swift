@@ -108,7 +108,8 @@ extension FaultStep {
         -> FaultStep
     {
         FaultStep { run in
-            let (donor, recipient) = (try run.first(source), try run.first(target))
+            let donor = try run.first(source)
+            let recipient = try run.first(target)
             let slots = choose(Array(donor.slots))
             // Otherwise the source's next heartbeat reclaims them wherever its epoch is higher.
             try await run.send(["CLUSTER", "BUMPEPOCH"], on: recipient)
@@ -136,7 +137,8 @@ extension FaultStep {
 
     /// Unassigns the slot in every node's view.
     static let uncoverSlot = FaultStep { run in
-        let (lab, slot) = (run.lab, run.slot)
+        let lab = run.lab
+        let slot = run.slot
         let command = RESPCommand("CLUSTER", "DELSLOTS", .number(slot))
         var holders = await run.cluster.holders(of: slot)
         // A heartbeat in flight while the slot was deleted reassigns it to its owner in some views.

@@ -233,7 +233,9 @@ extension History {
 
     /// Downsamples old data; once an hour is enough.
     package func downsample(at now: Date = .now) throws {
-        let (now, minute, day) = (now.milliseconds, Int64(60_000), Int64(86_400_000))
+        let now = now.milliseconds
+        let minute = Int64(60_000)
+        let day = Int64(86_400_000)
         try database.write { db in
             for (age, step) in [(day, 5 * minute), (14 * day, 60 * minute)] {
                 let end = (now - age) / step * step
@@ -391,7 +393,8 @@ extension History {
 
     /// Time series per node, with at most `points` points each.
     package func metrics(in range: Range<Date>, points: Int = 300) throws -> [(time: Date, numbers: NodeMetrics)] {
-        let (start, end) = (range.lowerBound.milliseconds, range.upperBound.milliseconds)
+        let start = range.lowerBound.milliseconds
+        let end = range.upperBound.milliseconds
         let step = max(1, (end - start) / Int64(points))
         return try database.read { db in
             let sql = """
@@ -439,7 +442,8 @@ extension History {
         try database.read { db in
             var addresses: [String: String] = [:]
             for row in try Row.fetchAll(db, sql: "SELECT id, node FROM member WHERE id IS NOT NULL ORDER BY last") {
-                let (id, node): (String, String) = (try row.decode(atIndex: 0), try row.decode(atIndex: 1))
+                let id: String = try row.decode(atIndex: 0)
+                let node: String = try row.decode(atIndex: 1)
                 addresses[id] = node
             }
             return addresses

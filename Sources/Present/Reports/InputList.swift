@@ -26,7 +26,8 @@ struct InputList {
         var kinds: [String] = []
         for input in inputs where input.kind != "unknown" && !kinds.contains(input.kind) { kinds.append(input.kind) }
         return kinds.flatMap { kind -> [String] in
-            let (files, name) = (inputs.filter { $0.kind == kind }, name(of: kind))
+            let files = inputs.filter { $0.kind == kind }
+            let name = name(of: kind)
             guard all || files.count <= Self.maxNamed else {
                 let plurals = ["nodes_conf": "nodes.conf files", "spare": "unused config files"]
                 let plural = language == .english ? plurals[kind] ?? name + "s" : name

@@ -24,7 +24,9 @@ struct ExaminationSchedule {
     ///   - foundChange: whether a state has changed, or an event was reported.
     ///   - hasError: whether a problem of at least that severity is open.
     mutating func recordExamination(at time: Date, foundChange: Bool, hasError: Bool) {
-        (lastExamination, self.hasError, isDueEarly) = (time, hasError, false)
+        lastExamination = time
+        self.hasError = hasError
+        isDueEarly = false
         if foundChange { lastChange = time }
     }
 

@@ -23,7 +23,8 @@ extension History {
                     + "\n"
             )
         }
-        var (text, day) = ("", "")
+        var text = ""
+        var day = ""
         for entry in (events.map { (time: $0.time, line: $0.line(style)) } + gaps).sorted(by: { $0.time < $1.time }) {
             if Event.day(entry.time) != day {
                 day = Event.day(entry.time)

@@ -90,7 +90,8 @@ struct LoadMonitor {
     /// - Returns: whether the poll was recorded.
     mutating func consumeIfQuiet(_ sample: LiveSample) -> Bool {
         var updated = detector
-        let (keys, now) = (updated.consume(sample).map(Key.init), plan.clock.now)
+        let keys = updated.consume(sample).map(Key.init)
+        let now = plan.clock.now
         guard !updated.needsDetails, keys.allSatisfy({ incidents[$0] != nil && now < nextStart }) else { return false }
         detector = updated
         for key in keys { incidents[key]?.lastSeen = now }
@@ -145,7 +146,8 @@ struct LoadMonitor {
         let nodes = examination.sample.nodes.filter { byNode[$0.name] != nil }.sorted { share($0) > share($1) }
             .prefix(min(Self.maxNodes, max(1, access.maxConnections / 2)))
         let job = Job(nodes: Set(nodes.map(\.name)))
-        (self.job, nextStart) = (job, plan.clock.now + Self.interval)
+        self.job = job
+        nextStart = plan.clock.now + Self.interval
         for trigger in triggers where job.nodes.contains(trigger.node) { incidents[Key(trigger)]?.trigger = trigger }
         var access = access
         access.includesUserData = plan.includesUserData
@@ -176,7 +178,8 @@ struct LoadMonitor {
             update.notes.append("the load measurement of \(node) timed out and is suspended for \(minutes) min")
         }
         for trigger in result.triggers {
-            let (key, cause) = (Key(trigger), result.causes[trigger.subject])
+            let key = Key(trigger)
+            let cause = result.causes[trigger.subject]
             if let cause, incidents[key]?.reportedIdentity != cause.identity { update.events.append(cause.event) }
             // Another incident may have begun during the measurement.
             if incidents[key]?.trigger.hasOtherCause(than: trigger) == true { continue }

@@ -72,8 +72,10 @@ struct NodeMeasurement: Sendable {
                 kind: .measured,
                 text: TerminalText.clean(String(summary.prefix(Self.maxCharacters)))
             )
-            (event.nodes, event.pod) = ([node.name], examination.diagnosis.labels.pod(of: node.name))
-            (event.subject, event.name) = (subject.rawValue, cause.name)
+            event.nodes = [node.name]
+            event.pod = examination.diagnosis.labels.pod(of: node.name)
+            event.subject = subject.rawValue
+            event.name = cause.name
             event.includesUserData = access.includesUserData ? true : nil
             causes[subject] = Cause(
                 event: event,

@@ -158,7 +158,8 @@ package struct ProblemTracker: Sendable {
         tracked[id] = known
         // Don't rewrite an episode in every scan just because its message contains a duration.
         var same = known.episode
-        (same.message, same.impact) = (before.message, before.impact)
+        same.message = before.message
+        same.impact = before.impact
         if isNew || same != before || event != nil { changed.append(known.episode) }
         return event.map { [$0] } ?? []
     }

@@ -294,8 +294,10 @@ package struct Watch {
     private mutating func finish(_ round: Round, since start: ContinuousClock.Instant) -> Round {
         var round = round
         let elapsed = plan.clock.now - start
-        (round.open, round.ended) = (tracker.open, tracker.ended)
-        (round.pause, round.seconds) = (pause(round.time, after: elapsed), elapsed / .seconds(1))
+        round.open = tracker.open
+        round.ended = tracker.ended
+        round.pause = pause(round.time, after: elapsed)
+        round.seconds = elapsed / .seconds(1)
         // A scan that took minutes was interrupted, too.
         due = round.time + min(round.seconds, Self.hostInterval) + round.pause / .seconds(1)
         return round
@@ -324,7 +326,8 @@ package struct Watch {
     /// Scans from the seeds; if none responds, from the last known members as well.
     private mutating func examine(reusing cachedHostData: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
-        (access, examinesHost) = (sources.access, sources.examinesHost)
+        access = sources.access
+        examinesHost = sources.examinesHost
         sources.measuredNodes = load.measuredNodes
         sources.watchState = earlierScans
         sources.cachedSamples = cachedHostData

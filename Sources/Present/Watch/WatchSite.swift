@@ -233,7 +233,8 @@ extension WatchSite {
 
     /// Constant-time comparison.
     private static func isEqual(_ left: String, _ right: String) -> Bool {
-        let (left, right) = (Array(left.utf8), Array(right.utf8))
+        let left = Array(left.utf8)
+        let right = Array(right.utf8)
         return left.count == right.count && zip(left, right).reduce(0) { $0 | ($1.0 ^ $1.1) } == 0
     }
 
@@ -381,8 +382,12 @@ extension WatchSite {
         let text: String
 
         init(_ event: Event, language: Language) {
-            (time, kind, severity, rule) = (event.time, event.kind, event.severity, event.rule)
-            (label, text) = (event.label(language), event.sentence(language))
+            time = event.time
+            kind = event.kind
+            severity = event.severity
+            rule = event.rule
+            label = event.label(language)
+            text = event.sentence(language)
         }
     }
 

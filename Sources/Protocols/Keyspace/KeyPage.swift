@@ -60,7 +60,8 @@ package struct KeyPage: Sendable {
     package mutating func sample(using sampler: inout KeySampler?) {
         guard sampler != nil else { return }
         let kept = names.compactMap { name in sampler?.nextWeight().map { (name, $0) } }
-        (names, weights) = (kept.map(\.0), kept.map(\.1))
+        names = kept.map(\.0)
+        weights = kept.map(\.1)
         records.removeLast(records.count - names.count)
     }
 
@@ -179,7 +180,10 @@ package struct KeySampler: Sendable {
         let end = wanted.dividingFullWidth(total.multipliedFullWidth(by: picked + 1)).quotient
         listed += 1
         guard isOrderRandom || listed > covered else { return nil }
-        defer { (picked, covered) = (picked + 1, end) }
+        defer {
+            picked = picked + 1
+            covered = end
+        }
         return end - covered
     }
 }

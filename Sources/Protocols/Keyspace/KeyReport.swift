@@ -107,7 +107,8 @@ package struct KeyReport: Sendable {
     package var withoutNames: KeyReport {
         var report = self
         report.hasNames = false
-        (report.summary.patterns, report.summary.tags) = ([], [])
+        report.summary.patterns = []
+        report.summary.tags = []
         for list in [\KeySummary.largest, \.longest, \.hottest] {
             for index in summary[keyPath: list].indices { report.summary[keyPath: list][index].name = nil }
         }

@@ -40,7 +40,8 @@ struct ApplyRun {
     private var style: TerminalStyle { ReportWriter(flags: flags).style }
 
     mutating func apply(_ plan: RepairPlan, in examination: Examination, seeds: [Endpoint]) async throws {
-        var (plan, examination) = (plan, examination)
+        var plan = plan
+        var examination = examination
         scanner.lost = plan.lost.map { Set($0.addresses) } ?? scanner.lost
         examination.lost = scanner.lost
         manualBackup = manualBackup ?? examination.manualBackup

@@ -82,7 +82,8 @@ struct PlanText {
 
     /// The plan without its title and its next step.
     var steps: String {
-        var (text, rule) = ("", "")
+        var text = ""
+        var rule = ""
         for group in StepGroup.group(plan.steps) {
             if group.first.rule != rule { text += "\n  \(group.first.rule)\n" + reason(group.first.rule) }
             rule = group.first.rule

@@ -107,7 +107,9 @@ struct KeysCommand: ResultCommand {
         let line = ProgressLine()
         defer { line.end() }
         var options = KeyOptions()
-        (options.top, options.maxLoad, options.sample) = (top, maxLoad, sample)
+        options.top = top
+        options.maxLoad = maxLoad
+        options.sample = sample
         let shares = Mutex("")
         if !noNames {
             options.preview = { prefixes, bytes in

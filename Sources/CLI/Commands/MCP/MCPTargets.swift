@@ -80,7 +80,9 @@ final class MCPTargets: Sendable {
         var sources = try await flags.sources(target.arguments)
         if flags.host != true {
             // These would read files of this host, and try its ports and the addresses of earlier scans.
-            (sources.examinesHost, sources.knownServers, sources.lostNodes) = (false, KnownServers(), LostNodeLocator())
+            sources.examinesHost = false
+            sources.knownServers = KnownServers()
+            sources.lostNodes = LostNodeLocator()
             sources.tools = nil
         }
         if !flags.privacy.includeUserData, try sources.snapshot?.store.containsUserData() == true {

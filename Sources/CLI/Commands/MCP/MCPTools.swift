@@ -158,7 +158,9 @@ struct MCPTools: Sendable {
             let examination = try await targets.lastExamination(targets[arguments], book: rules)
             let sql = arguments["sql"]?.string ?? ""
             var budget = RuleBudget.user
-            (budget.seconds, budget.rows, budget.truncatesRows) = (5, Self.maxRows + 1, true)
+            budget.seconds = 5
+            budget.rows = Self.maxRows + 1
+            budget.truncatesRows = true
             do {
                 let statement = try RuleConnection(examination.store, maxText: 20_000).prepare(sql)
                 let rows = try statement.rows(budget: budget)
@@ -219,7 +221,8 @@ struct MCPTools: Sendable {
                 }
                 return time.date
             }
-            let (start, end) = (try time("since") ?? .now - 86_400, try time("until") ?? .now)
+            let start = try time("since") ?? .now - 86_400
+            let end = try time("until") ?? .now
             guard start < end else { throw CommandError(.usage, "since must be before until.") }
             let seeds = targets[arguments].seeds
             guard !seeds.isEmpty else {

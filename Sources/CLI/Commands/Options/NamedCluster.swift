@@ -105,10 +105,14 @@ struct NamedCluster {
         guard !nodes.isEmpty else { throw InputError("\(name) needs `nodes`, a list of HOST:PORT") }
         self.name = name
         seeds = nodes.map(\.endpoint)
-        (user, passwordFile) = (entry["user"] as? String, path("password-file"))
+        user = entry["user"] as? String
+        passwordFile = path("password-file")
         sentinelUser = entry["sentinel-user"] as? String
         sentinelPasswordFile = path("sentinel-password-file")
         usesTLS = entry["tls"] as? Bool == true || nodes.contains { $0.uri?.isTLS == true }
-        (cacert, cert, key, sni) = (path("cacert"), path("cert"), path("key"), entry["sni"] as? String)
+        cacert = path("cacert")
+        cert = path("cert")
+        key = path("key")
+        sni = entry["sni"] as? String
     }
 }

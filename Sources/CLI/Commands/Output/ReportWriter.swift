@@ -50,7 +50,8 @@ struct ReportWriter {
     }
 
     private func write(_ report: Report, inFiles shared: Report?) throws {
-        var (report, shared) = (report, shared ?? report)
+        var report = report
+        var shared = shared ?? report
         report.language = flags.languageFlags.language
         shared.language = flags.languageFlags.language
         for (format, path) in try flags.files() {

@@ -79,7 +79,8 @@ struct UpgradeReport {
     }
 
     private var order: String {
-        let (restarts, failovers) = (count(.restart), count(.failover))
+        let restarts = count(.restart)
+        let failovers = count(.failover)
         let inContainers = !report.labels.isEmpty
         let lead =
             inContainers

@@ -49,7 +49,8 @@ struct HistoryCommand: ReportCommand {
     var target: String?
 
     func run() async throws {
-        let (start, end) = (since?.date ?? .distantPast, until?.date ?? .distantFuture)
+        let start = since?.date ?? .distantPast
+        let end = until?.date ?? .distantFuture
         guard start <= end else { throw CommandError(.usage, "--since is later than --until. Swap the two times.") }
         let targets = target.map { [$0] } ?? []
         let cluster = try NamedCluster.find(targets, in: clusters)
@@ -146,7 +147,8 @@ struct HistoryCommand: ReportCommand {
             )
         }
         if try !history.unwatched(time..<time + 0.001).isEmpty {
-            let (asked, found) = (Event.timeOfDay(time), "\(Event.day(kept.time)) \(Event.timeOfDay(kept.time))")
+            let asked = Event.timeOfDay(time)
+            let found = "\(Event.day(kept.time)) \(Event.timeOfDay(kept.time))"
             let message = flags.languageFlags.language.localized(
                 "the cluster was not watched at \(asked). Showing the snapshot from \(found)."
             )

@@ -30,7 +30,8 @@ extension PastProblem {
     }
 
     private init(_ episode: Episode, language: Language) {
-        let (opened, closed) = (Event.timeOfDay(episode.opened), Event.timeOfDay(episode.closed ?? episode.opened))
+        let opened = Event.timeOfDay(episode.opened)
+        let closed = Event.timeOfDay(episode.closed ?? episode.opened)
         self.init(
             subject: episode.rule,
             node: episode.nodes.first,

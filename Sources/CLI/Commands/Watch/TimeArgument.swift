@@ -21,13 +21,19 @@ struct TimeArgument: ExpressibleByArgument {
         let parts = (utc ?? text[...]).replacing("T", with: " ").split(separator: " ")
         guard (1...2).contains(parts.count) else { return nil }
         // The C library also prints the local times, so both agree on the time zone.
-        var (seconds, local) = (time_t(now.timeIntervalSince1970), tm())
+        var seconds = time_t(now.timeIntervalSince1970)
+        var local = tm()
         localtime_r(&seconds, &local)
-        (local.tm_hour, local.tm_min, local.tm_sec, local.tm_isdst) = (0, 0, 0, -1)
+        local.tm_hour = 0
+        local.tm_min = 0
+        local.tm_sec = 0
+        local.tm_isdst = -1
         if let day = parts.first, day.contains("-") {
             let numbers = Self.numbers(in: day, separator: "-")
             guard numbers.count == 3, 1...12 ~= numbers[1], 1...31 ~= numbers[2] else { return nil }
-            (local.tm_year, local.tm_mon, local.tm_mday) = (numbers[0] - 1900, numbers[1] - 1, numbers[2])
+            local.tm_year = numbers[0] - 1900
+            local.tm_mon = numbers[1] - 1
+            local.tm_mday = numbers[2]
         } else if parts.count == 2 {
             return nil
         }
@@ -35,7 +41,9 @@ struct TimeArgument: ExpressibleByArgument {
             let numbers = Self.numbers(in: clock, separator: ":")
             guard (2...3).contains(numbers.count), (0..<24).contains(numbers[0]), numbers.allSatisfy({ 0..<60 ~= $0 })
             else { return nil }
-            (local.tm_hour, local.tm_min, local.tm_sec) = (numbers[0], numbers[1], numbers.count == 3 ? numbers[2] : 0)
+            local.tm_hour = numbers[0]
+            local.tm_min = numbers[1]
+            local.tm_sec = numbers.count == 3 ? numbers[2] : 0
         } else if parts.count == 2 || !text.contains("-") {
             return nil
         }

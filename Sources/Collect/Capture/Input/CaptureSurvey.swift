@@ -62,7 +62,8 @@ struct CaptureSurvey {
             {
                 if contents.tracks.count < Self.maxTracks {
                     var track = contents.whole
-                    (track.interface, track.start) = (packet.capturePoint, packet.time)
+                    track.interface = packet.capturePoint
+                    track.start = packet.time
                     track.frames = packet.frame...packet.frame
                     contents.tracks.append(track)
                     samples.append(CaptureClocks.Sample(limit: limit))
@@ -90,7 +91,8 @@ struct CaptureSurvey {
     }
 
     private mutating func add(_ contents: Contents) {
-        var (parts, report) = (contents.tracks, contents.report)
+        var parts = contents.tracks
+        var report = contents.report
         var captures = 1
         var lastFrame = 0
         for (index, (before, part)) in zip(contents.tracks, contents.tracks.dropFirst()).enumerated() {

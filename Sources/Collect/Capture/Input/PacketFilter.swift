@@ -31,7 +31,9 @@ struct PacketFilter: ~Copyable {
     private mutating func matchesInside(_ outer: Packet) -> Bool {
         guard segment.read(outer) == .segment, let inner = segment.inner else { return false }
         var packet = Packet(in: inner.start)
-        (packet.captured, packet.length, packet.link) = (inner.captured, inner.length, 101)
+        packet.captured = inner.captured
+        packet.length = inner.length
+        packet.link = 101
         return matches(packet)
     }
 

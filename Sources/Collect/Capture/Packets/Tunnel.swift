@@ -91,7 +91,8 @@ struct Tunnel {
         let flags = gre.big16(0)
         // Source routes and the version of PPTP have other layouts.
         guard flags & 0x4007 == 0 else { return .none(.notTCP) }
-        let (hasKey, isNumbered) = (flags & 0x2000 != 0, flags & 0x1000 != 0)
+        let hasKey = flags & 0x2000 != 0
+        let isNumbered = flags & 0x1000 != 0
         let key = flags & 0x8000 == 0 ? 4 : 8
         let end = key + (hasKey ? 4 : 0) + (isNumbered ? 4 : 0)
         guard count >= end else { return .none(.cut) }

@@ -87,8 +87,13 @@ struct ActionArguments {
                 arguments.name = "no one"
             }
         case "CLUSTER FORGET", "CLUSTER REPLICATE": arguments.subjectID = id(2)
-        case "CLUSTER SETSLOT": (arguments.value, arguments.name, arguments.subjectID) = (number(2), modifier(3), id(4))
-        case "CLIENT PAUSE": (arguments.value, arguments.name) = (number(2), modifier(3))
+        case "CLUSTER SETSLOT":
+            arguments.value = number(2)
+            arguments.name = modifier(3)
+            arguments.subjectID = id(4)
+        case "CLIENT PAUSE":
+            arguments.value = number(2)
+            arguments.name = modifier(3)
         case "DEBUG SLEEP": arguments.value = number(2)
         case "ACL SETUSER", "ACL DELUSER": arguments.user = word(2)
         default: arguments.name = modifier(1) ?? modifier(2)

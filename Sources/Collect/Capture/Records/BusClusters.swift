@@ -32,7 +32,8 @@ struct BusClusters {
 
     /// Merges two clusters; returns whether they were separate.
     @discardableResult mutating func join(_ first: NodeID, with second: NodeID) -> Bool {
-        let (kept, lost) = (compressPath(first), compressPath(second))
+        let kept = compressPath(first)
+        let lost = compressPath(second)
         guard kept != lost, parents.count < Self.limit else { return false }
         parents[lost] = kept
         senderCounts[kept, default: 0] += senderCounts.removeValue(forKey: lost) ?? 0

@@ -200,7 +200,8 @@ struct BusRecords {
 
     /// Checks whether the sender is at the node's previous address.
     private mutating func noteDuplicateNode(_ header: BusHeader, of node: inout BusNode, place: BusMessageContext) {
-        let (old, end) = (node.listener, place.moment.end)
+        let old = node.listener
+        let end = place.moment.end
         let isListening = place.end.port == header.busPort ?? Self.busPort(header.port)
         if isListening { node.listener = (place.from, end) }
         let hasOtherPort = node.hasHeader && node.port != header.port

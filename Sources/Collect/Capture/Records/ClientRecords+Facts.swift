@@ -289,7 +289,8 @@ extension ClientRecords {
             guard let counts = node.slots else { continue }
             let name = node.key.text
             for slot in 0..<HashSlot.count {
-                let (reads, writes) = (Int(counts[slot]), Int(counts[slot + HashSlot.count]))
+                let reads = Int(counts[slot])
+                let writes = Int(counts[slot + HashSlot.count])
                 guard reads > 0 || writes > 0 else { continue }
                 let tagged = Int(counts[slot + HashSlot.count * 2])
                 list.append(TrafficSlotFact(node: name, slot: slot, reads: reads, writes: writes, tagged: tagged))

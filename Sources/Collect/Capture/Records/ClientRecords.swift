@@ -480,7 +480,8 @@ struct ClientRecords: ~Copyable {
         var key = ErrorKey(conversation: conversation, command: command, code: code, reason: reason)
         if code == "NOPERM" {
             let denial = ErrorReason.denial(line)
-            (key.denied, key.user) = (denial.object, denial.user ?? user)
+            key.denied = denial.object
+            key.user = denial.user ?? user
         }
         noteError(key, at: moment)
         return switch code {

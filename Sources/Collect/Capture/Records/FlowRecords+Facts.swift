@@ -9,7 +9,8 @@ extension FlowRecords {
             return fact
         }
         summary.attempts = failures.map { key, failure in
-            let (server, seen) = (key.server.text, failure.seen)
+            let server = key.server.text
+            let seen = failure.seen
             return ConnectFailureFact(
                 client: key.client.text,
                 server: server,

@@ -147,7 +147,8 @@ extension UnsafeMutablePointer<Flow> {
         let isSecond =
             flow.clientDirection == 1 || flow.clientDirection == 2 && flow.address(1).port > flow.address(0).port
         let client = isSecond ? 1 : 0
-        let (fromClient, fromServer) = (directions[client], directions[client ^ 1])
+        let fromClient = directions[client]
+        let fromServer = directions[client ^ 1]
         let session = flow.client
         let isIdle = flow.closeTime > session.sync.lastTime && session.sync.lastTime > 0
         let stillZero =

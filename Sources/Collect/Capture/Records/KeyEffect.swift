@@ -31,7 +31,8 @@ enum KeyEffect: UInt8 {
         size: Int
     ) -> (effect: KeyEffect, lifetime: UInt32) {
         guard self == .set || self == .expire else { return (self, 0) }
-        var (unit, place) = (0, 2)
+        var unit = 0
+        var place = 2
         if reader.isArgument(0, bytes: bytes, size: size, wanted: "SET") {
             if reader.skim.count == 3 { return (.set, 0) }
             // Any other option, or one behind a value that was too long to keep, leaves the outcome open.
@@ -39,7 +40,8 @@ enum KeyEffect: UInt8 {
                 reader.isArgument(3, bytes: bytes, size: size, wanted: "EX")
                 ? true : reader.isArgument(3, bytes: bytes, size: size, wanted: "PX")
             guard reader.skim.count == 5, isExpiry else { return (.change, 0) }
-            (unit, place) = (3, 4)
+            unit = 3
+            place = 4
         }
         guard let word = reader.argument(place, bytes: bytes, size: size),
             let count = UInt32(String(decoding: word, as: UTF8.self)),

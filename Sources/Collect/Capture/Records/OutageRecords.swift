@@ -46,7 +46,10 @@ struct OutageRecords {
             outages[number].requests += requests
             return
         }
-        if time > port.lastServerClose + Self.burstWindow { (port.hangUps, port.requests) = (0, 0) }
+        if time > port.lastServerClose + Self.burstWindow {
+            port.hangUps = 0
+            port.requests = 0
+        }
         port.hangUps += 1
         port.requests += requests
         port.lastServerClose = max(time, port.lastServerClose)

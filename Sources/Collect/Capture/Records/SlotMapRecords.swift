@@ -50,9 +50,11 @@ struct SlotMapRecords {
             if let slots = entry["slots"]?.array, let nodes = entry["nodes"]?.array {
                 let masters = nodes.filter { $0["role"]?.string == "master" }
                 let node = masters.first { $0["health"]?.string == "online" } ?? masters.first
-                (bounds, master) = (slots, (node?["endpoint"], node?["port"] ?? node?["tls-port"]))
+                bounds = slots
+                master = (node?["endpoint"], node?["port"] ?? node?["tls-port"])
             } else if let range = entry.array, range.count > 2, let node = range[2].array, node.count > 1 {
-                (bounds, master) = (Array(range.prefix(2)), (node[0], node[1]))
+                bounds = Array(range.prefix(2))
+                master = (node[0], node[1])
             } else {
                 return
             }

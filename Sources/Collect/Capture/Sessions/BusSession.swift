@@ -50,7 +50,8 @@ final class BusSession {
     }
 
     private func consume(_ message: BusMessageView, direction: Int, at moment: Moment, into records: inout BusRecords) {
-        let (side, other) = (sides[direction], sides[direction ^ 1])
+        let side = sides[direction]
+        let other = sides[direction ^ 1]
         messages += 1
         // A light header has no sender ID; use the connection's.
         records.count(message, by: message.sender?.id ?? side.sender, from: side.address, to: other.address, at: moment)

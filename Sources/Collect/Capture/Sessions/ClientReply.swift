@@ -48,7 +48,8 @@ enum ClientReply {
     /// Whether the reply, which must have at least three bytes, is any kind of null or an empty array.
     @inline(__always)
     static func isNullOrEmpty(_ bytes: UnsafeRawPointer) -> Bool {
-        let (type, next) = (bytes.byte(0), bytes.byte(1))
+        let type = bytes.byte(0)
+        let next = bytes.byte(1)
         return type == 0x5F || type == 0x24 && next == 0x2D || type == 0x2A && (next == 0x2D || next == 0x30)
     }
 

@@ -15,14 +15,16 @@ struct ProxyHeader {
             guard let end = line.firstIndex(of: 0x0A), line[end - 1] == 0x0D else { return nil }
             let fields = String(decoding: line[..<(end - 1)], as: UTF8.self).split(separator: " ")
             guard fields.count > 1, ["TCP4", "TCP6", "UNKNOWN"].contains(fields[1]) else { return nil }
-            (version, length) = (1, end + 1)
+            version = 1
+            length = end + 1
             if fields.count == 6, let address = IPAddress(String(fields[2])), let port = UInt16(fields[4]) {
                 client = NodeKey(address: address, port: port)
             }
         } else if count >= 16, StreamStart.starts(bytes, count: count, text: "\r\n\r\n\0\r\nQUIT\n"),
             bytes.byte(12) >> 4 == 2
         {
-            (version, length) = (2, 16 + Int(bytes.big16(14)))
+            version = 2
+            length = 16 + Int(bytes.big16(14))
             guard length <= count else { return nil }
             guard bytes.byte(12) & 15 == 1 else { return }
             if bytes.byte(13) == 0x11, length >= 28 {

@@ -52,12 +52,16 @@ struct DuplicateFilter {
         mutating func advance(_ segment: Segment) -> Bool {
             var isFurther = false
             if !isKnown || Self.isBeyond(segment.end, known: end) {
-                (end, isKnown, isFurther) = (segment.end, true, true)
+                end = segment.end
+                isKnown = true
+                isFurther = true
             }
             if segment.flags & Segment.ack != 0,
                 !hasAcknowledged || Self.isBeyond(segment.acknowledged, known: acknowledged)
             {
-                (acknowledged, hasAcknowledged, isFurther) = (segment.acknowledged, true, true)
+                acknowledged = segment.acknowledged
+                hasAcknowledged = true
+                isFurther = true
             }
             return isFurther
         }

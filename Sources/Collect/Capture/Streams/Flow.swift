@@ -115,7 +115,8 @@ struct Flow {
     /// FIN or RST; the first one counts.
     mutating func end(_ direction: Int, at time: UInt64, isReset: Bool) {
         if isReset {
-            (wasReset, resetDirection) = (true, UInt8(direction))
+            wasReset = true
+            resetDirection = UInt8(direction)
             if handshake == .requested, clientDirection != UInt8(direction) { handshake = .refused }
         }
         guard closingDirection == 2 else { return }
@@ -438,7 +439,8 @@ extension UnsafeMutablePointer<Flow> {
         var blank = 0
         while blank < count, bytes.byte(blank) == 0x0A { blank += 1 }
         guard blank < count else { return }
-        let (start, rest) = (bytes + blank, count - blank)
+        let start = bytes + blank
+        let rest = count - blank
         guard StreamStart.isReply(start, count: rest) else { return become(.other) }
         if !pointee.client.text.isEmpty {
             var earlier = pointee.client.textMoment(moment)

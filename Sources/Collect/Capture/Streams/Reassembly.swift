@@ -152,7 +152,8 @@ struct Reassembly {
 
     /// Whether the segment has bytes that were neither delivered nor are waiting.
     static func lacks(_ segment: Segment, flow: UnsafeMutablePointer<Flow>, direction: Int) -> Bool {
-        let (start, end) = (segment.sequence, segment.end)
+        let start = segment.sequence
+        let end = segment.end
         guard start != end, Int32(bitPattern: end &- flow.directions[direction].next) > 0 else { return false }
         let fin = segment.flags & Segment.fin
         return !flow.pointee.held.contains { held in

@@ -43,10 +43,13 @@ struct StreamDirection {
     mutating func noteRetransmission(_ sequence: UInt32, at time: UInt64, frame: Int) {
         retransmissions += 1
         if repeatedSince == 0 || sequence != repeated {
-            (repeated, repeatedSince, repeatedFrame) = (sequence, time, frame)
+            repeated = sequence
+            repeatedSince = time
+            repeatedFrame = frame
         }
         if time > repeatedSince, time - repeatedSince > longestRetransmission {
-            (longestRetransmission, longestRetransmissionFrame) = (time - repeatedSince, repeatedFrame)
+            longestRetransmission = time - repeatedSince
+            longestRetransmissionFrame = repeatedFrame
         }
     }
 

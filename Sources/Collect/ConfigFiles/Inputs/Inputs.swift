@@ -248,14 +248,18 @@ package struct Inputs: Sendable {
 
     /// Reads the last `maxTextBytes` of a text, given the head that was already read.
     private static func tail(_ handle: FileHandle, head: [UInt8], isFile: Bool) throws -> [UInt8] {
-        var (bytes, total) = (head, head.count)
+        var bytes = head
+        var total = head.count
         if isFile {
             let start = max(
                 UInt64(head.count),
                 max(try handle.seekToEnd(), UInt64(maxTextBytes)) - UInt64(maxTextBytes)
             )
             try handle.seek(toOffset: start)
-            if start > head.count { (bytes, total) = ([], Int(start)) }
+            if start > head.count {
+                bytes = []
+                total = Int(start)
+            }
         }
         while total < maxStreamBytes || isFile && bytes.count < maxTextBytes,
             let more = try handle.read(upToCount: 1 << 20), !more.isEmpty

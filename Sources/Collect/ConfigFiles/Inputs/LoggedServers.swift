@@ -139,7 +139,8 @@ struct LoggedServers: Sendable {
             guard !viewed.contains(id), own?.faults.contains(where: { $0.peer == id.text }) != true else { return nil }
             fact.node = name(of: id) ?? "node \(id.short)"
             if let own, own.identity.id != id {
-                (fact.kind, fact.peer) = (StatedFault.Kind.idReplaced.rawValue, id.text)
+                fact.kind = StatedFault.Kind.idReplaced.rawValue
+                fact.peer = id.text
             } else if own?.identity.isReplica == true, fact.kind == StatedFault.Kind.masterFailed.rawValue {
                 fact.kind = StatedFault.Kind.replicaFailed.rawValue
             }

@@ -97,7 +97,8 @@ struct PasteSample: Sendable {
         var nodes = paste.check.nodes
         nodes[0].flags.insert(.myself)
         var asked = PastedServer(Speaker(), source: source)
-        (asked.speaker.host, asked.speaker.port) = (nodes[0].host, nodes[0].port)
+        asked.speaker.host = nodes[0].host
+        asked.speaker.port = nodes[0].port
         asked.add(PastedServer.check, content: .nodes(NodeList(nodes: nodes, isComplete: true)))
         if let known = servers.firstIndex(where: { $0.isSource(of: asked) }) {
             servers[known].merge(asked)

@@ -201,9 +201,8 @@ struct PastedServer: Sendable {
                 var master = SentinelView.Master(line)
                 // The lists don't name their master.
                 if masters.count == 1 {
-                    (master.replicas, master.sentinels) = (
-                        lines.filter { $0.hasFlag("slave") }, lines.filter { $0.hasFlag("sentinel") }
-                    )
+                    master.replicas = lines.filter { $0.hasFlag("slave") }
+                    master.sentinels = lines.filter { $0.hasFlag("sentinel") }
                 }
                 let isComplete =
                     line.integer("num-slaves") == master.replicas.count

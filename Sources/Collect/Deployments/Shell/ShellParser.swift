@@ -275,7 +275,9 @@ struct ShellParser {
     private mutating func forLoop() -> ScriptNode {
         skipBlanks()
         if consume("((") {
-            let (start, test, step) = (expression(), expression(), expression())
+            let start = expression()
+            let test = expression()
+            let step = expression()
             _ = block(until: "do")
             let body = ScriptNode.sequence([block(until: "done"), .arithmetic(step)])
             return .sequence([.arithmetic(start), .loop(.arithmetic(test), runsOn: true, body)])
@@ -457,7 +459,8 @@ struct ShellParser {
             if operation.isEmpty, let symbol = symbols.first(where: isAt), consume(symbol) {
                 operation = symbol
             } else {
-                (variable, operation) = ("", "unknown")
+                variable = ""
+                operation = "unknown"
             }
             argument = word { $0 == "}" }
         }

@@ -102,7 +102,8 @@ extension ShellSimulation {
 
     private mutating func call(_ body: ScriptNode, arguments: [String]) -> Status {
         let outer = (state.arguments, state.shadowed)
-        (state.arguments, state.shadowed) = (arguments, [:])
+        state.arguments = arguments
+        state.shadowed = [:]
         let status = rejoining([.returned]) { $0.run(body) }
         for (name, value) in state.shadowed { state.variables.values[name] = value }
         (state.arguments, state.shadowed) = outer

@@ -326,12 +326,18 @@ struct ShellSimulation {
                 pieces = pieces.joined(separator: " ")
                     .split(omittingEmptySubsequences: false, whereSeparator: \.isWhitespace).map(String.init)
                 for (index, piece) in pieces.enumerated() {
-                    if index > 0 { (done, open) = (done + open, []) }
+                    if index > 0 {
+                        done = done + open
+                        open = []
+                    }
                     if !piece.isEmpty { extend([piece]) }
                 }
             default:
                 for (index, piece) in pieces.enumerated() {
-                    if index > 0 { (done, open) = (done + open, []) }
+                    if index > 0 {
+                        done = done + open
+                        open = []
+                    }
                     extend([piece])
                 }
             }

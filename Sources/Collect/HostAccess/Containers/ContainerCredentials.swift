@@ -10,7 +10,9 @@ package struct GivenCredentials: Sendable {
     let tls: TLSOptions?
 
     package init(hasUser: Bool, tls: TLSOptions?, password: @escaping @Sendable (ServerContainer) -> Secret?) {
-        (self.hasUser, self.tls, self.password) = (hasUser, tls, password)
+        self.hasUser = hasUser
+        self.tls = tls
+        self.password = password
     }
 }
 

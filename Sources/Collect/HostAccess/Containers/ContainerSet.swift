@@ -123,7 +123,10 @@ package final class ContainerSet: Sendable {
         async throws(ContainerError)
     {
         let list = try await source.list()
-        (self.source, self.named, self.given, self.isInside) = (source, named, given, isInside)
+        self.source = source
+        self.named = named
+        self.given = given
+        self.isInside = isInside
         noServerError = ContainerError(ifEmpty)
         self.clock = clock
         state = Mutex(State(list: list, listTime: clock.now, credentialCheckTime: clock.now))
@@ -146,8 +149,12 @@ package final class ContainerSet: Sendable {
             let isDue =
                 keys != Set(state.list.containers.map(\.key))
                 || state.credentialCheckTime + Self.credentialCacheDuration < clock.now
-            if isDue { (state.checkedCredentials, state.credentialCheckTime) = ([], clock.now) }
-            (state.list, state.listTime) = (list, clock.now)
+            if isDue {
+                state.checkedCredentials = []
+                state.credentialCheckTime = clock.now
+            }
+            state.list = list
+            state.listTime = clock.now
             state.logins = state.logins.filter { keys.contains($0.key) }
             return isDue
         }
@@ -157,7 +164,10 @@ package final class ContainerSet: Sendable {
 
     /// Makes the containers of these workloads the members, and drops all other tunnels and credentials.
     package func setMembers(workloads: Set<String>) async {
-        state.withLock { ($0.workloads, $0.firstWorkloads) = (workloads, $0.firstWorkloads ?? workloads) }
+        state.withLock {
+            $0.workloads = workloads
+            $0.firstWorkloads = $0.firstWorkloads ?? workloads
+        }
         let members = members
         await authenticate(to: members)
         let keys = Set(members.map(\.key))

@@ -32,7 +32,10 @@ struct CredentialSearch {
         secrets: ContainerSecrets,
         earlier: ContainerCredentials?
     ) {
-        (self.container, self.set, self.secrets, self.earlier) = (container, set, secrets, earlier)
+        self.container = container
+        self.set = set
+        self.secrets = secrets
+        self.earlier = earlier
     }
 
     /// - Parameter readsPasswords: false to try only the operator's password.
@@ -83,7 +86,8 @@ struct CredentialSearch {
         // Without a certificate the server can't be queried, and an unreadable Secret is the only sign of a password.
         let isNeeded = refusedPasswords.isEmpty ? await accepts(nil).map(!) : true
         guard isNeeded ?? (!login.obstacles.isEmpty && readFailure != nil) else { return }
-        (login.password, login.isRefused) = (given ?? found.first?.text, true)
+        login.password = given ?? found.first?.text
+        login.isRefused = true
         let explanation =
             if let tried = found.first(where: { $0.stored != nil }) ?? found.first {
                 "The password in \(tried.origin) was rejected. If it was changed after the server started, "
@@ -223,7 +227,8 @@ struct CredentialSearch {
             key: files["--key"]?.text
         )
         do {
-            (login.tls, login.certificateOrigin) = (try TLSContext(options, defaults: credentials), origin)
+            login.tls = try TLSContext(options, defaults: credentials)
+            login.certificateOrigin = origin
             return nil
         } catch {
             return

@@ -197,7 +197,8 @@ struct Docker: Sendable {
             )
         }
         if let error = state.error, !error.isEmpty, container.state != .running {
-            (container.waitingReason, container.waitingDetail) = ("StartError", error)
+            container.waitingReason = "StartError"
+            container.waitingDetail = error
         }
         guard let health = state.health, health.status != "starting", container.state == .running else { return }
         container.isReady = health.status == "healthy"
@@ -236,7 +237,9 @@ struct Docker: Sendable {
         guard [.running, .paused].contains(container.state) else { return }
         let isLocal = isLocal(object)
         if object.hostConfig?.networkMode == "host" {
-            (container.addresses, container.names, container.hasRoute) = (["127.0.0.1"], [], isLocal)
+            container.addresses = ["127.0.0.1"]
+            container.names = []
+            container.hasRoute = isLocal
             return
         }
         container.addresses = (networks.map(\.ipAddress) + networks.map(\.globalIPv6Address)).compactMap(\.self).filter

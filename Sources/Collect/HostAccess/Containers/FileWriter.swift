@@ -28,7 +28,10 @@ package struct FileWriter: Sendable, Equatable {
         let script = start.command.map { $0.reveal() }.joined(separator: " ").replacing(/\d?>&\d/, with: "")
             .replacing(/>+/) { " \($0.output) " }.filter { !"\"'".contains($0) }
         // Without a command, the image's entrypoint runs.
-        var (replaces, mayWrite, edits, testsFile) = (false, script.isEmpty, false, false)
+        var replaces = false
+        var mayWrite = script.isEmpty
+        var edits = false
+        var testsFile = false
         for command in script.split(whereSeparator: ";&|\n".contains) {
             let words = command.split(whereSeparator: \.isWhitespace).drop {
                 Self.prefixes.contains(name($0)) || $0.hasPrefix("-") || $0.contains("=")

@@ -152,7 +152,8 @@ struct Kubernetes: Sendable {
         var start = ContainerStart(command: ((spec.command ?? []) + (spec.args ?? [])).map { Secret($0) })
         start.argumentList = spec.args != nil ? "args" : spec.command != nil ? "command" : nil
         for variable in spec.env ?? [] {
-            let (secret, map) = (variable.valueFrom?.secretKeyRef, variable.valueFrom?.configMapKeyRef)
+            let secret = variable.valueFrom?.secretKeyRef
+            let map = variable.valueFrom?.configMapKeyRef
             if let source = source("Secret", name: secret?.name) ?? source("ConfigMap", name: map?.name),
                 let key = (secret ?? map)?.key
             {
@@ -169,7 +170,8 @@ struct Kubernetes: Sendable {
             var mount = ContainerStart.Mount(
                 target: entry.mountPath.hasSuffix("/") ? String(entry.mountPath.dropLast()) : entry.mountPath
             )
-            (mount.volume, mount.claim) = (entry.name, volume?.persistentVolumeClaim?.claimName)
+            mount.volume = entry.name
+            mount.claim = volume?.persistentVolumeClaim?.claimName
             mount.isLasting = (volume?.persistentVolumeClaim ?? volume?.hostPath) != nil && entry.readOnly != true
             mount.source =
                 source("Secret", name: volume?.secret?.secretName) ?? source("ConfigMap", name: volume?.configMap?.name)
@@ -192,7 +194,8 @@ struct Kubernetes: Sendable {
             return
         }
         if kind == "ReplicaSet", let hash = labels["pod-template-hash"], name.hasSuffix("-" + hash) {
-            (kind, name) = ("Deployment", String(name.dropLast(hash.count + 1)))
+            kind = "Deployment"
+            name = String(name.dropLast(hash.count + 1))
         }
         var workload = ServerContainer.Workload(kind: kind, name: name)
         let object = kinds[kind]?.first { $0.metadata.name == name }
@@ -239,11 +242,8 @@ struct Kubernetes: Sendable {
         guard container.state != .running else { return }
         let unscheduled = pod?.conditions?.first { $0.type == "PodScheduled" && $0.status == "False" }
         let waiting = status?.state?.waiting
-        (container.waitingReason, container.waitingDetail) =
-            (
-                pod?.reason ?? unscheduled?.reason ?? waiting?.reason,
-                pod?.message ?? unscheduled?.message ?? waiting?.message
-            )
+        container.waitingReason = pod?.reason ?? unscheduled?.reason ?? waiting?.reason
+        container.waitingDetail = pod?.message ?? unscheduled?.message ?? waiting?.message
         if let step = pod?.initContainerStatuses?.first(where: { $0.ready != true && $0.state?.running == nil }) {
             let code = (step.state?.terminated ?? step.lastState?.terminated)?.exitCode
             container.waitingReason = "Init:" + (code == nil ? step.state?.waiting?.reason ?? "Waiting" : "Error")
@@ -262,7 +262,8 @@ struct Kubernetes: Sendable {
         if container.state == .waiting, container.waitingDetail == nil, container.exit == nil,
             let warning = events.last(where: { $0.type == "Warning" && $0.reason != "FailedScheduling" })
         {
-            (container.waitingReason, container.waitingDetail) = (warning.reason, warning.message)
+            container.waitingReason = warning.reason
+            container.waitingDetail = warning.message
         }
         let kills = events.filter { $0.reason == "Killing" && $0.message?.contains(" probe") == true }
         let fatal = kills.last?.message?.firstMatch(of: /failed (\w+) probe/).map { String($0.1) }

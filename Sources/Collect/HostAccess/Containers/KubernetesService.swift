@@ -19,7 +19,9 @@ package struct KubernetesService: Sendable, Equatable {
             spec.selector?.labels.isEmpty == false
         else { return nil }
         let selected = all.filter { service.selects($0) }
-        (name, pods, clusterIP) = (service.metadata.name, selected.map(\.metadata.name), address)
+        name = service.metadata.name
+        pods = selected.map(\.metadata.name)
+        clusterIP = address
         includesUnready = spec.publishNotReadyAddresses == true
         let balancers = (service.status?.loadBalancer?.ingress ?? []).compactMap { $0.ip ?? $0.hostname }
         let names = [name, "\(name).\(service.metadata.namespace ?? "default")"]

@@ -98,7 +98,8 @@ struct NetworkReader {
             guard ["tbf", "htb", "hfsc", "cake", "netem"].contains(fields.first),
                 value(after: "dev", in: fields) == device
             else { return false }
-            let (sent, dropped) = (value(after: "bytes", in: fields), value(after: "dropped", in: fields))
+            let sent = value(after: "bytes", in: fields)
+            let dropped = value(after: "dropped", in: fields)
             let waiting = fields.first { $0.hasSuffix("p") && Int($0.dropLast()) != nil }.flatMap { Int($0.dropLast()) }
             return waiting ?? 0 >= 5 || Int(dropped ?? "") ?? 0 > (Int(sent ?? "") ?? 0) / 100
         }.map { String($0.prefix { !$0.isNewline }.prefix(200)) }

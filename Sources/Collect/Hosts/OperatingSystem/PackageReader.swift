@@ -17,7 +17,8 @@ struct PackageReader {
     /// The package does not apply to a server in a container, or to one that was not restarted after an update.
     private func runsInstalledExecutable(_ process: HostProcessFact) -> Bool {
         guard let executable = process.executable, executable.hasPrefix("/usr/bin/") else { return false }
-        let (running, installed) = (try? files.status("/proc/\(process.pid)/exe"), try? files.status(executable))
+        let running = try? files.status("/proc/\(process.pid)/exe")
+        let installed = try? files.status(executable)
         return running != nil && running?.size == installed?.size
             && running?.modificationTime == installed?.modificationTime
     }

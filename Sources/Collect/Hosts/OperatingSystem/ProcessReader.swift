@@ -148,7 +148,8 @@ private struct ControlGroup {
             } else {
                 for name in parts[1].split(separator: ",") {
                     // A container without a cgroup namespace has its own group mounted at the top.
-                    let (top, own) = ("/sys/fs/cgroup/\(name)", "/sys/fs/cgroup/\(name)\(parts[2])")
+                    let top = "/sys/fs/cgroup/\(name)"
+                    let own = "/sys/fs/cgroup/\(name)\(parts[2])"
                     readVersion1(files, name: name, directory: files.isRemote && !files.isDirectory(own) ? top : own)
                 }
             }

@@ -41,7 +41,8 @@ struct ClusterMapReader {
     func shards(_ reply: RESPValue) -> [AdvertisedEndpointFact] {
         (reply.array ?? []).prefix(Self.maxCount).enumerated().flatMap { number, shard in
             (shard["nodes"]?.array ?? []).prefix(100).map { node in
-                let (plain, tls) = (node["port"]?.integer.map { Int($0) }, node["tls-port"]?.integer.map { Int($0) })
+                let plain = node["port"]?.integer.map { Int($0) }
+                let tls = node["tls-port"]?.integer.map { Int($0) }
                 return AdvertisedEndpointFact(
                     source: "CLUSTER SHARDS",
                     id: node["id"]?.string,

@@ -55,7 +55,8 @@ struct KeyQuery {
         for entry in replies?.first?.array ?? [] {
             counts[entry.array?.first?.integer] = entry.array?.last?["key-count"]?.integer
         }
-        let (keys, total) = (slots.map { Int(counts[Int64($0)] ?? 0) }, min(before, try await total()))
+        let keys = slots.map { Int(counts[Int64($0)] ?? 0) }
+        let total = min(before, try await total())
         return keys.reduce(0) { $0.plus($1) } >= total ? (keys, total) : nil
     }
 

@@ -54,7 +54,8 @@ struct KeyReader {
 
     /// Starts at the first page of a database.
     mutating func select(_ database: Int) async throws(ReadError) {
-        (cursor, prefetched) = ("0", nil)
+        cursor = "0"
+        prefetched = nil
         guard database != self.database else { return }
         let reply = try await send(RESPCommand("SELECT", .number(database)))
         guard reply.isOK else { throw ReadError(reason: "SELECT: \(KeyPage.code(of: reply))", refused: "SELECT") }
@@ -78,7 +79,8 @@ struct KeyReader {
         guard let page = KeyPage(replies.first ?? .null, database: database, cursor: &position) else {
             throw ReadError(reason: "SCAN: \(KeyPage.code(of: replies.first ?? .null))", refused: "SCAN")
         }
-        (cursor, prefetched) = (position == "0" ? nil : position, nil)
+        cursor = position == "0" ? nil : position
+        prefetched = nil
         // Without a limit, the server lists the next page while the commands for this one are encoded.
         if let cursor, maxLoad == 100, deadline == nil {
             prefetched = Task { [connection, batch = scan(cursor)] in
@@ -109,7 +111,8 @@ struct KeyReader {
     /// Starts a task that sends the rounds of queries in order; pass it to `finish` to get the page.
     func start(_ rounds: [[KeyPage.Question]], about page: KeyPage) -> Pending {
         Task {
-            var (reader, page) = (self, page)
+            var reader = self
+            var page = page
             do throws(ReadError) {
                 for questions in rounds { try await reader.ask(questions, about: &page) }
                 return .success((page, reader))

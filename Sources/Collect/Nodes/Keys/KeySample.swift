@@ -66,7 +66,8 @@ struct MasterSample: Sendable {
             }
         }
         best?.searched = searched
-        (key, group) = (best, groups.largest(on: node))
+        key = best
+        group = groups.largest(on: node)
     }
 
     private static func isFull(_ node: NodeSample) -> Bool {

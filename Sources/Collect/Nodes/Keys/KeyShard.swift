@@ -87,7 +87,8 @@ extension NodeSample {
             let offset = link.replicaOffset, let end = master.replication?.masterReplOffset
         else { return false }
         let input = theirs["instantaneous_input_kbps"].flatMap(Double.init) ?? 0
-        let (own, expected) = (info.databases, theirs.databases)
+        let own = info.databases
+        let expected = theirs.databases
         return Double(end.minus(offset)) <= max(65_536, input * 1024)
             && Set(own.keys).union(expected.keys).allSatisfy { database in
                 let keys = expected[database] ?? 0

@@ -42,7 +42,9 @@ struct ShardReader: Sendable {
         var node = shard.node
         var reader: KeyReader?
         if let replica = shard.replica, let opened = try? await open(replica) {
-            (node, reader, source.replica) = (replica, opened, replica.name)
+            node = replica
+            reader = opened
+            source.replica = replica.name
         } else if shard.hasReplicas, !Task.isCancelled {
             notes.append(.noReplicaInSync)
         }

@@ -46,7 +46,10 @@ struct SlotLoad: Sendable {
 
     /// Only scripts count: other time is missing from all slots alike, as when the statistics were enabled late.
     private static func scriptTime(missingFrom slotTime: Int, info: InfoText) -> Int {
-        var (all, scripts, transactions, keyless) = (0, 0, 0, 0)
+        var all = 0
+        var scripts = 0
+        var transactions = 0
+        var keyless = 0
         let counters = CommandCounters(info)
         for (name, (_, time)) in counters.commands {
             let words = name.split(separator: "|").map(String.init)

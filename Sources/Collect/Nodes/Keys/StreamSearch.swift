@@ -55,7 +55,8 @@ struct StreamSearch {
             bytes / max(1, length) <= Self.maxEntryBytes,
             let replies = try? await connection.send(both, deadline: deadline), let later = replies.last?.array
         {
-            (stream, groups) = (replies.first, later)
+            stream = replies.first
+            groups = later
         }
         var facts: [ConsumerGroupFact] = []
         for group in groups.prefix(Self.maxCount) {

@@ -55,8 +55,10 @@ struct ClientTally: Sendable {
     /// - Parameter own: the IDs of our own connections.
     mutating func add(_ lines: [ClientLine], own: Set<Int>) {
         var current: [Int: ClientLine] = [:]
-        var (active, new): (Set<Client>, [Int: Client]) = ([], [:])
-        (connections, buffers) = (Amounts(), Amounts())
+        var active: Set<Client> = []
+        var new: [Int: Client] = [:]
+        connections = Amounts()
+        buffers = Amounts()
         for line in lines where line.kind != .master && line.kind != .replica {
             guard let id = line.integer("id"), !own.contains(id) else { continue }
             let client = Client(line)
@@ -80,8 +82,10 @@ struct ClientTally: Sendable {
         for client in active { activity.add(1, for: client) }
         for client in new.values { opened.add(1, for: client) }
         for (id, client) in newest where current[id] == nil { shortLived.add(1, for: client) }
-        (newest, replies) = (new, replies + 1)
-        (earlier, firstConnections) = (current, firstConnections ?? connections)
+        newest = new
+        replies = replies + 1
+        earlier = current
+        firstConnections = firstConnections ?? connections
     }
 
     /// Connections that clients have gained since the first list.

@@ -34,7 +34,8 @@ struct CommandLog: Sendable {
     var withoutRepeatedBytes: CommandLog {
         var log = self
         for index in entries.indices.dropFirst() {
-            let (before, entry) = (entries[index - 1], entries[index])
+            let before = entries[index - 1]
+            let entry = entries[index]
             let isSameCall = (before.command, before.amount) == (entry.command, entry.amount)
             if before.address == entry.address, entry.amount >= before.amount, !isSameCall {
                 log.entries[index].amount = entry.amount.minus(before.amount)

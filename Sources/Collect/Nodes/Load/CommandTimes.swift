@@ -114,7 +114,8 @@ struct CommandTimes {
         all.sort {
             ($0.exclusiveMilliseconds, $0.milliseconds, $0.name) > ($1.exclusiveMilliseconds, $1.milliseconds, $1.name)
         }
-        (commands, ownMilliseconds) = (all, own)
+        commands = all
+        ownMilliseconds = own
         totalMilliseconds = max(plain + inScripts - nested.most, all.reduce(0) { $0 + $1.exclusiveMilliseconds })
         possiblyLarger = all.first { !$0.isScript && all[0].isScript && upperBound(of: $0) > all[0].milliseconds * 1.1 }
     }
@@ -130,7 +131,8 @@ struct CommandTimes {
 
     /// Returns what CLIENT LIST shows for a command's main sender: that command or EXEC; nil if ambiguous.
     func outerCommand(of command: Command) -> Command? {
-        let (half, inTransactions) = (command.milliseconds / 2, exec?.milliseconds ?? 0)
+        let half = command.milliseconds / 2
+        let inTransactions = exec?.milliseconds ?? 0
         if command.exclusiveMilliseconds - inTransactions > half { return command }
         return inTransactions - (totalMilliseconds - command.exclusiveMilliseconds) > half ? exec : nil
     }

@@ -21,9 +21,11 @@ struct ListProgress: Sendable {
         guard let now = await reader.ask(RESPCommand("LLEN", .bytes(key)))?.integer.map({ Int($0) }) else {
             return false
         }
-        (hasShrunk, length) = (hasShrunk || now < length, now)
+        hasShrunk = hasShrunk || now < length
+        length = now
         guard now > 0, await reader.hasSmallEntries(key, length: now) else {
-            (fixedEnds, hashes) = (Set(End.allCases), [:])
+            fixedEnds = Set(End.allCases)
+            hashes = [:]
             return true
         }
         let outermost: Set = [0, now - 1, -1, -now]

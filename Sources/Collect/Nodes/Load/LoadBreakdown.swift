@@ -38,9 +38,8 @@ struct LoadBreakdown {
         func seconds(_ field: String) -> Double {
             window.increase(in: field + "_main_thread") ?? window.increase(in: field) ?? 0
         }
-        let (system, cpu) = (
-            seconds("used_cpu_sys") * 1000, (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own
-        )
+        let system = seconds("used_cpu_sys") * 1000
+        let cpu = (seconds("used_cpu_sys") + seconds("used_cpu_user")) * 1000 - own
         let forks = window.increase(in: "total_forks") ?? 0
         // These commands include the time of their fork.
         let inCommands = times.commands.filter { ["bgsave", "bgrewriteaof"].contains($0.name) }.reduce(0) {
@@ -80,7 +79,8 @@ struct LoadBreakdown {
         var commands = times.commands.prefix(Self.maxCommands)
         if let script = commands.first, let other = times.possiblyLarger {
             var fact = share("time", part: "unaccounted", amount: other.milliseconds, of: total)
-            (fact.command, fact.count) = ("\(script.title) / \(other.title)", other.calls)
+            fact.command = "\(script.title) / \(other.title)"
+            fact.count = other.calls
             shares.append(fact)
             commands = []
         }
@@ -89,7 +89,8 @@ struct LoadBreakdown {
             // The cause of a replicated write is the client of the master.
             let isReplicated = command.writes && window.last["slave_read_only"] == "1"
             var fact = share("time", part: isReplicated ? "replicated" : "command", amount: amount, of: total)
-            (fact.command, fact.count) = (command.title, command.calls)
+            fact.command = command.title
+            fact.count = command.calls
             if !isReplicated { attribute(command, withoutCPU: max(loop, quick) - cpu, in: &fact) }
             shares.append(fact)
         }
@@ -220,10 +221,10 @@ struct LoadBreakdown {
         for group in keys.groups {
             // A sample can miss a few huge keys, so extrapolate by key count rather than by used memory.
             var fact = share("memory", part: "keys", amount: min(data, Double(group.totals.bytes) * weight), of: used)
-            (fact.count, fact.expiringPercent) = (
-                Int(Double(group.totals.keys) * weight), group.totals.expiring * 100 / group.totals.keys
-            )
-            (fact.hasKeys, fact.keys) = (true, includesUserData ? group.pattern : nil)
+            fact.count = Int(Double(group.totals.keys) * weight)
+            fact.expiringPercent = group.totals.expiring * 100 / group.totals.keys
+            fact.hasKeys = true
+            fact.keys = includesUserData ? group.pattern : nil
             // Nothing links a client to keys, so a writer is named only if the other keys can't hold the growth.
             let others = Double(keys.all.bytes.minus(group.totals.bytes)) * weight
             if window.increase(in: "used_memory") ?? 0 > max(used / 200, others * 2), let writer {
@@ -264,7 +265,8 @@ struct LoadBreakdown {
 
     /// - Parameter total: the amount according to INFO, in the unit of the log.
     private func attribute(using log: CommandLog, of total: Double, in fact: inout LoadShareFact) {
-        var (log, amounts) = (log, ClientTally.Amounts())
+        var log = log
+        var amounts = ClientTally.Amounts()
         for entry in log.entries {
             if let client = sender(of: entry) { amounts.add(entry.amount, for: client) }
         }
@@ -272,13 +274,18 @@ struct LoadBreakdown {
             attribute(to: top.client, basis: "counted", in: &fact)
             log = log.filter { sender(of: $0) == top.client }
         }
-        if let keys = log.keyPattern { (fact.hasKeys, fact.keys) = (true, includesUserData ? keys : nil) }
+        if let keys = log.keyPattern {
+            fact.hasKeys = true
+            fact.keys = includesUserData ? keys : nil
+        }
     }
 
     private func attribute(to client: Client, basis: String, in fact: inout LoadShareFact) {
-        (fact.clientHost, fact.pod, fact.library, fact.user) = (
-            client.host, hostNames[client.host], client.library, client.user
-        )
-        (fact.clientName, fact.basis) = (includesUserData ? client.name : nil, basis)
+        fact.clientHost = client.host
+        fact.pod = hostNames[client.host]
+        fact.library = client.library
+        fact.user = client.user
+        fact.clientName = includesUserData ? client.name : nil
+        fact.basis = basis
     }
 }

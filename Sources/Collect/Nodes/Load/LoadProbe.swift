@@ -45,9 +45,11 @@ package struct LoadProbe: Sendable {
 
     private static let interval: Duration = .milliseconds(10)
     /// The reply times, in milliseconds, from which a PING counts as a pause and as a stall.
-    private static let (pause, stall) = (100.0, 20.0)
+    private static let pause = 100.0
+    private static let stall = 20.0
     /// How many groups of nodes are measured one after another, and how often one node is.
-    private static let (maxRounds, maxAttempts) = (6, 3)
+    private static let maxRounds = 6
+    private static let maxAttempts = 3
 
     package init(time: Duration, subject: Subject?) {
         self.duration = time
@@ -96,9 +98,9 @@ package struct LoadProbe: Sendable {
                     includesUserData: access.includesUserData
                 )
                 let time = account.time()
-                (pings.busyMilliseconds, pings.commands, pings.windowMilliseconds) = (
-                    time.busyMilliseconds, account.commandCount, window.milliseconds
-                )
+                pings.busyMilliseconds = time.busyMilliseconds
+                pings.commands = account.commandCount
+                pings.windowMilliseconds = window.milliseconds
                 sample.shares += time.shares + account.traffic() + account.memory(reading.keys)
                 sample.growth += window.trends.growth(on: reading.node.name)
             }
@@ -183,7 +185,9 @@ package struct LoadProbe: Sendable {
         var sampler = LoadSampler(node, over: asking, until: end, timeout: access.timeout)
         reading.window = await sampler.measure(ignoring: id.map { Int($0) })
         reading.window?.ownConnections = access.connectionCount(to: node) - connections
-        (reading.gap, reading.refused, reading.wasInterrupted) = (sampler.gap, sampler.refused, sampler.wasInterrupted)
+        reading.gap = sampler.gap
+        reading.refused = sampler.refused
+        reading.wasInterrupted = sampler.wasInterrupted
         if reading.wasInterrupted, !isLast { return reading }
         reading.waits = await waits
         reading.queues =

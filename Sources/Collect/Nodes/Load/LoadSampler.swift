@@ -25,7 +25,10 @@ struct LoadSampler {
     private static let logLength = 128
 
     init(_ node: NodeSample, over connection: ServerConnection, until end: ContinuousClock.Instant, timeout: Duration) {
-        (self.node, self.connection, self.end, self.timeout) = (node, connection, end, timeout)
+        self.node = node
+        self.connection = connection
+        self.end = end
+        self.timeout = timeout
     }
 
     private var version: ServerVersion? { node.info.flatMap { ServerVersion(info: $0) } }
@@ -54,16 +57,18 @@ struct LoadSampler {
             guard connection.clock.now >= min(nextInfo, end) || Task.isCancelled else { continue }
             guard let now = await info() else { break }
             if window.countersDecreased(in: now) {
-                (gap, wasInterrupted) = (.reset, true)
+                gap = .reset
+                wasInterrupted = true
                 break
             }
-            (window.last, window.span, nextInfo) = (
-                now, start..<connection.clock.now, connection.clock.now + (end - start) / 8
-            )
+            window.last = now
+            window.span = start..<connection.clock.now
+            nextInfo = connection.clock.now + (end - start) / 8
             window.trends.add(now, config: node.config, at: Double(window.milliseconds) / 1000)
         } while window.span.upperBound < end && !Task.isCancelled
         guard !window.span.isEmpty, !wasInterrupted else { return nil }
-        (window.ownCalls, window.ownBytes) = (ownCalls, ownBytes)
+        window.ownCalls = ownCalls
+        window.ownBytes = ownBytes
         let later = await logs(count: Self.logLength)
         window.slow = CommandLog(later.slow, since: earlier.slow)
         window.largeReplies = CommandLog(later.largeReplies, since: earlier.largeReplies)
@@ -98,7 +103,8 @@ struct LoadSampler {
             }
         } catch {
             guard !Task.isCancelled else { return nil }
-            (gap, wasInterrupted) = (.noAnswer, error.kind != .replyTimedOut)
+            gap = .noAnswer
+            wasInterrupted = error.kind != .replyTimedOut
         }
         return nil
     }

@@ -28,9 +28,12 @@ struct QueueSearch: Sendable {
     private let clock: any MonotonicClock
     private let started: ContinuousClock.Instant
 
-    private static let (maxPages, maxCandidates, maxQueues) = (50, 200, 10)
+    private static let maxPages = 50
+    private static let maxCandidates = 200
+    private static let maxQueues = 10
     /// An ambiguous growing list is resampled, to catch a worker popping from it or blocking on another list.
-    private static let (maxSamples, interval) = (10, Duration.milliseconds(70))
+    private static let maxSamples = 10
+    private static let interval = Duration.milliseconds(70)
     /// The lines of CLIENT LIST in all samples together; more would stall the server.
     private static let maxClientLines = 10_000
 
@@ -144,7 +147,8 @@ struct QueueSearch: Sendable {
         var keys: [Key] = []
         for database in (node.info?.databases ?? [:]).keys.sorted() {
             guard await reader.select(database) else { break }
-            var (cursor, found): (String, Set<[UInt8]>) = ("0", [])
+            var cursor: String = "0"
+            var found: Set<[UInt8]> = []
             for _ in 0..<maxPages {
                 let scan = RESPCommand("SCAN", .text(cursor), "COUNT", "1000", "TYPE", .text(type))
                 guard let page = await reader.ask(scan)?.array, page.count == 2 else { break }

@@ -25,7 +25,8 @@ struct StreamSample: Sendable {
     /// Entries that arrived while the groups were read; a group's figures may already include them.
     private var lateEntries = 0
 
-    private static let (maxGroups, maxConsumers) = (20, 1000)
+    private static let maxGroups = 20
+    private static let maxConsumers = 1000
 
     /// Nil if the length can't be read.
     init?(_ name: [UInt8], with reader: inout QueueReader) async {
@@ -97,7 +98,8 @@ struct StreamSample: Sendable {
             if let holder = now.holder, holder.pending == before.holder?.pending,
                 holder.idleSeconds >= max(1, stream.seconds - 1)
             {
-                (fact.held, fact.heldSeconds) = (holder.pending, oldest.seconds)
+                fact.held = holder.pending
+                fact.heldSeconds = oldest.seconds
                 // Ages are whole seconds.
                 fact.disconnected = activity.oldestConnection.map { $0.plus(1) < holder.idleSeconds }
             }

@@ -8,7 +8,8 @@ struct Trend: Sendable {
     private var peak = (seconds: 0.0, amount: 0)
 
     /// Seconds over which the rate is computed, and for which a peak is remembered.
-    private static let (span, memory) = (180.0, 3600.0)
+    private static let span = 180.0
+    private static let memory = 3600.0
 
     /// - Parameter seconds: the time on a monotonic clock.
     mutating func add(_ amount: Int, at seconds: Double) {

@@ -43,7 +43,8 @@ struct NodeBaseline: Sendable {
         states = sample.info.map(Self.states) ?? []
         fieldCount = sample.info?.count ?? 0
         let replication = sample.info.flatMap { ReplicationInfo($0) }
-        (replicas, wasLagging) = (replication?.replicas ?? [], replication?.hasLaggingReplica == true)
+        replicas = replication?.replicas ?? []
+        wasLagging = replication?.hasLaggingReplica == true
         if let info = sample.info, let time = sample.answeredAt {
             self.rates = RateBaseline(info, commandStats: commandStats, at: time, rates: rates)
         }
@@ -131,7 +132,9 @@ struct NodeBaseline: Sendable {
         func used(_ info: InfoText) -> Int {
             (info.integer("used_memory") ?? 0).minus(info.integer("mem_not_counted_for_evict") ?? 0)
         }
-        let (old, new, limit) = (used(before), used(info), info.integer("maxmemory") ?? 0)
+        let old = used(before)
+        let new = used(info)
+        let limit = info.integer("maxmemory") ?? 0
         guard limit > 0, max(old, new) > limit / 10 * 9 else { return differ(old, new, percent: 25, amount: 8 << 20) }
         // A cache's memory usage fluctuates around its limit.
         let evicts = info["maxmemory_policy"] != "noeviction" && info["evicted_keys"] != "0"
@@ -159,7 +162,8 @@ struct NodeBaseline: Sendable {
     }
 
     private func latencyChange(in poll: NodePoll) -> ClusterPoller.Change {
-        let (old, new) = (sample.replyMilliseconds ?? 0, poll.sample.replyMilliseconds ?? 0)
+        let old = sample.replyMilliseconds ?? 0
+        let new = poll.sample.replyMilliseconds ?? 0
         if new >= max(Self.slowMilliseconds, old * 2) { return .load }
         if let entry = poll.slowEntry, entry.entryID ?? -1 > lastSlowEntry ?? -1,
             !OwnCommands.isMonitoring(entry.command)

@@ -65,9 +65,8 @@ extension NodePoll {
         do throws(ConnectionError) {
             let started = access.clock.now
             var replies = try await connection.send(commands, deadline: deadline).dropFirst(login.count)
-            (sample.answeredAt, sample.replyMilliseconds) = (
-                access.clock.now, started.duration(to: access.clock.now).milliseconds
-            )
+            sample.answeredAt = access.clock.now
+            sample.replyMilliseconds = started.duration(to: access.clock.now).milliseconds
             for query in queries {
                 query.store(replies.popFirst() ?? .null, into: &sample, sharing: lines)
             }

@@ -42,7 +42,8 @@ struct RateBaseline: Sendable {
     private var windowStart: ContinuousClock.Instant
 
     init(_ info: InfoText, commandStats: InfoText?, at time: ContinuousClock.Instant, rates: [RateFact]) {
-        (start, windowStart) = (time, time)
+        start = time
+        windowStart = time
         let rates = Dictionary(rates.filter { $0.windowMilliseconds >= 1000 }.map { ($0.name, $0.perSecond) }) { $1 }
         counters = (Self.fields + info.entries(in: "errorstats").map(\.field)).compactMap { field in
             guard let value = Self.value(of: field, in: info, commandStats: commandStats) else { return nil }
@@ -61,7 +62,8 @@ struct RateBaseline: Sendable {
     mutating func consume(_ info: InfoText, commandStats: InfoText?, at time: ContinuousClock.Instant)
         -> ClusterPoller.Change
     {
-        let (window, age) = ((time - windowStart) / .seconds(1), (time - start) / .seconds(1))
+        let window = (time - windowStart) / .seconds(1)
+        let age = (time - start) / .seconds(1)
         var change = ClusterPoller.Change.unchanged
         for (index, counter) in counters.enumerated() {
             let value = Self.value(of: counter.field, in: info, commandStats: commandStats) ?? 0
@@ -77,7 +79,8 @@ struct RateBaseline: Sendable {
     }
 
     private static func isUnexpected(_ rise: Double, of counter: Counter, seconds: Double) -> Bool {
-        let (rise, canFall) = (max(0, rise), seconds >= minWindowSeconds)
+        let rise = max(0, rise)
+        let canFall = seconds >= minWindowSeconds
         let expected = counter.perSecond * max(seconds, minWindowSeconds)
         if counter.tolerance == nil, expected == 0 ? rise > 0 : rise == 0 && canFall { return true }
         let tolerance = counter.tolerance ?? Tolerance()

@@ -30,7 +30,9 @@ struct ClientRoutes {
 
     private func start(at seed: NodeSample) -> ClientRouteFact {
         var fact = ClientRouteFact(source: "seed", observer: seed.name)
-        (fact.node, fact.endpoint, fact.port) = (seed.name, seed.requestedEndpoint.host, seed.requestedEndpoint.port)
+        fact.node = seed.name
+        fact.endpoint = seed.requestedEndpoint.host
+        fact.port = seed.requestedEndpoint.port
         recordResult(of: seed, in: &fact)
         checkCertificate(of: seed, in: &fact)
         return fact
@@ -42,7 +44,9 @@ struct ClientRoutes {
             let port = entry.port
             guard seen.insert([entry.id, entry.endpoint, port.map { String($0) }]).inserted else { return nil }
             var fact = ClientRouteFact(source: entry.source, observer: seed.name)
-            (fact.endpoint, fact.port, fact.role) = (entry.endpoint, port, entry.role)
+            fact.endpoint = entry.endpoint
+            fact.port = port
+            fact.role = entry.role
             let address = Endpoint(host: entry.endpoint ?? "", port: port ?? 0).description
             let node = entry.id.flatMap { byID[$0] } ?? byAddress[address]
             fact.node = node?.name
@@ -65,14 +69,16 @@ struct ClientRoutes {
             fact.result = ConnectionResult.tlsOff.rawValue
         } else if let probe = probes[[node.name, address]] {
             fact.result = [.sameNode, .open].contains(probe.result) ? "ok" : probe.result.rawValue
-            (fact.detail, fact.milliseconds) = (probe.ok ? nil : probe.detail, probe.milliseconds)
+            fact.detail = probe.ok ? nil : probe.detail
+            fact.milliseconds = probe.milliseconds
         }
         checkCertificate(of: node, in: &fact)
     }
 
     private func recordResult(of node: NodeSample, in fact: inout ClientRouteFact) {
         fact.result = node.state == .answered ? "ok" : node.tlsFailure?.rawValue ?? node.state.rawValue
-        (fact.detail, fact.milliseconds) = (node.detail, node.connectMilliseconds)
+        fact.detail = node.detail
+        fact.milliseconds = node.connectMilliseconds
     }
 
     private func checkCertificate(of node: NodeSample, in fact: inout ClientRouteFact) {

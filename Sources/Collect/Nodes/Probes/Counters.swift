@@ -130,8 +130,11 @@ extension NodeSample {
         guard let top = amounts.topClient(minPercent: 60), top.amount / 1000 >= share.amount / 2 else { return share }
         let client = details?.clients.first { $0.host == top.client.host && $0.command == command }
         if client?.kind ?? "master" == "master", top.client.host == info?["master_host"] { return share }
-        (share.clientHost, share.basis) = (top.client.host, "counted")
-        (share.clientName, share.library, share.user) = (client?.name, client?.library, client?.user)
+        share.clientHost = top.client.host
+        share.basis = "counted"
+        share.clientName = client?.name
+        share.library = client?.library
+        share.user = client?.user
         return share
     }
 

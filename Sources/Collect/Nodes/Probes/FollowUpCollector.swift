@@ -33,7 +33,9 @@ struct FollowUpCollector {
         async let paths = PathProbe(access: access, pool: pool).run(first.nodes)
         async let pauses = PauseProbe(access: access, pool: pool).run(first.nodes)
         let counts = await KeyCounter(pool: pool, deadline: deadline).count(sample)
-        (sample.slotKeys, sample.censuses, sample.uncounted) = (counts.slotKeys, counts.censuses, counts.uncounted)
+        sample.slotKeys = counts.slotKeys
+        sample.censuses = counts.censuses
+        sample.uncounted = counts.uncounted
         // Counting may outlast the deadline. Extend it, or the remaining queries would find nothing and look healthy.
         let end = max(deadline, access.clock.now + rateWindow + LiveCollector.minFollowUpTime)
         let rest = FollowUpCollector(access: access, pool: pool, deadline: end, rateWindow: rateWindow)

@@ -87,9 +87,8 @@ package enum JoinedScans {
         asIn other: FactStore,
         otherReplacements: [String: String]
     ) throws -> [Int: Int] {
-        let (new, old) = (
-            try secrets(store, replacements: replacements), try secrets(other, replacements: otherReplacements)
-        )
+        let new = try secrets(store, replacements: replacements)
+        let old = try secrets(other, replacements: otherReplacements)
         return Dictionary(new.compactMap { place, number in old[place].map { (number, $0) } }) { first, _ in first }
     }
 

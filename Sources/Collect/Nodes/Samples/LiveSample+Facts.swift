@@ -230,7 +230,13 @@ private struct AdvertisedKey: Hashable {
     let tlsPort: Int?
 
     init(_ fact: AdvertisedEndpointFact) {
-        (source, id, endpoint, hostname) = (fact.source, fact.id, fact.endpoint, fact.hostname)
-        (role, health, port, tlsPort) = (fact.role, fact.health, fact.port, fact.tlsPort)
+        source = fact.source
+        id = fact.id
+        endpoint = fact.endpoint
+        hostname = fact.hostname
+        role = fact.role
+        health = fact.health
+        port = fact.port
+        tlsPort = fact.tlsPort
     }
 }

@@ -6,7 +6,8 @@ import ServerConnection
 extension NodeSample {
     var fact: NodeFact {
         let version = info.flatMap { ServerVersion(info: $0) }
-        let (own, ports) = (nodes?.myself, ports)
+        let own = nodes?.myself
+        let ports = ports
         return NodeFact(
             node: name,
             host: endpoint.host,

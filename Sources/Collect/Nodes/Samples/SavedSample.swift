@@ -33,7 +33,9 @@ package struct SavedSample {
         for row in try Row.fetchAll(db, sql: "SELECT DISTINCT node, kind, command, own, sentinel FROM client") {
             guard let place = nodes.firstIndex(where: { $0.name == row["node"] }) else { continue }
             var client = ClientFact(node: row["node"], host: "", kind: row["kind"], flags: "")
-            (client.command, client.own, client.sentinel) = (row["command"], row["own"], row["sentinel"])
+            client.command = row["command"]
+            client.own = row["own"]
+            client.sentinel = row["sentinel"]
             nodes[place].details?.clients.append(client)
         }
         try addViews(to: &nodes)
@@ -153,7 +155,10 @@ package struct SavedSample {
     private static func line(_ row: Row) -> ClusterNode? {
         guard let id = NodeID(row["subject_id"]) else { return nil }
         var node = ClusterNode(id: id)
-        if let endpoint = Endpoint(row["subject"] as String) { (node.host, node.port) = (endpoint.host, endpoint.port) }
+        if let endpoint = Endpoint(row["subject"] as String) {
+            node.host = endpoint.host
+            node.port = endpoint.port
+        }
         node.flags = row["role"] == "replica" ? .replica : .master
         if row["own"] { node.flags.insert(.myself) }
         switch row["health"] as String {

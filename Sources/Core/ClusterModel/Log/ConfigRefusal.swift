@@ -38,9 +38,11 @@ struct ConfigRefusal: Sendable {
             directive =
                 isSentinel
                 ? tokens.joined(separator: " ") : tokens.first.flatMap { KnownDirectives.contains($0) ? $0 : nil }
-            (reason, expectsReason) = (nil, true)
+            reason = nil
+            expectsReason = true
         } else if expectsReason {
-            (reason, expectsReason) = (Self.reasons.first(where: text.hasPrefix), false)
+            reason = Self.reasons.first(where: text.hasPrefix)
+            expectsReason = false
             return reason != nil
         } else {
             return false

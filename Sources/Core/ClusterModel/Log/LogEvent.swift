@@ -37,7 +37,8 @@ package struct LogEvent: Sendable {
     mutating func finish(end: LogTime?) {
         text = kind == .other || kind == .routine ? "(\(kind.meaning))" : message?.sanitized ?? ""
         recent = end.map { recentCounts.count(before: $0.clock) } ?? count
-        (message, recentCounts) = (nil, RecentCount())
+        message = nil
+        recentCounts = RecentCount()
     }
 }
 

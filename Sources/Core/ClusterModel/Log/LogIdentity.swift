@@ -42,15 +42,28 @@ package struct LogIdentity: Sendable {
             if let peer = message.peer { replicationPeers.insert(peer) }
         case .knownIdentity:
             if message.subject == formerID { membershipLoss = nil }
-            (id, newIdentity) = (message.subject, nil)
+            id = message.subject
+            newIdentity = nil
             ids.formUnion(message.ids)
         case .newIdentity, .identityReset:
-            if isMember { (membershipLoss, formerID) = (record, id) }
-            (id, newIdentity, isMember, hasTakenSlots) = (message.subject, record, false, false)
+            if isMember {
+                membershipLoss = record
+                formerID = id
+            }
+            id = message.subject
+            newIdentity = record
+            isMember = false
+            hasTakenSlots = false
             ids.formUnion(message.ids)
-        case .slotTakenForKeys where newIdentity != nil: (membershipLoss, hasTakenSlots) = (newIdentity, true)
-        case .clusterOk where !hasTakenSlots, .voteGranted, .nodeFailing: (membershipLoss, isMember) = (nil, true)
-        case .synced where id != nil: (membershipLoss, isMember) = (nil, true)
+        case .slotTakenForKeys where newIdentity != nil:
+            membershipLoss = newIdentity
+            hasTakenSlots = true
+        case .clusterOk where !hasTakenSlots, .voteGranted, .nodeFailing:
+            membershipLoss = nil
+            isMember = true
+        case .synced where id != nil:
+            membershipLoss = nil
+            isMember = true
         default: break
         }
     }

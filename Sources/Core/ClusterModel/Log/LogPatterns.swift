@@ -350,7 +350,8 @@ enum LogPatterns {
         var index: [UInt8: [(String, String, LogEventKind)]] = [:]
         for (kind, wording) in list {
             for pattern in wording {
-                let (beginning, rest) = (pattern.prefix { $0 != "…" }, pattern.drop { $0 != "…" }.dropFirst())
+                let beginning = pattern.prefix { $0 != "…" }
+                let rest = pattern.drop { $0 != "…" }.dropFirst()
                 index[pattern.utf8.first ?? 0, default: []].append((String(beginning), String(rest), kind))
             }
         }

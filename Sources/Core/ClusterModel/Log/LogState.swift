@@ -38,7 +38,8 @@ struct LogState: Sendable {
 
     mutating func add(_ record: LogRecord) {
         defer { previous = record }
-        let (kind, message) = (record.kind, record.message)
+        let kind = record.kind
+        let message = record.message
         identity.add(record, master: master)
         if kind == .other,
             record.level == .warning || message.text.containsBytes(of: ": -") || message.text.containsBytes(of: "rror")
@@ -62,19 +63,24 @@ struct LogState: Sendable {
         for activity in LogActivity.byEnd[kind] ?? [] { end(activity, at: record.line) }
         switch kind {
         case .started:
-            (isRunning, master) = (false, nil)
+            isRunning = false
+            master = nil
             // Since Redis 7.0 some warnings are logged just before the start.
             for warning in LogActivity.startWarnings where open[warning]?.last.line ?? 0 < record.line - 4 {
-                (open[warning], ended[warning]) = (nil, record.line)
+                open[warning] = nil
+                ended[warning] = record.line
             }
         // An unknown warning before this line did not keep the server from starting.
-        case .ready: (isRunning, ended[.other]) = (true, record.line)
+        case .ready:
+            isRunning = true
+            ended[.other] = record.line
         // A new AOF takes precedence over the RDB file, which matters only if the RDB file had keys.
         case .aofCreated where open[.keysLoaded]?.message.number ?? 0 == 0 && open[.saveStarted] == nil: return
         case .keysLoaded where message.number != 0: open[.aofCreated] = nil
         case .connecting:
             if master != nil, message.peer != master { end(.sync, at: record.line) }
-            (master, isRunning) = (message.peer, true)
+            master = message.peer
+            isRunning = true
         // The replica has reached its master. A retry after a failed full sync does not prove recovery yet.
         case .fullSync where open[.fullSync] == nil: end(.sync, at: record.line)
         // While servers are stopped one after the other, each replica loses its master.
@@ -101,7 +107,10 @@ struct LogState: Sendable {
     }
 
     private mutating func end(_ activity: LogActivity, at line: Int) {
-        for kind in activity.failures { (open[kind], ended[kind]) = (nil, line) }
+        for kind in activity.failures {
+            open[kind] = nil
+            ended[kind] = line
+        }
         if let beginning = activity.begunBy { attempts[beginning] = nil }
     }
 

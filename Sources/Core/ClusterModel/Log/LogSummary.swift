@@ -70,7 +70,9 @@ package struct LogSummary: Sendable {
     private mutating func consume(_ bytes: Bytes, number: Int) {
         lines += 1
         guard let line = LogLine(bytes) else { return consumeUnprefixed(bytes, number: number) }
-        (format, start, end) = (line.format, start ?? line.time, line.time)
+        format = line.format
+        start = start ?? line.time
+        end = line.time
         var message = messageCache[line.message] ?? LogMessage(line.message)
         if messageCache.count < 4096 { messageCache[line.message] = message }
         if message.kind == .fatalError, message.hasReasonInPreviousLine, let lastWarning, lastWarning.line == number - 1
@@ -115,7 +117,8 @@ package struct LogSummary: Sendable {
         } else if let site = crashSite(in: text) {
             message = LogMessage(site, kind: .crashSite)
         } else if let kind = LogPatterns.kind(of: text) {
-            (message, continues) = (LogMessage(text, kind: kind), true)
+            message = LogMessage(text, kind: kind)
+            continues = true
         } else if !continues, !isBannerLine(bytes) {
             unparsed += 1
         }

@@ -71,7 +71,8 @@ enum LogText {
     /// Removes quoted text, unless it is a directive, a command, a server error, or the name of a file or a host.
     private static func unquoted(_ text: Substring) -> String {
         guard text.utf8.contains(where: "'\"`".utf8.contains) else { return String(text) }
-        var (shown, rest) = ("", text)
+        var shown = ""
+        var rest = text
         while shown.utf8.count < 4 * limit, let sign = rest.popFirst() {
             // The apostrophe in "can't" does not open a quotation.
             let opens = "\"`".contains(sign) || sign == "'" && shown.last?.isLetter != true

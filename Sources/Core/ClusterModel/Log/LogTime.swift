@@ -116,7 +116,10 @@ extension LogTime {
         guard digits.count == 12, let hour = number(0..<2), let minute = number(3..<5), let second = number(6..<8),
             let millisecond = number(9..<12), hour < 24, minute < 60, second < 61
         else { return "?" }
-        (self.hour, self.minute, self.second, self.millisecond) = (hour, minute, second, millisecond)
+        self.hour = hour
+        self.minute = minute
+        self.second = second
+        self.millisecond = millisecond
         return rest.isEmpty ? nil : rest.text
     }
 

@@ -38,39 +38,64 @@ package struct LogTimeline: Sendable {
     mutating func add(_ record: LogRecord, master: Endpoint?) {
         guard let role = record.role, role != .child, let time = record.time else { return }
         let message = record.message
-        var (peer, amount) = (String?.none, Int?.none)
+        var peer = String?.none
+        var amount = Int?.none
         let kind: TimelineKind
         switch record.kind {
-        case .ready: (kind, peer) = (role == .sentinel ? .sentinelID : .started, message.peerName)
+        case .ready:
+            kind = role == .sentinel ? .sentinelID : .started
+            peer = message.peerName
         case .stopped: kind = .stopped
         case .signal, .outOfMemory: kind = .crashed
         case .newIdentity, .identityReset: kind = .newID
         case .electionWon, .takeover, .promotionRequested, .promotedBySentinel: kind = .promoted
         case .becameReplica, .replicaOfRequested, .demotedBySentinel: kind = .demoted
         case .fullSync:
-            (kind, peer) = (.fullSync, master?.description)
+            kind = .fullSync
+            peer = master?.description
             // Without the master's replication ID, only an outage since the last sync suggests another replication ID.
             let hadOutage = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
             let hasOtherReplicationID = message.subject.map { $0 != partialSync?.subject } ?? hadOutage
             amount = hasOtherReplicationID ? partialSync?.number : nil
-            (partialSync, keysLoaded) = (nil, nil)
+            partialSync = nil
+            keysLoaded = nil
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:
             guard replica != nil else { return }
-            (kind, peer, replica) = (.fullSync, replica, nil)
-        case .synced: (kind, peer, amount) = (.synced, master?.description, keysLoaded)
-        case .replicaSynced: (kind, peer) = (.synced, message.peerName)
-        case .masterLinkLost: (kind, peer) = (.linkLost, master?.description)
-        case .replicaLinkLost: (kind, peer) = (.linkLost, message.peerName)
+            kind = .fullSync
+            peer = replica
+            replica = nil
+        case .synced:
+            kind = .synced
+            peer = master?.description
+            amount = keysLoaded
+        case .replicaSynced:
+            kind = .synced
+            peer = message.peerName
+        case .masterLinkLost:
+            kind = .linkLost
+            peer = master?.description
+        case .replicaLinkLost:
+            kind = .linkLost
+            peer = message.peerName
         case .masterWantsPassword, .masterRefusesPassword, .masterHasNoPassword, .masterDeniesUser:
-            (kind, peer) = (.loginRefused, master?.description)
+            kind = .loginRefused
+            peer = master?.description
         case .saveFailed, .diskFull, .forkFailed, .aofWriteFailed: kind = .saveFailed
         case .saved where byKind[.saveFailed]?.last?.line ?? -1 > byKind[.saved]?.last?.line ?? -1: kind = .saved
-        case .nodeFailing, .markedDown: (kind, peer) = (.markedDown, message.peerName)
-        case .nodeRecovered, .markedUp: (kind, peer) = (.markedUp, message.peerName)
+        case .nodeFailing, .markedDown:
+            kind = .markedDown
+            peer = message.peerName
+        case .nodeRecovered, .markedUp:
+            kind = .markedUp
+            peer = message.peerName
         case .clusterFail: kind = .clusterDown
         case .clusterOk: kind = .clusterUp
-        case .sentinelFailover: (kind, peer) = (.masterSwitched, message.peerName)
-        case .sentinelFound: (kind, peer) = (.sentinelFound, message.peerName)
+        case .sentinelFailover:
+            kind = .masterSwitched
+            peer = message.peerName
+        case .sentinelFound:
+            kind = .sentinelFound
+            peer = message.peerName
         case .tilt: kind = .tilt
         default:
             remember(message)
@@ -97,7 +122,9 @@ package struct LogTimeline: Sendable {
     private mutating func remember(_ message: LogMessage) {
         switch message.kind {
         case .syncRequested: replica = message.peerName
-        case .partialSyncTried: (partialSync, keysLoaded) = (message, nil)
+        case .partialSyncTried:
+            partialSync = message
+            keysLoaded = nil
         case .keysLoaded: keysLoaded = message.number
         case .syncTimeout, .replicaTimeout: reason = "timeout"
         case .replicaBufferOverflow: reason = "buffer"

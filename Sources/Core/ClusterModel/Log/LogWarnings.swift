@@ -24,7 +24,8 @@ struct LogWarnings: Sendable {
     /// Beyond this many forms, further warnings are grouped by kind only.
     private static let maxForms = 200
     /// A fault that lasts this many seconds or recurs this often is not explained by a restart or failover.
-    private static let (maxSeconds, maxEpisodes) = (300, 5)
+    private static let maxSeconds = 300
+    private static let maxEpisodes = 5
 
     private struct Group {
         let first: LogTime?
@@ -47,12 +48,14 @@ struct LogWarnings: Sendable {
         var group = groups[form] ?? Group(first: record.time, last: record, episodeStart: record)
         let pause = group.last.age(at: record.time)
         if group.count > 0, pause > Self.maxSeconds || state.hasEnded(group.last) {
-            (group.episodeStart, group.episodes) = (record, pause > 3600 ? 1 : group.episodes + 1)
+            group.episodeStart = record
+            group.episodes = pause > 3600 ? 1 : group.episodes + 1
         }
         if group.episodes >= Self.maxEpisodes || group.episodeStart.age(at: record.time) >= Self.maxSeconds {
             group.isPersistent = true
         }
-        (group.last, group.count) = (record, group.count + 1)
+        group.last = record
+        group.count = group.count + 1
         groups[form] = group
     }
 
@@ -73,7 +76,8 @@ struct LogWarnings: Sendable {
     func list(state: LogState, end: LogTime?) -> [LogWarning] {
         groups.sorted { $0.value.last.line > $1.value.last.line }.compactMap { form, group in
             let last = group.last
-            let (hasEnded, isHistory) = (state.hasEnded(last), state.isStale(last, as: last.kind, at: end))
+            let hasEnded = state.hasEnded(last)
+            let isHistory = state.isStale(last, as: last.kind, at: end)
             let isRetried = last.kind == .syncFailed && group.count >= LogState.maxAttempts
             let isNotable = group.isPersistent || !hasEnded && (isHistory || isRetried)
             guard last.kind.nature != .transient || isNotable else { return nil }

@@ -45,10 +45,18 @@ struct SentinelLogState: Sendable {
     private mutating func update(_ master: inout Master, with record: LogRecord, about peer: Endpoint) {
         switch record.kind {
         case .markedDown where master.down.count < Self.maxCount: master.down[peer] = record
-        case .markedUp: (master.down[peer], unresolved[peer.host]) = (nil, nil)
+        case .markedUp:
+            master.down[peer] = nil
+            unresolved[peer.host] = nil
         case .agreedDown: master.quorum = record.message.number
-        case .agreedUp: (master.attempts, master.abort, master.unopposedVotes) = (0, nil, nil)
-        case .sentinelFailoverStarted: (master.attempts, master.lastAttempt, votes) = (master.attempts + 1, record, [:])
+        case .agreedUp:
+            master.attempts = 0
+            master.abort = nil
+            master.unopposedVotes = nil
+        case .sentinelFailoverStarted:
+            master.attempts = master.attempts + 1
+            master.lastAttempt = record
+            votes = [:]
         case .sentinelFailoverAborted:
             let isUnopposed = record.message.text.containsBytes(of: "not-elected") && Set(votes.values).count == 1
             master.unopposedVotes = isUnopposed && votes.count >= master.quorum ?? .max ? votes.count : nil
@@ -88,7 +96,8 @@ struct SentinelLogState: Sendable {
             guard let last = master.abort ?? (master.attempts >= LogState.maxAttempts ? master.lastAttempt : nil),
                 isCurrent(last)
             else { continue }
-            let (peer, text) = (last.message.peerName, last.message.sanitized)
+            let peer = last.message.peerName
+            let text = last.message.sanitized
             faults.append(StatedFault(.sentinelFailoverAborted, peer: peer, count: max(master.attempts, 1), text: text))
             if let votes = master.unopposedVotes {
                 faults.append(StatedFault(.noMajority, peer: peer, count: votes, text: text))

@@ -34,7 +34,9 @@ package struct NodeID: Sendable, Hashable {
             default: words.2 = words.2 << 4 | digit
             }
         }
-        (high, middle, low) = (words.0, words.1, UInt32(words.2))
+        high = words.0
+        middle = words.1
+        low = UInt32(words.2)
     }
 
     /// All 40 digits.

@@ -41,7 +41,8 @@ package struct NodePorts: Sendable {
             setting(name).flatMap { Int($0) }.flatMap { (1...65535).contains($0) ? $0 : nil }
         }
         let isBefore72 = version.map { $0.number < 70_200 } ?? false
-        (plain, tls) = (port("port"), port("tls-port"))
+        plain = port("port")
+        tls = port("tls-port")
         usesTLS = Purpose.allCases.reduce(into: [:]) { $0[$1] = setting($1.rawValue).map { $0.lowercased() == "yes" } }
         let base = usesTLS[.cluster] == true ? tls ?? plain : plain ?? tls
         bus = port("cluster-port") ?? base.map { $0 + Self.busOffset }

@@ -34,7 +34,9 @@ package struct ACLSyntax {
         case "resetkeys": hasAllKeys = false
         case "allchannels", "&*": hasAllChannels = true
         case "resetchannels": hasAllChannels = false
-        case "reset" where !isInSelector: (hasAllKeys, hasAllChannels) = (false, false)
+        case "reset" where !isInSelector:
+            hasAllKeys = false
+            hasAllChannels = false
         case "", "allcommands", "nocommands": break
         default: return Self.isAboutDatabases(rule) ? nil : firstError(in: rule)
         }

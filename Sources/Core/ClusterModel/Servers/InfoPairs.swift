@@ -10,7 +10,8 @@ package struct InfoPairs: Sendable, Hashable {
     ///
     /// There are tens of thousands of lines with few values each: searching is cheaper than indexing.
     package subscript(_ name: String) -> String? {
-        var (text, label) = (text, name + "=")
+        var text = text
+        var label = name + "="
         return text.withUTF8 { bytes in
             label.withUTF8 { label in
                 var start = 0

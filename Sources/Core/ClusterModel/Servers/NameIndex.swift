@@ -14,7 +14,8 @@ struct NameIndex: Sendable, Hashable {
 
     /// Returns the first index with this name, by binary search.
     func firstIndex(of name: String, nameAt: (Int) -> String) -> Int? {
-        var (low, high) = (0, sortedIndices.count)
+        var low = 0
+        var high = sortedIndices.count
         while low < high {
             let middle = (low + high) / 2
             if nameAt(Int(sortedIndices[middle])) < name { low = middle + 1 } else { high = middle }

@@ -9,7 +9,8 @@ enum SettingGrammar: String, CustomStringConvertible {
     case rename = "rename-command"
 
     func accepts(_ directive: ConfigDirective) -> Bool {
-        let (arguments, count) = (directive.values, directive.argumentCount)
+        let arguments = directive.values
+        let count = directive.argumentCount
         return switch self {
         case .bind: arguments.allSatisfy(Self.isAddress)
         case .dir: count == 1 && !arguments.isEmpty

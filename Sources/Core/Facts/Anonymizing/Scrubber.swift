@@ -57,7 +57,8 @@ struct Scrubber {
             // A file on another host is written as HOST:/PATH.
             if part.hasSuffix(":") { return addresses(String(part.dropLast())) + ":" }
             let dot = part.lastIndex(of: ".") ?? part.endIndex
-            let (stem, ending) = (part[..<dot], part[dot...])
+            let stem = part[..<dot]
+            let ending = part[dot...]
             if stem.isEmpty { return String(part) }
             let isUsual = Self.usualParts.contains(String(stem)) || stem.allSatisfy { $0.isNumber || $0 == "." }
             return (isUsual ? String(stem) : pseudonyms.pseudonym(of: String(stem), kind: .path)) + ending

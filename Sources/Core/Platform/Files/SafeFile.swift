@@ -86,7 +86,8 @@ package enum SafeFile {
         /// - Parameter directoryMode: if set, missing directories are created with this mode.
         init(_ path: String, followsLast: Bool, directoryMode: mode_t? = nil) throws {
             directory = try Self.handle(path.hasPrefix("/") ? "/" : ".", in: AT_FDCWD)
-            var (rest, links) = (FilePath.parts(path)[...], 0)
+            var rest = FilePath.parts(path)[...]
+            var links = 0
             while let next = rest.popFirst() {
                 name = next
                 if rest.isEmpty, !followsLast { return }

@@ -97,7 +97,8 @@ package final class ScratchDirectory: Sendable {
 
     /// Extracts an archive, and returns the directory with its files; links and devices are left out.
     package func extract(_ file: String, isZip: Bool) throws(UnreadableInputError) -> String {
-        let (directory, executable) = (path + "/files", isZip ? "unzip" : "tar")
+        let directory = path + "/files"
+        let executable = isZip ? "unzip" : "tar"
         let file = Self.pathForTools(file)
         mkdir(directory, 0o700)
         defer { Self.sanitize(directory) }
@@ -135,7 +136,8 @@ package final class ScratchDirectory: Sendable {
         arguments: [String],
         sink: @escaping (ArraySlice<UInt8>) -> Bool = { _ in true }
     ) throws(UnreadableInputError) {
-        var (size, isWritten) = (0, true)
+        var size = 0
+        var isWritten = true
         let status = try run(executable, arguments: arguments) {
             size += $0.count
             isWritten = sink($0)

@@ -8,7 +8,8 @@ extension String {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { throw InputError(FileError.system(path, code: errno).description) }
         defer { close(descriptor) }
-        var (bytes, buffer) = ([UInt8](), [UInt8](repeating: 0, count: 1 << 16))
+        var bytes = [UInt8]()
+        var buffer = [UInt8](repeating: 0, count: 1 << 16)
         while case let count = read(descriptor, &buffer, buffer.count), count != 0 {
             guard count > 0 || errno == EINTR else { throw InputError(FileError.system(path, code: errno).description) }
             bytes += buffer.prefix(Swift.max(0, count))

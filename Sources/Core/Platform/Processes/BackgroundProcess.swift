@@ -13,7 +13,8 @@ package struct BackgroundProcess: Sendable {
 
     /// - Parameter command: an executable in the search path, and its arguments.
     package init(_ command: [String]) throws(SystemError) {
-        let (input, output) = (try ChildProcess.pipe(), try ChildProcess.pipe())
+        let input = try ChildProcess.pipe()
+        let output = try ChildProcess.pipe()
         defer { for descriptor in [input.read, output.write] { close(descriptor) } }
         do {
             shell = try ChildProcess(
@@ -27,7 +28,8 @@ package struct BackgroundProcess: Sendable {
             for descriptor in [input.write, output.read] { close(descriptor) }
             throw error
         }
-        (self.input, self.output) = (input.write, output.read)
+        self.input = input.write
+        self.output = output.read
         _ = fcntl(self.output, F_SETFL, O_NONBLOCK)
     }
 

@@ -141,10 +141,12 @@ package struct DataCopy: Sendable {
         if place == .rdb, let rdb = files.rdb {
             position = rdb.replid.flatMap { id in rdb.offset.map { Position(id: id, offset: $0) } }
             hasHistory = position != nil
-            (bytes, changedAt) = (rdb.bytes, files.rdbAge.map { -$0 })
+            bytes = rdb.bytes
+            changedAt = files.rdbAge.map { -$0 }
         } else if place == .aof {
             bytes = files.aof.reduce(0) { $0.plus($1.bytes ?? 0) }
-            (changedAt, startedEmptyAt) = (files.aofAge.map { -$0 }, files.emptyAOFAge.map { -$0 })
+            changedAt = files.aofAge.map { -$0 }
+            startedEmptyAt = files.emptyAOFAge.map { -$0 }
         }
     }
 
@@ -234,12 +236,19 @@ package struct DataCopy: Sendable {
         if let before = earlier.changedAt, let now = changedAt, abs(now.minus(before)) <= Self.timeTolerance {
             changedAt = before
         }
-        if fork == nil, !earlier.keepsOffset, process.isMaster { (fork, keepsOffset) = (earlier.fork, false) }
+        if fork == nil, !earlier.keepsOffset, process.isMaster {
+            fork = earlier.fork
+            keepsOffset = false
+        }
     }
 
     /// Empties the dataset, as FLUSHALL or a restart that loads nothing would.
     package mutating func erase() {
-        (place, keys, position, fork, process) = (.none, nil, nil, nil, nil)
+        place = .none
+        keys = nil
+        position = nil
+        fork = nil
+        process = nil
     }
 
     // MARK: - Which contains which

@@ -98,7 +98,8 @@ package enum ACLDifferenceDerivation: Derivation {
     private static func aspects(_ running: Row, written: Row) -> [Aspect] {
         var found: [Aspect] = []
         func compare(_ name: String, value: (Row) -> String) {
-            let (left, right) = (value(running), value(written))
+            let left = value(running)
+            let right = value(written)
             if left != right { found.append(Aspect(name: name, running: left, written: right)) }
         }
         compare("state") { ($0["is_on"] == 1 ? "on" : "off") + ($0["nopass"] == 1 ? " nopass" : "") }

@@ -80,13 +80,17 @@ package enum ConfigDifferenceDerivation: Derivation {
     private static func settings(of subjects: [Subject], in db: Database) throws -> [Settings] {
         var settings = [Settings](repeating: Settings(), count: subjects.count)
         let places = Dictionary(grouping: subjects.indices) { subjects[$0].node }
-        var (node, own): (String, [Int]) = ("", [])
+        var node: String = ""
+        var own: [Int] = []
         let sql = "SELECT node, origin, name, value, file, line FROM config ORDER BY rowid"
         let rows = try db.cursor(sql)
         while let row = try rows.next() {
             // Usually the same node as in the previous row.
             let next: String = row[0]
-            if next != node { (node, own) = (next, places[next] ?? []) }
+            if next != node {
+                node = next
+                own = places[next] ?? []
+            }
             guard !own.isEmpty else { continue }
             let origin: String = row[1]
             for place in own {

@@ -18,7 +18,9 @@ package enum ErrorStatDerivation: Derivation {
             """
         )
         while let row = try rows.next() {
-            let (node, field, value): (String, String, String) = (row[0], row[1], row[2])
+            let node: String = row[0]
+            let field: String = row[1]
+            let value: String = row[2]
             if field == "uptime_in_seconds" {
                 uptimes[node] = uptimes[node] ?? Int(value)
             } else if field.hasPrefix(prefix), let count = InfoPairs(value).integer("count") {

@@ -21,7 +21,8 @@ package enum StrayKeysDerivation: Derivation {
         )
         var strays: [Group: (slots: SlotSet, keys: Int)] = [:]
         for row in rows {
-            let (node, slot): (String, Int) = (row["node"], row["slot"])
+            let node: String = row["node"]
+            let slot: Int = row["slot"]
             let owner = owned.first { $0.slots.contains(slot) }?.node
             guard owner != node else { continue }
             let isMigrating =

@@ -58,7 +58,8 @@ package enum SequenceDerivation: Derivation {
             {
                 found.append(copy)
             }
-            (isMoved, sync) = (false, nil)
+            isMoved = false
+            sync = nil
         }
         return found
     }

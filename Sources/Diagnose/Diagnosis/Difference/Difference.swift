@@ -64,7 +64,8 @@ package struct Difference: Sendable {
     }
 
     private static func memberChanges(_ before: ComparedCluster, to after: ComparedCluster) -> [Change] {
-        let (before, after) = (before.membersByIdentity, after.membersByIdentity)
+        let before = before.membersByIdentity
+        let after = after.membersByIdentity
         return Set(before.keys).union(after.keys).sorted().flatMap { id -> [Change] in
             guard let old = before[id] else {
                 return [
@@ -119,7 +120,8 @@ package struct Difference: Sendable {
         }
         var nodes: [Key: [String]] = [:]
         for node in Set(before.keys).intersection(after.keys).sorted() {
-            let (old, new) = (before[node] ?? [:], after[node] ?? [:])
+            let old = before[node] ?? [:]
+            let new = after[node] ?? [:]
             let origins = Set(old.keys.map(\.origin)).intersection(new.keys.map(\.origin))
             for setting in Set(old.keys).union(new.keys) where origins.contains(setting.origin) {
                 guard old[setting] != new[setting] else { continue }

@@ -150,9 +150,14 @@ extension RuleEvidence: Archivable {
 extension RuleFix: Archivable {
     package static var blank: Self { .advice([]) }
     package mutating func transfer(with archive: inout RuleArchive) {
-        var (command, procedure, risk) = (RuleCommand?.none, String?.none, Risk.safe)
+        var command = RuleCommand?.none
+        var procedure = String?.none
+        var risk = Risk.safe
         if case .command(let own) = self { command = own }
-        if case .procedure(let name, _, let own) = self { (procedure, risk) = (name, own) }
+        if case .procedure(let name, _, let own) = self {
+            procedure = name
+            risk = own
+        }
         if let command = archive.transfer(command) {
             self = .command(command)
         } else if let name = archive.transfer(procedure) {

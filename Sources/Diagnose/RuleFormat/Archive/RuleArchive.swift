@@ -9,14 +9,16 @@ package struct RuleArchive {
 
     /// Encodes a value, whose strings must not contain NUL.
     package static func text(of value: some Archivable) -> String {
-        var (archive, value) = (RuleArchive(), value)
+        var archive = RuleArchive()
+        var value = value
         value.transfer(with: &archive)
         return archive.written
     }
 
     /// Decodes the output of ``text(of:)`` for a value of the same type.
     package static func value<Value: Archivable>(from text: StaticString) -> Value {
-        var (archive, value) = (RuleArchive(unread: text.utf8Start), Value.blank)
+        var archive = RuleArchive(unread: text.utf8Start)
+        var value = Value.blank
         value.transfer(with: &archive)
         return value
     }

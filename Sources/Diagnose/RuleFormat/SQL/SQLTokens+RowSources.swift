@@ -50,7 +50,8 @@ extension SQLTokens {
 
         var combinations: Set<Set<String>> = [[]]
         for index in topLevel.dropLast() where all[index].isWord("FROM") || all[index].isWord("JOIN") {
-            let (before, next) = (select[..<index].suffix(2), all[index + 1])
+            let before = select[..<index].suffix(2)
+            let next = all[index + 1]
             // IS DISTINCT FROM is a comparison.
             if before.contains(where: { $0.isWord("LEFT") }) || before.last?.isWord("DISTINCT") == true { continue }
             let name = next.text.lowercased()
@@ -80,6 +81,7 @@ extension SQLTokens {
     private static let unclear = ["RIGHT", "FULL", "RECURSIVE"]
     private static let compoundOperators = ["UNION", "EXCEPT", "INTERSECT"]
     /// Limits for the rules of an operator, which may be hostile.
-    private static let (maxCombinations, maxDepth) = (32, 8)
+    private static let maxCombinations = 32
+    private static let maxDepth = 8
     private static let aggregates = ["COUNT", "SUM", "MIN", "MAX", "AVG", "TOTAL", "GROUP_CONCAT"]
 }

@@ -40,10 +40,13 @@ package enum TextsReader {
                 texts
             )
         }
-        (result.title, result.message) = (map.optionalString("title"), map.optionalString("message"))
+        result.title = map.optionalString("title")
+        result.message = map.optionalString("message")
         result.cause = map.optionalString("cause")
-        (result.impact, result.explain) = (map.optionalString("impact"), map.optionalString("explain"))
-        (result.fixes, result.words) = (map.strings("fix"), RuleReader.words(map))
+        result.impact = map.optionalString("impact")
+        result.explain = map.optionalString("explain")
+        result.fixes = map.strings("fix")
+        result.words = RuleReader.words(map)
         return result
     }
 }

@@ -172,7 +172,8 @@ extension [(column: String, value: FactValue)] {
 
     /// A filter for one host's traffic with a server.
     private var peerFilter: String? {
-        let (client, node) = (text("client"), text("node"))
+        let client = text("client")
+        let node = text("node")
         guard !client.isEmpty, let colon = node.lastIndex(of: ":") else { return nil }
         let family = client.contains(":") ? "ipv6" : "ip"
         let host = node[..<colon].trimmingCharacters(in: ["[", "]"])

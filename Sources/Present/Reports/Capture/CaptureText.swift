@@ -13,7 +13,8 @@ struct CaptureText {
     /// The rest of the first line, after the file name.
     var header: [String] {
         let quality = overview.quality
-        let (first, last) = (quality.text("first_at"), quality.text("last_at"))
+        let first = quality.text("first_at")
+        let last = quality.text("last_at")
         var parts = [(quality.number("frames")).plural("frame")]
         if !first.isEmpty {
             parts.append(
@@ -99,7 +100,8 @@ struct CaptureText {
     private var caveats: String {
         let quality = overview.quality
         var list: [String] = []
-        let (missing, there) = (quality.number("hole_bytes"), quality.number("payload_bytes"))
+        let missing = quality.number("hole_bytes")
+        let there = quality.number("payload_bytes")
         if quality.number("holes") > 0 {
             let share = Double(missing) / Double(max(1, missing + there)) * 100
             list.append(
@@ -254,7 +256,8 @@ struct CaptureText {
     }
 
     private func frames(_ line: CaptureOverview.Line) -> String {
-        let (first, last) = (line.number("first_frame"), line.number("last_frame"))
+        let first = line.number("first_frame")
+        let last = line.number("last_frame")
         return first == last ? "frame \(first.grouped)" : "frames \(first) to \(last)"
     }
 

@@ -38,7 +38,8 @@ struct CaptureTimeline {
 
     private func row(_ row: Row, width: Int) -> String {
         let start = "  \(TerminalText.clean(row.time))  " + Self.pad(TerminalText.clean(row.kind) + " ", to: 16)
-        let (summary, frame) = (TerminalText.clean(row.summary), "frame \(row.frame.grouped)")
+        let summary = TerminalText.clean(row.summary)
+        let frame = "frame \(row.frame.grouped)"
         let line = start + " " + Self.pad(summary, to: width) + "  " + frame
         guard line.count > style.width else { return line + "\n" }
         return TerminalText.folded("\(start) \(summary)  \(frame)", indent: start.count + 1, width: style.width)

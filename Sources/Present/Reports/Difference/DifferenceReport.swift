@@ -38,7 +38,8 @@ package struct DifferenceReport {
         text += findings(style.localized("new"), findings: difference.newFindings)
         text += findings(style.localized("resolved"), findings: difference.resolvedFindings)
         if verbose { text += findings(style.localized("unchanged"), findings: difference.unchangedFindings) }
-        let (new, lost) = (difference.newFindings.count, difference.resolvedFindings.count)
+        let new = difference.newFindings.count
+        let lost = difference.resolvedFindings.count
         let same = difference.unchangedFindings.count
         let counts = [
             style.localized("\(difference.changes.count, "change")"),

@@ -81,7 +81,9 @@ struct CaptureSection {
 
     /// Plots the median, the 99th percentile and the maximum on a scale from 1 µs to 100 s.
     private static func plot(_ times: [Double?]) -> String {
-        let (median, high, longest) = (xPosition(of: times[0]), xPosition(of: times[1]), xPosition(of: times[2]))
+        let median = xPosition(of: times[0])
+        let high = xPosition(of: times[1])
+        let longest = xPosition(of: times[2])
         return """
             <svg class="latency" width="250" height="14" aria-hidden="true"><path d="M\(median) 7 H\(longest)"/>\
             <circle cx="\(median)" cy="7" r="4"/><rect x="\(high - 3)" y="4" width="6" height="6"/>\

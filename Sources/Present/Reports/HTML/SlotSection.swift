@@ -14,7 +14,8 @@ struct SlotSection {
     var html: String {
         guard !picture.owners.isEmpty else { return "" }
         // Draw problems last and with an outline, so that even a single slot is visible.
-        let (owned, faulty) = (picture.slots.filter { problem($0) == nil }, picture.slots.filter { problem($0) != nil })
+        let owned = picture.slots.filter { problem($0) == nil }
+        let faulty = picture.slots.filter { problem($0) != nil }
         let scale = [0, 4096, 8192, 12288, 16383].map { "<span>\($0)</span>" }.joined()
         return """
             <section id="slots" aria-labelledby="slots-title">
@@ -78,9 +79,8 @@ struct SlotSection {
     }
 
     private func describe(_ open: PictureOpenSlot) -> String {
-        let (node, peer) = (
-            HTML.text(String(labels[open.node].prefix(200))), HTML.text(String(labels[open.peer].prefix(200)))
-        )
+        let node = HTML.text(String(labels[open.node].prefix(200)))
+        let peer = HTML.text(String(labels[open.peer].prefix(200)))
         return open.direction == "importing"
             ? language.localized("\(node) is importing it from \(peer)")
             : language.localized("\(node) is migrating it to \(peer)")

@@ -118,7 +118,8 @@ struct KeyReportMessages {
                 """
             ) + (report.busySlots.isEmpty ? localized(" The busiest slot is therefore unknown.") : "")
         case .slotTrafficOvercounted(let countedBytes, let sentBytes):
-            let (counted, sent) = (KeyTables.bytes(countedBytes), KeyTables.bytes(sentBytes))
+            let counted = KeyTables.bytes(countedBytes)
+            let sent = KeyTables.bytes(sentBytes)
             return localized(
                 """
                 \(name) reports \(counted) of output for its slots but sent only \(sent), so the traffic per slot is \

@@ -20,7 +20,9 @@ package enum KeysCSV {
         func sums(_ list: String, totals: KeyTotals, label: Row, isLowerBound: Bool = false) -> Row {
             var row = label
             row[.list] = list
-            (row[.keys], row[.bytes], row[.keysWithTTL]) = ("\(totals.keys)", "\(totals.bytes)", "\(totals.expiring)")
+            row[.keys] = "\(totals.keys)"
+            row[.bytes] = "\(totals.bytes)"
+            row[.keysWithTTL] = "\(totals.expiring)"
             row[.accuracy] = isLowerBound ? "lower bound" : report.isSample || report.isOfFiles ? "estimate" : nil
             return row
         }
@@ -53,7 +55,9 @@ package enum KeysCSV {
 
     private static func key(_ list: String, key: KeySummary.Key, report: KeyReport) -> Row {
         var row: Row = [.list: list, .source: report.sources[key.source].name, .type: "\(key.record.type)"]
-        (row[.database], row[.slot], row[.bytes]) = ("\(key.record.database)", "\(key.slot)", "\(key.record.bytes)")
+        row[.database] = "\(key.record.database)"
+        row[.slot] = "\(key.slot)"
+        row[.bytes] = "\(key.record.bytes)"
         row[.name] = key.name?.description
         row[.elements] = key.record.elements?.description
         row[.ttl] = key.ttl?.description

@@ -107,7 +107,8 @@ package struct KeysPage {
         guard !families.isEmpty else { return ("", "") }
         // An aspect ratio between those of a wide screen and a phone.
         let frame = Treemap.Box(x: 0, y: 0, width: 150, height: 100)
-        var (tiles, rules) = ([String](), [String]())
+        var tiles = [String]()
+        var rules = [String]()
         for (number, area) in Treemap.boxes(families.map(Self.weight), in: frame).enumerated() {
             let family = families[number]
             for (tile, box) in zip(family, Treemap.boxes(family.map { Double($0.bytes) }, in: area)) {

@@ -13,7 +13,8 @@ enum Treemap {
     static func boxes(_ weights: [Double], in frame: Box) -> [Box] {
         let scale = frame.width * frame.height / weights.reduce(0, +)
         var areas = weights.map { $0 * scale }[...]
-        var (free, boxes) = (frame, [Box]())
+        var free = frame
+        var boxes = [Box]()
         while !areas.isEmpty {
             let isColumn = free.width >= free.height
             let side = max(isColumn ? free.height : free.width, 1e-9)
@@ -35,9 +36,11 @@ enum Treemap {
                 position += length
             }
             if isColumn {
-                (free.x, free.width) = (free.x + thickness, free.width - thickness)
+                free.x = free.x + thickness
+                free.width = free.width - thickness
             } else {
-                (free.y, free.height) = (free.y + thickness, free.height - thickness)
+                free.y = free.y + thickness
+                free.height = free.height - thickness
             }
             areas = areas.dropFirst(count)
         }

@@ -41,7 +41,8 @@ struct NodeCells {
     var columns: [Column] { Column.allCases.filter { column in rows.contains { $0.cells[column] != nil } } }
 
     init(_ table: NodeTable, language: Language) {
-        (labels, self.language) = (table.labels, language)
+        labels = table.labels
+        self.language = language
         let versions = Dictionary(grouping: table.nodes.filter { $0.role != .sentinel }.compactMap(\.version)) { $0 }
         usualVersion = versions.max { ($0.value.count, $0.key) < ($1.value.count, $1.key) }?.key
         longestUptime = table.nodes.compactMap(\.uptimeSeconds).max() ?? 0
@@ -154,8 +155,12 @@ struct NodeCells {
     }
 
     private static func scaled(_ number: Int, base: Double, units: [String]) -> String {
-        var (value, unit) = (Double(number), 0)
-        while value >= 999.5 { (value, unit) = (value / base, unit + 1) }
+        var value = Double(number)
+        var unit = 0
+        while value >= 999.5 {
+            value = value / base
+            unit = unit + 1
+        }
         return (unit > 0 && value < 99.95 ? "\((value * 10).rounded() / 10)" : "\(Int(value.rounded()))") + units[unit]
     }
 }

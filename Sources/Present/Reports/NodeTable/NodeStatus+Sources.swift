@@ -52,7 +52,8 @@ extension NodeStatus {
 
     private init(_ sample: NodeSample) {
         self.init(address: sample.name)
-        (connection, info) = (sample.state, sample.info)
+        connection = sample.state
+        info = sample.info
         role = sample.isSentinel ? .sentinel : info?["role"].map { $0 == "master" ? .master : .replica }
         isClusterDown = sample.clusterInfo?.state == "fail"
     }

@@ -86,7 +86,8 @@ struct NodeStatus: Sendable {
 
     /// Sets the lag of a replica; it is unknown unless the link is up and the master has responded.
     mutating func measureLag(behind master: NodeStatus?) {
-        (lag, isLagging) = (nil, false)
+        lag = nil
+        isLagging = false
         guard info?["master_link_status"] == "up", let offset = figure("slave_repl_offset"),
             let masterInfo = master?.info, let end = master?.figure("master_repl_offset")
         else { return }

@@ -91,7 +91,8 @@ package struct NodeTable: Sendable {
     private var probableSuccessor: String? {
         guard nodes.count(where: \.wasReplaced) == 1 else { return nil }
         let sizes = Dictionary(grouping: nodes.filter { $0.role == .replica }, by: \.master).mapValues(\.count)
-        let (owners, largest) = (nodes.filter(\.ownsSlots), sizes.values.max() ?? 0)
+        let owners = nodes.filter(\.ownsSlots)
+        let largest = sizes.values.max() ?? 0
         let candidates = owners.filter { $0.wasPromoted && (owners.count == 1 || sizes[$0.address] ?? 0 < largest) }
         return candidates.count == 1 ? candidates.first?.address : nil
     }
@@ -101,7 +102,9 @@ package struct NodeTable: Sendable {
     /// Nil outside a cluster.
     var slotCounts: (unassigned: Int, unavailable: Int, disputed: Int)? {
         guard nodes.contains(where: { $0.slots != nil }) else { return nil }
-        var (assigned, available, disputed) = (SlotSet(), SlotSet(), SlotSet())
+        var assigned = SlotSet()
+        var available = SlotSet()
+        var disputed = SlotSet()
         // A master that rejects rcdoctor's credentials still serves other clients.
         let serving: [NodeState?] = [.answered, .noPassword, .wrongPassword, .noPermission]
         for node in nodes where node.role == .master {

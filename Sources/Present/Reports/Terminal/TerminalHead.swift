@@ -48,7 +48,8 @@ package struct TerminalHead {
             return style.language.localized("\(files, "server")")
         }
         if isAboutFiles { return style.language.localized("\(files, "config file")") }
-        let (some, all) = (cluster.reachable + cluster.refusing, cluster.nodes)
+        let some = cluster.reachable + cluster.refusing
+        let all = cluster.nodes
         return style.localized("\(some) of \(all, "node") responded") + refusals
     }
 

@@ -132,7 +132,8 @@ package struct TerminalReport {
     }
 
     private var recentProblems: String {
-        let (label, events) = (style.localized("earlier"), report.recentProblems)
+        let label = style.localized("earlier")
+        let events = report.recentProblems
         if verbose || events.isEmpty { return events.map { entry(label, text: $0.text) }.joined() }
         let summary = style.localized("\(events.count, "event") in the last 24 hours")
         return entry(label, text: "\(summary) \(style.localized("(-v lists them)"))")

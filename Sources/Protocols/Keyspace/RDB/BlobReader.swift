@@ -24,7 +24,8 @@ struct BlobReader {
             entries = bytes[0] < 254 ? Int(bytes[0]) : nil
         case .intset:
             try input.peek(8, of: form, into: &bytes)
-            let (width, count) = (number(at: 0, width: 4), number(at: 4, width: 4))
+            let width = number(at: 0, width: 4)
+            let count = number(at: 4, width: 4)
             guard width <= 8, length == 8 + width * count else { throw input.error(.malformed) }
             entries = count
         case .listpack, .ziplist:
@@ -52,7 +53,8 @@ struct BlobReader {
     }
 
     private func walk(_ format: Format, from start: Int) -> Int? {
-        var (position, count) = (start, 0)
+        var position = start
+        var count = 0
         while position < bytes.count, bytes[position] != 0xFF {
             guard let length = format == .listpack ? listpackEntry(at: position) : ziplistEntry(at: position) else {
                 return nil

@@ -55,7 +55,8 @@ package enum DumpPayload {
     private static func stream(_ payload: [UInt8], from input: inout RDBInput, version: Int) throws(RDBError)
         -> Contents
     {
-        var (kept, start) = ([UInt8](), 0)
+        var kept = [UInt8]()
+        var start = 0
         for _ in 0..<(2 * (try input.count())) { _ = try input.skipString() }
         try input.skipNumbers(version >= 2 ? 8 : 3)
         for _ in 0..<(try input.count()) {
@@ -114,10 +115,16 @@ package enum DumpPayload {
             var length = 0
             switch first {
             case 0..<0x80: header = 1
-            case 0x80..<0xC0: (header, length) = (1, Int(first & 0x3F))
+            case 0x80..<0xC0:
+                header = 1
+                length = Int(first & 0x3F)
             case 0xC0..<0xE0: header = 2
-            case 0xE0..<0xF0: (header, length) = (2, Int(first & 0x0F) << 8 | Int(after.first ?? 0))
-            case 0xF0: (header, length) = (5, after.prefix(4).reversed().reduce(0) { $0 << 8 | Int($1) })
+            case 0xE0..<0xF0:
+                header = 2
+                length = Int(first & 0x0F) << 8 | Int(after.first ?? 0)
+            case 0xF0:
+                header = 5
+                length = after.prefix(4).reversed().reduce(0) { $0 << 8 | Int($1) }
             case 0xF1...0xF4: header = first == 0xF4 ? 9 : Int(first - 0xF1) + 3
             default: return nil
             }

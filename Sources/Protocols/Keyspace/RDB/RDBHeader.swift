@@ -49,7 +49,8 @@ package struct RDBHeader: Sendable, Hashable {
     mutating func readFields(_ input: inout RDBInput) throws(RDBError) {
         while try input.peek(1)[0] == 0xFA {
             try input.skip(1)
-            let (name, value) = (try Self.text(&input), try Self.text(&input))
+            let name = try Self.text(&input)
+            let value = try Self.text(&input)
             if let name, fields.count < 32 { fields[name] = value }
         }
         isEmpty = try input.peek(1)[0] == 0xFF

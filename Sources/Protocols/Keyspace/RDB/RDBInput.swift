@@ -14,8 +14,12 @@ struct RDBInput: ~Copyable {
             case .plain(let length), .compressed(_, let length):
                 return length
             case .integer(let value):
-                var (digits, rest) = (value < 0 ? 2 : 1, value.magnitude)
-                while rest >= 10 { (digits, rest) = (digits + 1, rest / 10) }
+                var digits = value < 0 ? 2 : 1
+                var rest = value.magnitude
+                while rest >= 10 {
+                    digits = digits + 1
+                    rest = rest / 10
+                }
                 return digits
             }
         }
@@ -92,7 +96,9 @@ struct RDBInput: ~Copyable {
     private mutating func fill(_ count: Int) throws(RDBError) {
         crc = checksum
         buffer.copyMemory(from: UnsafeRawBufferPointer(rebasing: buffer[position..<end]))
-        (base, end, position) = (base + position, end - position, 0)
+        base = base + position
+        end = end - position
+        position = 0
         while end < count {
             let received = source(UnsafeMutableRawBufferPointer(rebasing: buffer[end...]))
             guard received > 0 else { throw RDBError(reason: .truncated, offset: base + end) }
@@ -136,7 +142,8 @@ struct RDBInput: ~Copyable {
         case 0xC1: return .integer(Int(try fixed(Int16.self)))
         case 0xC2: return .integer(Int(try fixed(Int32.self)))
         case 0xC3:
-            let (stored, length) = (try count(), try count())
+            let stored = try count()
+            let length = try count()
             guard stored > 0, length <= stored * LZF.maxRatio else { throw error(.malformed) }
             return .compressed(stored: stored, length: length)
         default: return .plain(length: try plausible(try number(startingWith: first)))

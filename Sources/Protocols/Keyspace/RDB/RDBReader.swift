@@ -124,7 +124,8 @@ package struct RDBReader: ~Copyable {
 
     private mutating func verify() throws(RDBError) {
         guard header.version >= 5 else { return }
-        let (computed, offset) = (input.checksum, input.offset)
+        let computed = input.checksum
+        let offset = input.offset
         let stored = try input.fixed(UInt64.self)
         // `rdbchecksum no` writes 0.
         guard stored == 0 || stored == computed else { throw RDBError(reason: .checksum, offset: offset) }

@@ -26,33 +26,73 @@ struct RDBValueReader {
         }
         let size: Size
         switch code {
-        case 1: (record.type, size) = (.list, try linkedList(&input))
-        case 2: (record.type, size) = (.set, try set(&input))
-        case 3, 5: (record.type, size) = (.zset, try sortedSet(&input, hasTextScores: code == 3))
-        case 4, 22, 24: (record.type, size) = (.hash, try hash(&input, code: code))
+        case 1:
+            record.type = .list
+            size = try linkedList(&input)
+        case 2:
+            record.type = .set
+            size = try set(&input)
+        case 3, 5:
+            record.type = .zset
+            size = try sortedSet(&input, hasTextScores: code == 3)
+        case 4, 22, 24:
+            record.type = .hash
+            size = try hash(&input, code: code)
         case 6, 7:
             let name = Self.moduleName(try input.number())
             guard code == 7 else { throw input.error(.opaqueModule(name)) }
-            (record.type, size) = (.other(name), (try Self.skipModuleData(&input), nil))
-        case 9: (record.type, size) = (.hash, try packed(.zipmap, input: &input))
-        case 10: (record.type, size) = (.list, try packed(.ziplist, input: &input))
-        case 11: (record.type, size) = (.set, try packed(.intset, input: &input))
-        case 12: (record.type, size) = (.zset, try packed(.ziplist, input: &input, entriesPerElement: 2))
-        case 13: (record.type, size) = (.hash, try packed(.ziplist, input: &input, entriesPerElement: 2))
-        case 14, 18: (record.type, size) = (.list, try quicklist(&input, hasListpacks: code == 18))
-        case 15: (record.type, size) = (.stream, try stream(&input, version: 1))
-        case 16: (record.type, size) = (.hash, try packed(.listpack, input: &input, entriesPerElement: 2))
-        case 17: (record.type, size) = (.zset, try packed(.listpack, input: &input, entriesPerElement: 2))
-        case 19: (record.type, size) = (.stream, try stream(&input, version: 2))
-        case 20: (record.type, size) = (.set, try packed(.listpack, input: &input))
-        case 21: (record.type, size) = (.stream, try stream(&input, version: 3))
+            record.type = .other(name)
+            size = (try Self.skipModuleData(&input), nil)
+        case 9:
+            record.type = .hash
+            size = try packed(.zipmap, input: &input)
+        case 10:
+            record.type = .list
+            size = try packed(.ziplist, input: &input)
+        case 11:
+            record.type = .set
+            size = try packed(.intset, input: &input)
+        case 12:
+            record.type = .zset
+            size = try packed(.ziplist, input: &input, entriesPerElement: 2)
+        case 13:
+            record.type = .hash
+            size = try packed(.ziplist, input: &input, entriesPerElement: 2)
+        case 14, 18:
+            record.type = .list
+            size = try quicklist(&input, hasListpacks: code == 18)
+        case 15:
+            record.type = .stream
+            size = try stream(&input, version: 1)
+        case 16:
+            record.type = .hash
+            size = try packed(.listpack, input: &input, entriesPerElement: 2)
+        case 17:
+            record.type = .zset
+            size = try packed(.listpack, input: &input, entriesPerElement: 2)
+        case 19:
+            record.type = .stream
+            size = try stream(&input, version: 2)
+        case 20:
+            record.type = .set
+            size = try packed(.listpack, input: &input)
+        case 21:
+            record.type = .stream
+            size = try stream(&input, version: 3)
         case 23, 25:
             // The earliest expiration time, then fields, values and their TTLs.
             if code == 25 { try input.skip(8) }
-            (record.type, size) = (.hash, try packed(.listpack, input: &input, entriesPerElement: 3))
-        case 26: (record.type, size) = (.stream, try stream(&input, version: 4))
-        case 27: (record.type, size) = (.stream, try stream(&input, version: 5))
-        default: (record.type, size) = (.array, try array(&input))
+            record.type = .hash
+            size = try packed(.listpack, input: &input, entriesPerElement: 3)
+        case 26:
+            record.type = .stream
+            size = try stream(&input, version: 4)
+        case 27:
+            record.type = .stream
+            size = try stream(&input, version: 5)
+        default:
+            record.type = .array
+            size = try array(&input)
         }
         record.elements = size.elements
         record.bytes = size.bytes + model.key(nameLength: nameLength, expires: record.expiry != nil)
@@ -134,7 +174,8 @@ struct RDBValueReader {
         for _ in 0..<count {
             var expires = false
             if code != 4, !isValkeyFormat { expires = try input.number() != 0 }
-            let (field, value) = (try input.skipString(), try input.skipString())
+            let field = try input.skipString()
+            let value = try input.skipString()
             if code != 4, isValkeyFormat { expires = try input.int64() != -1 }
             bytes += model.hashField(field, value: value, expires: expires)
         }
@@ -164,7 +205,8 @@ struct RDBValueReader {
     // MARK: Streams
 
     private func stream(_ input: inout RDBInput, version: Int) throws(RDBError) -> Size {
-        var (bytes, last) = (0, 0)
+        var bytes = 0
+        var last = 0
         for _ in 0..<(try input.count()) {
             guard try input.skipString() == 16 else { throw input.error(.malformed) }
             last = try input.skipString()

@@ -85,7 +85,10 @@ struct GroupTable: Sendable {
         var word: UInt64 = 1
         for byte in text {
             word = word &<< 8 | UInt64(byte)
-            if word >= 1 << 56 { (hash, word) = (mixed(hash ^ word), 1) }
+            if word >= 1 << 56 {
+                hash = mixed(hash ^ word)
+                word = 1
+            }
         }
         return UInt32(truncatingIfNeeded: mixed(hash ^ word))
     }

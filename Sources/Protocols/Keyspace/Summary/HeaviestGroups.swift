@@ -44,6 +44,8 @@ struct HeaviestGroups: Sendable {
             let new = table.withText(of: index) { kept.index(entry.number, text: $0, isLowerBound: entry.isLowerBound) }
             kept.entries[new].totals = entry.totals
         }
-        (spare, table, hasDropped) = (table, kept, true)
+        spare = table
+        table = kept
+        hasDropped = true
     }
 }

@@ -20,7 +20,9 @@ package struct KeyPatterns: Sendable {
 
     package mutating func add(_ name: UnsafeRawBufferPointer, totals: KeyTotals) {
         if tree.isFull { makeRoom() }
-        var (node, start, depth) = (0, 0, 0)
+        var node = 0
+        var start = 0
+        var depth = 0
         while start < name.count {
             if depth == Self.maxDepth {
                 segment.matchRest()
@@ -62,7 +64,9 @@ package struct KeyPatterns: Sendable {
     }
 
     private func pattern(_ leaf: Int) -> KeySummary.Group<KeyName> {
-        var (node, name, isLowerBound) = (leaf, [UInt8](), false)
+        var node = leaf
+        var name = [UInt8]()
+        var isLowerBound = false
         while node > 0 {
             tree.withText(of: node) { text in
                 name.insert(contentsOf: text, at: 0)
@@ -79,12 +83,16 @@ package struct KeyPatterns: Sendable {
 
     /// Merges ever larger groups until half of the table is free; in the end everything would become `*`.
     private mutating func makeRoom() {
-        var (keys, bytes, round) = (8, 256 << 10, 0)
+        var keys = 8
+        var bytes = 256 << 10
+        var round = 0
         while tree.entries.count > GroupTable.capacity / 2 {
             _ = merge(flattens: round >= 4) { [keys, bytes, round] child, _, siblings, _ in
                 (siblings > Self.siblingLimit || round >= 6) && child.keys <= keys && child.bytes <= bytes
             }
-            (keys, bytes, round) = (keys.times(4), bytes.times(4), round + 1)
+            keys = keys.times(4)
+            bytes = bytes.times(4)
+            round = round + 1
         }
     }
 
@@ -99,7 +107,8 @@ package struct KeyPatterns: Sendable {
         flattens: Bool = false,
         isID: (_ child: KeyTotals, _ parent: KeyTotals, _ siblings: Int, _ isTopLevel: Bool) -> Bool
     ) -> Bool {
-        var (old, new) = (GroupTable(), GroupTable())
+        var old = GroupTable()
+        var new = GroupTable()
         swap(&old, &tree)
         swap(&new, &spare)
         var subtrees = old.entries.map(\.totals)
@@ -139,7 +148,8 @@ package struct KeyPatterns: Sendable {
             if entry.hasMerged { new.entries[place].hasMerged = true }
             if entry.isCrowded { new.entries[place].isCrowded = true }
         }
-        (tree, spare) = (new, old)
+        tree = new
+        spare = old
         return hasChanged
     }
 }

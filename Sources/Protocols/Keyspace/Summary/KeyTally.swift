@@ -70,7 +70,8 @@ package struct KeyTally: Sendable {
         }
         if let expiry = record.expiry { minutes.add(expiry / 60_000, text: noText, totals: totals) }
 
-        let (elements, frequency) = (record.elements ?? 0, record.frequency ?? 0)
+        let elements = record.elements ?? 0
+        let frequency = record.frequency ?? 0
         guard record.bytes > largest.threshold || elements > longest.threshold || frequency > hottest.threshold else {
             return
         }
@@ -103,7 +104,9 @@ package struct KeyTally: Sendable {
         var summary = KeySummary()
         for totals in bySource { summary.totals += totals }
         summary.measured = measured
-        (summary.largest, summary.longest, summary.hottest) = (largest.keys, longest.keys, hottest.keys)
+        summary.largest = largest.keys
+        summary.longest = longest.keys
+        summary.hottest = hottest.keys
         let types = Array(zip([.string] + KeyType.collections, byType)) + byOtherType.map { ($0.key, $0.value) }
         summary.types = ranked(types.filter { $0.1.keys > 0 }.map { Group($0.0, totals: $0.1) })
         var databases = databases

@@ -14,7 +14,10 @@ package struct KeyTotals: Hashable, Sendable {
     package init(_ record: KeyRecord, weight: Int = 1) {
         keys = weight
         bytes = weight == 1 ? record.bytes : record.bytes.times(weight)
-        if record.expiry != nil { (expiring, expiringBytes) = (keys, bytes) }
+        if record.expiry != nil {
+            expiring = keys
+            expiringBytes = bytes
+        }
     }
 
     package static func += (totals: inout KeyTotals, other: KeyTotals) {

@@ -36,7 +36,10 @@ struct NameSegment: Sendable {
 
     /// Reads the segment that begins at `start`, and returns where the next one begins.
     mutating func read(_ name: UnsafeRawBufferPointer, from start: Int) -> Int {
-        var (end, first, last, lowest) = (start, Int.max, -1, UInt8.max)
+        var end = start
+        var first = Int.max
+        var last = -1
+        var lowest = UInt8.max
         // Without branches on digits, which are unpredictable in an ID.
         for byte in UnsafeRawBufferPointer(rebasing: name[start...]) {
             if Self.isSeparator(byte) { break }
@@ -67,7 +70,8 @@ struct NameSegment: Sendable {
 
     /// Becomes `*`, which stands for all the rest of a name.
     mutating func matchRest() {
-        (storage[0], count) = (Self.star, 1)
+        storage[0] = Self.star
+        count = 1
     }
 
     private mutating func set(_ text: UnsafeRawBufferPointer, range: Range<Int>, replacing id: Range<Int>) {
@@ -87,7 +91,8 @@ struct NameSegment: Sendable {
 
     /// The words from the first digit to the last; empty for a word such as `v2` or `i18n`.
     private static func id(in name: UnsafeRawBufferPointer, segment: Range<Int>, digits: Range<Int>) -> Range<Int> {
-        var (start, end) = (digits.lowerBound, digits.upperBound)
+        var start = digits.lowerBound
+        var end = digits.upperBound
         while start > segment.lowerBound, !isWordSeparator(name[start &- 1]) { start &-= 1 }
         while end < segment.upperBound, !isWordSeparator(name[end]) { end &+= 1 }
         let letters = digits.lowerBound &- start

@@ -38,7 +38,9 @@ package struct TopKeys: Sendable {
         let name: KeyName?
 
         init(_ key: KeySummary.Key) {
-            (source, database, name) = (key.source, key.record.database, key.name)
+            source = key.source
+            database = key.record.database
+            name = key.name
         }
     }
 

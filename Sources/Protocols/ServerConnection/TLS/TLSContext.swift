@@ -8,7 +8,9 @@ package struct TLSCredentials: Sendable {
     fileprivate let authority, certificate, key: Secret?
 
     package init(authority: Secret? = nil, certificate: Secret? = nil, key: Secret? = nil) {
-        (self.authority, self.certificate, self.key) = (authority, certificate, key)
+        self.authority = authority
+        self.certificate = certificate
+        self.key = key
     }
 
     fileprivate func apply(to configuration: inout TLSConfiguration) throws {

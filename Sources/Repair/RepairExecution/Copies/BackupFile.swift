@@ -47,7 +47,8 @@ package struct BackupFile: Sendable {
     package init(path: String) throws {
         self.path = path
         var reader = try Reader(path: path)
-        var (count, declared) = (0, Int?.none)
+        var count = 0
+        var declared = Int?.none
         while let entry = try reader.next() {
             guard declared == nil else { throw reader.corruptionError }
             switch entry {
@@ -105,7 +106,8 @@ package struct BackupFile: Sendable {
 
         /// The next keys, up to 200 or a megabyte; empty at the end.
         mutating func nextKeys() throws -> [Key] {
-            var (keys, bytes) = ([Key](), 0)
+            var keys = [Key]()
+            var bytes = 0
             while keys.count < 200, bytes < 1 << 20, let entry = try next() {
                 guard case .key(let key) = entry else { continue }
                 keys.append(key)

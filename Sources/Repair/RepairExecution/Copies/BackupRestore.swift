@@ -142,7 +142,8 @@ package struct BackupRestore: Sendable {
             saved(copy)
         }
         var entry = journal.entry(.begin)
-        (entry.step, entry.run) = (1, "RESTORE the keys of \(file.path)")
+        entry.step = 1
+        entry.run = "RESTORE the keys of \(file.path)"
         try journal.append(entry)
         let outcome = try await write(planned)
         entry.event = .done
@@ -169,7 +170,8 @@ package struct BackupRestore: Sendable {
 
     /// - Returns: how many keys were left out because they have expired.
     private func forEachBatch(_ body: (Batch) async throws -> Void) async throws -> Int {
-        var (count, expired) = (0, 0)
+        var count = 0
+        var expired = 0
         var reader = try BackupFile.Reader(path: file.path)
         while case let keys = try reader.nextKeys(), !keys.isEmpty {
             if Task.isCancelled {

@@ -141,7 +141,8 @@ struct BackupWriter {
 
     /// Commands that make a node serve reads while its link or its cluster is down, and commands that revert them.
     private func readAccessCommands() async throws(RepairError) -> (before: [RESPCommand], after: [RESPCommand]) {
-        var (before, after): ([RESPCommand], [RESPCommand]) = ([], [])
+        var before: [RESPCommand] = []
+        var after: [RESPCommand] = []
         var settings = ["replica-serve-stale-data"]
         if try await connections.send(RESPCommand("CLUSTER", "INFO"), to: node, lane: .backup).error == nil {
             before.append(RESPCommand("READONLY"))

@@ -24,7 +24,8 @@ extension RepairConnections {
         case .restore(let step, let backup):
             // Without a backup the file was not touched either.
             guard let old = try await shell.contents(ofOptional: backup) else { return }
-            let (current, edited) = (try await shell.contents(of: step.file), try await shell.edited(old, by: step))
+            let current = try await shell.contents(of: step.file)
+            let edited = try await shell.edited(old, by: step)
             guard current == edited || current == old else {
                 throw RepairError(
                     "\(step.file) has changed since the repair. Compare it with \(backup) and restore it manually"

@@ -20,7 +20,8 @@ package struct SavedPlan: Codable, Sendable {
         schema = 2
         made = Date.now.formatted(.iso8601)
         self.tool = tool
-        (targets, members) = (cluster.targets, cluster.members)
+        targets = cluster.targets
+        members = cluster.members
         self.plan = plan
     }
 
@@ -64,7 +65,8 @@ package struct SavedPlan: Codable, Sendable {
     /// equal steps mean that none of these has changed. An additional finding that the same step repairs does not count
     /// as a change.
     package func mismatch(with today: RepairPlan) -> String? {
-        let (before, after) = (plan.steps.map(Self.normalized), today.steps.map(Self.normalized))
+        let before = plan.steps.map(Self.normalized)
+        let after = today.steps.map(Self.normalized)
         if before == after { return nil }
         for (number, pair) in zip(before, after).enumerated() where pair.0 != pair.1 {
             let (saved, now) = pair
@@ -83,7 +85,8 @@ package struct SavedPlan: Codable, Sendable {
         var step = step
         step.findings = []
         // Counts and offsets change with every write.
-        (step.copies, step.saves) = (nil, nil)
+        step.copies = nil
+        step.saves = nil
         return step
     }
 }

@@ -177,12 +177,15 @@ actor LiveGate {
 
     /// Counts the keys in the slots that the action affects, and compares with DBSIZE to find hidden keys.
     private func countKeys(for action: Action, on node: String) async {
-        var (slots, nodes) = (SlotSet(), masters)
+        var slots = SlotSet()
+        var nodes = masters
         switch action {
         case .addSlots(let some), .deleteSlots(let some), .closeSlots(let some): slots = some
         case .addSlotRange(let some): slots = SlotSet(range: some)
         case .assignSlot(let slot, _): slots.insert(slot)
-        case .move(let move): (slots, nodes) = (move.slots, [move.source.node])
+        case .move(let move):
+            slots = move.slots
+            nodes = [move.source.node]
         case .bumpEpoch:
             let others = nodes.filter { $0 != node }.reduce(SlotSet()) { $0.union(gate.nodes[$1]?.slots ?? SlotSet()) }
             slots = others.intersection(gate.nodes[node]?.slots ?? SlotSet())

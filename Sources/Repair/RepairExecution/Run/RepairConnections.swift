@@ -184,7 +184,10 @@ actor RepairConnections {
             return replies
         } catch {
             // Another task may have opened a new connection in the meantime.
-            if connections[line] == opening { (connections[line], lastReplies[line]) = (nil, nil) }
+            if connections[line] == opening {
+                connections[line] = nil
+                lastReplies[line] = nil
+            }
             throw error
         }
     }
@@ -210,7 +213,8 @@ actor RepairConnections {
 
     func close() async {
         let all = connections.values
-        (connections, lastReplies) = ([:], [:])
+        connections = [:]
+        lastReplies = [:]
         for opening in all {
             opening.cancel()
             try? await opening.value.close()

@@ -43,7 +43,8 @@ package struct RepairLoop: Sendable {
         report: @escaping RepairRun.Report,
         announceRound: () -> Void = {}
     ) async throws -> Bool {
-        var (plan, view) = (plan, examination)
+        var plan = plan
+        var view = examination
         var tried: [RepairStep] = []
         // Numbers of the steps that were skipped: a later round may need them after all.
         let skipped = Mutex<Set<Int>>([])

@@ -136,7 +136,8 @@ package struct RepairRun: Sendable {
             let due = pendingFindings.removeDue(at: numbers.last ?? 0)
             guard let last = group.last, let limit = due.values.max() else { continue }
             guard let fresh = try await scan(until: due, within: .milliseconds(limit)) else { return await stop() }
-            (view, isStale) = (fresh, false)
+            view = fresh
+            isStale = false
             await executor.use(view)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
                 let reason = "the step ran, but after \(limit / 1000) s the problem remains: \(left.message)"

@@ -82,7 +82,9 @@ package struct RepairUndo: Sendable {
                 var entry = journal.entry(.undone)
                 let unedited = uneditedEntries(of: step, on: node, in: edits)
                 reverted[node, default: []] += unedited
-                (entry.step, entry.node, entry.reverted) = (step.number, node, unedited)
+                entry.step = step.number
+                entry.node = node
+                entry.reverted = unedited
                 try journal.append(entry)
                 expected.formUnion(step.expectedRegressions)
                 let harm = await vitalSigns.harm(

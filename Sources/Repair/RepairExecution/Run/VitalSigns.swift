@@ -153,7 +153,8 @@ struct VitalSigns: Sendable {
 
     private func lostLinks(since before: VitalSigns) -> String? {
         // A promoted replica loses its link, and its former master gains a link if it is running.
-        let (old, new) = (before.linked.subtracting(nodes.filter { $1.isMaster }.keys), linked)
+        let old = before.linked.subtracting(nodes.filter { $1.isMaster }.keys)
+        let new = linked
         guard new.count < old.count else { return nil }
         return Self.list(old.subtracting(new)).map { "\($0) is disconnected from its master" }
     }

@@ -20,10 +20,14 @@ actor WritePause {
     private var changesAtStart: Int?
 
     private init(_ pause: Gate.Pause, connections: RepairConnections) {
-        let (now, limit) = (connections.clock.now, Duration.milliseconds(pause.limitMilliseconds))
+        let now = connections.clock.now
+        let limit = Duration.milliseconds(pause.limitMilliseconds)
         self.connections = connections
-        (node, limitText) = (pause.node, pause.limitText)
-        (expiry, preparationEnd, end) = (now, now + limit * 0.9, now + limit)
+        node = pause.node
+        limitText = pause.limitText
+        expiry = now
+        preparationEnd = now + limit * 0.9
+        end = now + limit
     }
 
     /// Nil, with a warning, if the master does not pause; the step runs anyway, as that master may have just failed.
@@ -42,7 +46,8 @@ actor WritePause {
     ///
     /// - Throws: if the pause may have ended in between, or has reached its limit.
     func renew() async throws(RepairError) {
-        let (now, previous) = (connections.clock.now, expiry)
+        let now = connections.clock.now
+        let previous = expiry
         let remedy = "Stop the clients that write to \(node), then resume the repair"
         guard now < preparationEnd else {
             throw RepairError("the write pause on \(node) reached its limit of \(limitText). \(remedy)")

@@ -42,7 +42,8 @@ struct KeyBatch {
                 groups[groups.count - 1].append(batch)
             } else {
                 groups.append([batch])
-                (keys, bytes) = (0, 0)
+                keys = 0
+                bytes = 0
             }
             keys += batch.keys.count
             bytes += batch.bytes

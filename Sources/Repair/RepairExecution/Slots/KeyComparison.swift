@@ -58,7 +58,8 @@ struct KeyComparison {
         }
         guard let length = try await commonReply(to: command(lengthCommand))?.integer else { return false }
         if type == "stream", try await !haveEqualGroups() { return false }
-        var (position, count) = ("0", 1)
+        var position = "0"
+        var count = 1
         while true {
             if Task.isCancelled { throw RepairError("interrupted") }
             do {

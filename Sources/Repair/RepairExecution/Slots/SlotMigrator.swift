@@ -149,7 +149,8 @@ struct SlotMigrator {
     ///
     /// A slot that an interrupted undo left open is migrated first, so that all its keys start on one node.
     private func slotsLeft() async throws(RepairError) -> [Int] {
-        let (from, to) = (try await ownEntry(of: source), try await ownEntry(of: target))
+        let from = try await ownEntry(of: source)
+        let to = try await ownEntry(of: target)
         let back = to.openSlots.filter {
             $0.direction == .migrating && $0.peer == move.source.id && move.slots.contains($0.slot)
         }
@@ -267,7 +268,8 @@ struct SlotMigrator {
     private func migrateToOwner(_ slots: [Int]) async throws(RepairError) -> MigratedKeys {
         let view = try await connections.view(of: source)
         let claimed = view.myself?.slots ?? SlotSet()
-        let (strays, disputed) = (slots.filter { !claimed.contains($0) }, slots.filter { claimed.contains($0) })
+        let strays = slots.filter { !claimed.contains($0) }
+        let disputed = slots.filter { claimed.contains($0) }
         if !disputed.isEmpty, view[move.target.id] == nil { return try await releaseDisputed(disputed) }
         // An importing node ignores gossip about the slot's owner, and MIGRATE requires the slot to have an owner.
         let unowned = strays.filter { slot in !view.nodes.contains { $0.slots.contains(slot) } }

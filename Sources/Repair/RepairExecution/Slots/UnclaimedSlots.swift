@@ -26,7 +26,8 @@ struct UnclaimedSlots {
     func clear() async throws(RepairError) {
         let info = try await connections.send(RESPCommand("INFO", "server"), to: target).string.map { InfoText($0) }
         guard let version = info.flatMap(ServerVersion.init(info:)), version.mayDropMigratedSlot else { return }
-        let (from, to) = (try await connections.view(of: source), try await connections.view(of: target))
+        let from = try await connections.view(of: source)
+        let to = try await connections.view(of: target)
         let owned = (from.myself?.slots ?? SlotSet()).intersection(to[move.source.id]?.slots ?? SlotSet())
         let open = Set(to.myself?.openSlots.map(\.slot) ?? [])
         guard let slot = owned.first(where: { !open.contains($0) }) ?? owned.intersection(move.slots).min() else {

@@ -64,7 +64,8 @@ struct AdviceGate {
         }
         result.commands += renderer.commands.map { isWithheld && !$0.hasPrefix("#") ? "# " + $0 : $0 }
         result.notes = (result.notes + renderer.notes).withoutDuplicates
-        (result.actions, result.isOptional) = ([], false)
+        result.actions = []
+        result.isOptional = false
         for action in instruction.actions where !isWithheld && action.serverAction == .promote {
             for node in action.nodes { gate.copies[node].process?.isMaster = true }
         }
@@ -153,7 +154,8 @@ struct AdviceGate {
             guard let master = copy.master.map({ gate.copies[$0] }),
                 gate.copies.survival(of: copy, under: master) == .lacking
             else { return nil }
-            let (own, new) = (copy.summary(gate.language), master.summary(gate.language))
+            let own = copy.summary(gate.language)
+            let new = master.summary(gate.language)
             return gate.language.localized(
                 """
                 Back up \(node) (\(own)) before you fix this problem. The fix may let it sync from its master \

@@ -70,7 +70,8 @@ struct AdviceResolver {
             name.contains(":") ? name : facts.nodes.first { facts[$0, "machine"] == name } ?? name
         }
         var action = Instruction.Action(kind, arguments: arguments.flatMap { $0 ?? [] }, on: nodes)
-        (action.place, action.isReadOnly) = (step.place, step.isReadOnly)
+        action.place = step.place
+        action.isReadOnly = step.isReadOnly
         return action
     }
 

@@ -53,9 +53,8 @@ struct CommandRenderer {
     private mutating func withPlaceholders(_ original: Instruction.Action) -> Instruction.Action {
         var action = original
         if action.kind == .set, facts.examination.kind == .files {
-            (action.kind, action.arguments) = (
-                .config, [action.arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")]
-            )
+            action.kind = .config
+            action.arguments = [action.arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")]
         }
         let names = action.arguments.flatMap(ShellLine.variables)
         variables += action.nodes.flatMap(ShellLine.variables) + (action.changesNothing ? [] : names)
@@ -78,7 +77,8 @@ struct CommandRenderer {
     }
 
     private mutating func write(_ action: Instruction.Action, on node: String?, isForAll: Bool) {
-        let (arguments, origin) = (action.arguments, facts.origin(of: node))
+        let arguments = action.arguments
+        let origin = facts.origin(of: node)
         let value = arguments.joined(separator: " ")
         if let service = facts[node, "service"], ![.run, .cli, .rcdoctor].contains(action.kind), action.place != .local
         {
@@ -133,7 +133,8 @@ struct CommandRenderer {
     /// The client with its options, to be run in a container if the servers are in containers.
     func client(for node: String?, namingNode: Bool = true, isForSentinel: Bool = false) -> String {
         let connection = isSentinel(node) || isForSentinel ? self.connection.forSentinels : self.connection
-        var (options, password) = (connection.options, newPasswords[node].map { ShellLine.joining([$0]) })
+        var options = connection.options
+        var password = newPasswords[node].map { ShellLine.joining([$0]) }
         let container = facts.container(of: node) ?? facts.anyContainer
         if let container {
             // The container has its own certificates, and lacks the operator's environment.
@@ -141,7 +142,8 @@ struct CommandRenderer {
             if container.clientOptions.count > 1 { options = container.clientOptions.map(ShellWord.quoted) + user }
             let isLocked = facts[node, "auth_required"] ?? facts[facts.running.first, "auth_required"] == "1"
             let needed = container.clientOptions.prefix(1) + (isLocked || password != nil ? ["--askpass"] : [])
-            (options, password) = (options + needed.filter { !options.contains($0) }, nil)
+            options = options + needed.filter { !options.contains($0) }
+            password = nil
         } else if password == nil || options.contains("--user") {
             password =
                 connection.passwordFile.map { "\"$(cat \($0))\"" }
@@ -295,8 +297,10 @@ struct CommandRenderer {
         }
         let known = Set(facts.nodes.filter { $0 != node }.compactMap { facts.endpoint(of: $0)?.host }).sorted()
         let hosts = known.isEmpty ? [variable("NODE_ADDRESSES")] : known
-        let (list, isIPv6) = (hosts.joined(separator: ","), known.contains { $0.contains(":") })
-        let (chain, table) = (facts[node, "chain"] ?? "INPUT", facts[node, "nft_table"])
+        let list = hosts.joined(separator: ",")
+        let isIPv6 = known.contains { $0.contains(":") }
+        let chain = facts[node, "chain"] ?? "INPUT"
+        let table = facts[node, "nft_table"]
         let rules: [[String]] =
             if chain.hasPrefix("ufw-") {
                 hosts.map { ["ufw", "prepend", "allow", "proto", "tcp", "from", $0, "to", "any", "port", port] }
@@ -341,7 +345,8 @@ struct CommandRenderer {
         in place: AdviceStep.Place,
         isReadOnly: Bool = false
     ) {
-        let (hosts, container) = (facts.examination.hosts, facts.container(of: node))
+        let hosts = facts.examination.hosts
+        let container = facts.container(of: node)
         switch (place, facts.anyContainer) {
         case (.local, _): commands.append(line)
         case (_, nil):

@@ -33,12 +33,14 @@ package struct Consent {
 
     private func newDanger(in now: Examination) -> String? {
         let language = now.language
-        var (old, new) = (Gate(shown), Gate(now))
+        var old = Gate(shown)
+        var new = Gate(now)
         for (action, node) in actions where action != .saveCopy {
             if let id = shown.member(node)?.id, now.member(node)?.id != id {
                 return language.localized("\(node) has stopped responding or has been replaced.")
             }
-            let (before, after) = (old.evaluate(action, on: node), new.evaluate(action, on: node))
+            let before = old.evaluate(action, on: node)
+            let after = new.evaluate(action, on: node)
             if after.refusal != nil && before.refusal == nil || after.risk > before.risk { return after.warning }
             for copy in after.endangered {
                 guard let seen = before.endangered.first(where: { $0.node == copy.node }), seen.place == copy.place

@@ -70,7 +70,8 @@ package struct Gate: Sendable {
             endangered.append(copy)
             if containment == .lacking, other.lacksWrites(of: copy) { nodesWithUniqueWrites.insert(copy.node) }
             risk = max(risk, containment == .presumed ? .disruptive : .destructive)
-            let (name, source) = (copy.node, other.node)
+            let name = copy.node
+            let source = other.node
             let wasFlushed = other.hasMoreFlushes(than: copy) && !nodesWithUniqueWrites.contains(name)
             let danger =
                 switch containment {
@@ -87,10 +88,8 @@ package struct Gate: Sendable {
                     )
                 default: language.localized("Any writes that are missing on \(source) would be lost.")
                 }
-            let (own, new) = (
-                copy.summary(language, isBrief: containment == .presumed),
-                other.summary(language, isBrief: containment == .presumed)
-            )
+            let own = copy.summary(language, isBrief: containment == .presumed)
+            let new = other.summary(language, isBrief: containment == .presumed)
             let details = language.localized(
                 "The data on \(name) (\(own)) may be overwritten by a sync from \(source) (\(new))."
             )
@@ -758,7 +757,8 @@ package struct Gate: Sendable {
 
     private func evaluate(_ move: SlotMove, into verdict: inout Verdict) {
         verdict.risk = .disruptive
-        let (source, target) = (move.source.node, move.target.node)
+        let source = move.source.node
+        let target = move.target.node
         guard let from = nodes[source], let to = nodes[target] else { return }
         evaluateClaim(move.slots, for: target, into: &verdict)
         let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)

@@ -48,7 +48,9 @@ package struct NodeLimits: Sendable {
         evicts = info["maxmemory_policy"].map { $0 != "noeviction" } ?? false
         backlog = info.integer("repl_backlog_size") ?? 0
         guard let view, let own = view.myself else { return }
-        (id, masterID, slots) = (own.id, own.masterID, own.isMaster ? own.slots : SlotSet())
+        id = own.id
+        masterID = own.masterID
+        slots = own.isMaster ? own.slots : SlotSet()
         self.view = view
         importing = SlotSet(own.openSlots.filter { $0.direction == .importing }.map { $0.slot...$0.slot })
     }

@@ -30,7 +30,8 @@ struct HandoverPlanner {
             throw PlanningError(description: "the scan results can't be read: \(error)")
         }
         gate = Gate(examination)
-        (self.rule, self.finding) = (rule, finding)
+        self.rule = rule
+        self.finding = finding
     }
 
     /// The steps that demote these nodes, preferring successors on the hosts with the fewest masters.
@@ -198,7 +199,8 @@ struct HandoverPlanner {
         step.checks =
             [Condition(replica.name, kind: .isMaster)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
             + [Condition(master.name, kind: .linkUp)]
-        (step.undo, step.undoNodes) = (.failover(.coordinated), [master.name])
+        step.undo = .failover(.coordinated)
+        step.undoNodes = [master.name]
         // Redis 6.2.6 keeps the writers of the old master waiting for ten seconds; CLIENT UNPAUSE came with 6.2.
         guard (60_200..<70_000).contains(gate.nodes[master.name]?.version?.number ?? 0) else { return [step] }
         let title = language.localized("redirect the clients that are still paused")

@@ -45,7 +45,9 @@ struct OperatorRequests {
     /// The requests, the safest first; during an election, the only one is to wait.
     var all: [Request] {
         guard recovery.elections.isEmpty else { return [request(wait, for: recovery.absent)] }
-        var (remote, lost, manual) = ([Member](), [Member](), [Member]())
+        var remote = [Member]()
+        var lost = [Member]()
+        var manual = [Member]()
         let unqueried = down.compactMap(requestUnqueried)
         var requests = blockedVotes
         for member in pending {
@@ -88,7 +90,8 @@ struct OperatorRequests {
 
     private var wait: NextStep {
         let elections = recovery.elections
-        let (replicas, masters) = (language.names(elections.map(\.replica)), language.names(elections.map(\.master)))
+        let replicas = language.names(elections.map(\.replica))
+        let masters = language.names(elections.map(\.master))
         let seconds = elections.map(\.seconds).max() ?? 0
         var step = NextStep(
             language.localized(

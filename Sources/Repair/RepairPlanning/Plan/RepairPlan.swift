@@ -17,11 +17,17 @@ package struct RepairPlan: Sendable, Hashable, Codable {
 
         package var steps: [Instruction] {
             get { adviceSteps ?? [Instruction(text)] }
-            set { (adviceSteps, text) = (newValue, newValue.text) }
+            set {
+                adviceSteps = newValue
+                text = newValue.text
+            }
         }
 
         init(rule: String, finding: String, steps: [Instruction]) {
-            (self.rule, self.finding, adviceSteps, text) = (rule, finding, steps, steps.text)
+            self.rule = rule
+            self.finding = finding
+            adviceSteps = steps
+            text = steps.text
         }
 
         init(rule: String, finding: String, text: String) {
@@ -160,7 +166,8 @@ extension RepairPlan {
     mutating func assessRisks(with first: Gate) {
         var gate = first
         var assessed = steps
-        var (reportedReasons, saved) = (Set<String>(), Set<String>())
+        var reportedReasons = Set<String>()
+        var saved = Set<String>()
         for (index, step) in steps.enumerated() {
             let action = step.action
             let verdict = gate.evaluate(action, on: step.node)

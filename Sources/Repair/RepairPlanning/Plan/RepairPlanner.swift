@@ -225,7 +225,8 @@ package struct RepairPlanner: Sendable {
         for finding in examination.diagnosis.findings where finding.severity < .error {
             guard let link = refused[finding.id] else { continue }
             plan.steps.removeAll { $0.findings.contains(finding.id) }
-            let (replica, master) = (link.replica.name, link.master.name)
+            let replica = link.replica.name
+            let master = link.master.name
             let message = examination.language.localized(
                 """
                 As a replica, \(replica) would fail to authenticate to \(master). Set masterauth to a password \
@@ -243,7 +244,8 @@ package struct RepairPlanner: Sendable {
         for step in plan.steps where managed.contains(step.node) && !step.action.rewritesFile {
             var action = Instruction.Action(.run, arguments: step.run.map(\.shown), on: [step.node])
             if case .set(let name, let value) = step.action {
-                (action.kind, action.arguments) = (.set, [name, value.shown])
+                action.kind = .set
+                action.arguments = [name, value.shown]
             }
             var advice = Instruction(examination.language.localized("To \(step.title):"), actions: [action])
             // The command may contain a masked password.
@@ -300,7 +302,8 @@ package struct RepairPlanner: Sendable {
                 if step.node.isEmpty || step.liftsLimit { return ProcedureResult() }
                 // Rerunning CONFIG REWRITE persists the restored settings; on its own it has no undo.
                 if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
-                    (step.undo, step.undoLast) = (nil, false)
+                    step.undo = nil
+                    step.undoLast = false
                 }
                 result.steps.append(step)
             case .procedure(let name, let title, _):
@@ -333,7 +336,8 @@ package struct RepairPlanner: Sendable {
         }
         // `--only` can't act on a managed service, so use the first option; its steps become advice later.
         if finding.nodes.contains(where: { examination.member($0)?.service != nil }), let first = result.options.first {
-            (result.steps, result.options) = (first.steps, [])
+            result.steps = first.steps
+            result.options = []
         }
         return result
     }
@@ -468,7 +472,10 @@ package struct RepairPlanner: Sendable {
         step.undo = command.undo.isEmpty ? nil : Action(command.undo.flatMap { arguments($0, for: finding) })
         step.checkWithin = command.resolvedWithinMilliseconds ?? step.checkWithin
         step.resolvedWithin = command.resolvedWithinMilliseconds
-        if step.action == .rewriteConfig { (step.undo, step.undoLast) = (.rewriteConfig, true) }
+        if step.action == .rewriteConfig {
+            step.undo = .rewriteConfig
+            step.undoLast = true
+        }
         step.loses = command.loses
         return step
     }

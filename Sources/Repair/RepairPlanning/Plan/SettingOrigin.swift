@@ -139,7 +139,8 @@ struct SettingOrigin {
 
     /// Nil if changes to the file persist.
     private func fileNote(on path: String) -> String? {
-        let (writer, place) = (writerNote(on: path), source(of: path))
+        let writer = writerNote(on: path)
+        let place = source(of: path)
         guard writer != nil || !canPersist(path) else { return nil }
         return (writer ?? "") + language.localized("To persist a change to \(path), make it in \(place).")
     }
@@ -228,7 +229,8 @@ struct SettingOrigin {
     }
 
     private func inFile(_ settings: [(name: String, value: CommandWord)]) -> Instruction {
-        let (path, lines) = (file ?? "", directives(settings))
+        let path = file ?? ""
+        let lines = directives(settings)
         if let mount, let source = mount.source {
             let edit = (container.tool + ["edit", source.kind.lowercased(), source.name]).joined(separator: " ")
             let key = mount.key(of: path)

@@ -21,7 +21,8 @@ struct ClusterRecovery {
     }
 
     func plan() -> RepairPlan {
-        var (promotions, masters) = (staleImports, [RepairStep]())
+        var promotions = staleImports
+        var masters = [RepairStep]()
         var successors: [String: NodeID] = [:]
         for (master, remedy) in recovery.outages {
             switch remedy {

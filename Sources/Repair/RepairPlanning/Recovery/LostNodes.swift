@@ -32,9 +32,11 @@ enum LostNodes {
     /// The replicas that a plan promotes although their settings forbid it, each with the options.
     private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(node: String, text: String)]
     {
-        let (copies, language) = (examination.copies, examination.language)
+        let copies = examination.copies
+        let language = examination.language
         return plan.steps.compactMap { step in
-            let (node, copy) = (step.node, copies[step.node])
+            let node = step.node
+            let copy = copies[step.node]
             guard [.promote, .failover(.force), .failover(.takeover)].contains(step.action),
                 let setting = copy.noFailoverSetting
             else { return nil }

@@ -103,7 +103,8 @@ struct Recovery {
     ///
     /// A replica whose master stays down is left stopped: it might be elected with old data.
     var remainingServers: [Member] {
-        var (handled, down) = (Set(outages.map(\.master.name)), Set<String>())
+        var handled = Set(outages.map(\.master.name))
+        var down = Set<String>()
         for (master, remedy) in outages {
             switch remedy {
             case .promote(let replica): handled.insert(replica)
@@ -190,7 +191,8 @@ struct Recovery {
         if lost.contains(master) {
             return (available.first(where: chosen.contains) ?? successor?.node).map(Remedy.promote) ?? .reassignSlots
         }
-        let (files, canStart) = (copies[master.name], !start(master.name).isEmpty)
+        let files = copies[master.name]
+        let canStart = !start(master.name).isEmpty
         let newest = files.place == .unknown ? nil : copies.best(in: master.name)
         let hasNewest = canStart && newest?.node == master.name
         let isBlocked = objection(toReplacing: master) != nil
@@ -273,7 +275,8 @@ struct Recovery {
         var step = step
         step.restoresNodes = true
         guard lost.isEmpty else {
-            (step.rule, step.findings) = (Self.label, [Self.label])
+            step.rule = Self.label
+            step.findings = [Self.label]
             return step
         }
         guard step.isRecovery else { return step }
@@ -284,7 +287,8 @@ struct Recovery {
         let fallback = step.hostOperation == nil ? findings.first ?? examination.diagnosis.unmutedFindings.first : nil
         guard let first = all.first ?? fallback else { return nil }
         let others = all.filter { !$0.nodes.isEmpty && $0.id != first.id }.map(\.id)
-        (step.rule, step.findings) = (first.rule.id, [first.id] + Set(others).sorted())
+        step.rule = first.rule.id
+        step.findings = [first.id] + Set(others).sorted()
         if step.hostOperation != nil, first.rule.breaks.contains("process") { step.resolvedWithin = 20_000 }
         return step
     }

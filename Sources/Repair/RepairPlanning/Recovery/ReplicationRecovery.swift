@@ -20,7 +20,9 @@ struct ReplicationRecovery {
 
     init(_ recovery: Recovery) {
         self.recovery = recovery
-        (examination, copies, chosen) = (recovery.examination, recovery.copies, recovery.chosen)
+        examination = recovery.examination
+        copies = recovery.copies
+        chosen = recovery.chosen
         language = examination.language
     }
 

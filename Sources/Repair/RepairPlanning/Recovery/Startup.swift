@@ -54,7 +54,8 @@ enum Startup {
     }
 
     private static func withoutCommand(_ node: String, in examination: Examination) -> Startup {
-        let (hosts, language) = (examination.hosts, examination.language)
+        let hosts = examination.hosts
+        let language = examination.language
         guard hosts.allContainers.isEmpty else {
             return .manual(language.localized("rcdoctor does not start containers."))
         }

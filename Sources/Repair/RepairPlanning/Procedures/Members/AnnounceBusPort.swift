@@ -15,7 +15,8 @@ struct AnnounceBusPort: Procedure {
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let setting = "cluster-announce-bus-port"
         let unreachable = Set(examination.sample.probes.filter { $0.kind == .busPort && !$0.ok }.map(\.node))
-        var (settings, meetings) = ([RepairStep](), [RepairStep]())
+        var settings = [RepairStep]()
+        var meetings = [RepairStep]()
         for node in examination.clusterMembers where unreachable.contains(node.name) {
             guard let id = node.id, let port = node.listeningBusPort, port != node.busEndpoint?.port,
                 node.config?[setting]?.text == "0"

@@ -117,7 +117,9 @@ struct MeetNode: Procedure {
             in: examination
         )
         for index in result.steps.indices {
-            (result.steps[index].checks, result.steps[index].lastsFor, result.steps[index].undo) = ([], nil, nil)
+            result.steps[index].checks = []
+            result.steps[index].lastsFor = nil
+            result.steps[index].undo = nil
         }
         return result
     }
@@ -185,7 +187,8 @@ struct MeetNode: Procedure {
 extension Action {
     /// MEET defaults to a cluster bus port of port + 10000.
     static func meet(_ node: NodeSample, at address: Endpoint) -> Action {
-        let (address, bus) = (node.address(address, for: .cluster), node.busEndpoint?.port)
+        let address = node.address(address, for: .cluster)
+        let bus = node.busEndpoint?.port
         return .meet(address, busPort: bus == address.port + NodePorts.busOffset ? nil : bus)
     }
 }

@@ -16,7 +16,8 @@ struct ChooseMaster: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = finding.row["one"]?.text else { return ProcedureResult() }
-        let (copies, language) = (examination.copies, finding.rule.language)
+        let copies = examination.copies
+        let language = finding.rule.language
         let shard = copies.shard(of: node)
         let watched = shard.filter { copy in copies.sentinels.contains { $0.master == copy.node } }
         if let silent = watched.first(where: { $0.place != .memory }) {
@@ -60,7 +61,8 @@ struct ChooseMaster: Procedure {
                 title: "replicate from \(master.name)",
                 action: .replicaOf(address)
             )
-            (step.checks, step.checkWithin) = ([Condition(copy.node, kind: .linkUp)], 120_000)
+            step.checks = [Condition(copy.node, kind: .linkUp)]
+            step.checkWithin = 120_000
             steps.append(step)
         }
         steps += steps.map { RepairStep(finding, on: $0.node, title: "persist the new role", action: .rewriteConfig) }

@@ -23,7 +23,11 @@ struct CloseOpenSlot: Procedure {
         let importer = isImporting ? node : peer
         let others = examination.masters.filter { $0.name != node.name }
         let foreign = others.reduce(SlotSet()) { $0.union($1.nodes?.myself?.slots ?? SlotSet()) }
-        var (stray, started, unmoved, left, unknown) = (SlotSet(), SlotSet(), SlotSet(), SlotSet(), SlotSet())
+        var stray = SlotSet()
+        var started = SlotSet()
+        var unmoved = SlotSet()
+        var left = SlotSet()
+        var unknown = SlotSet()
         for slot in halves.map(\.slot) {
             let keys = importer.flatMap { examination.keyCount(in: slot, at: $0.name) }
             if !isImporting, foreign.contains(slot), !own.slots.contains(slot) {

@@ -16,7 +16,8 @@ struct DivideSlots: Procedure {
     static let columns: [[String]] = [[]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        let (members, masters) = (examination.clusterMembers, examination.masters)
+        let members = examination.clusterMembers
+        let masters = examination.masters
         let lines = members.flatMap { $0.nodes?.nodes ?? [] }
         guard lines.allSatisfy(\.slots.isEmpty) else { return ProcedureResult() }
         if let silent = lines.first(where: { examination.sample.name(of: $0.id) == nil }) {

@@ -26,7 +26,8 @@ struct RebalanceSlots: Procedure {
         }
         var result = ProcedureResult()
         for transfer in SlotShares(masters.map { $0.nodes?.myself?.slots ?? SlotSet() }).transfers {
-            let (source, target) = (masters[transfer.from], masters[transfer.to])
+            let source = masters[transfer.from]
+            let target = masters[transfer.to]
             for part in transfer.slots.parts(of: Self.stepSize) {
                 guard let move = examination.move(.slots, slots: part, from: source, to: target), let owner = source.id
                 else {
@@ -62,7 +63,8 @@ struct SlotShares {
 
     init(_ owned: [SlotSet]) {
         let total = owned.reduce(0) { $0 + $1.count }
-        let (share, rest) = (total / owned.count, total % owned.count)
+        let share = total / owned.count
+        let rest = total % owned.count
         // The master with the most slots keeps the extra slot, to save a migration.
         let byCount = owned.indices.sorted { (owned[$1].count, $0) < (owned[$0].count, $1) }
         var wanted = owned.map { _ in share }

@@ -44,7 +44,8 @@ struct ReclaimSlots: Procedure {
         // If the node assigns the slots to another node, correct that without ever leaving them unassigned.
         let unowned = (node.nodes?.nodes ?? []).reduce(slots) { $0.subtracting($1.slots) }
         let title = "claim the slots that the other nodes already attribute to this node"
-        var (handed, steps): ([RepairStep], [RepairStep]) = ([], [])
+        var handed: [RepairStep] = []
+        var steps: [RepairStep] = []
         var own = slots
         for slot in slots.subtracting(unowned) {
             if let successor = successor(of: slot, from: node, in: examination), let successorID = successor.id {
