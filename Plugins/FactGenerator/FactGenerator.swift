@@ -14,7 +14,7 @@ struct FactGenerator {
         for path in arguments[2...].sorted() {
             do {
                 let source = try String(contentsOfFile: path, encoding: .utf8)
-                imports.formUnion(source.split(separator: "\n").filter { $0.hasPrefix("import ") })
+                imports.formUnion(source.split(separator: "\n").filter(isImport))
                 facts += try FactDeclaration.read(source)
             } catch let problem as FactDeclaration.ParseError {
                 fail("\(path):\(problem.line): error: \(problem.text)")
@@ -22,8 +22,14 @@ struct FactGenerator {
                 fail("\(path): error: \(error)")
             }
         }
+        // A module must be imported with one access level, so the wider one is kept.
+        imports = imports.filter { !imports.contains("package " + $0) }
         let text = (imports.sorted().map(String.init) + facts.map(\.generated)).joined(separator: "\n")
         try text.write(toFile: arguments[1], atomically: true, encoding: .utf8)
+    }
+
+    private static func isImport(_ line: Substring) -> Bool {
+        line.hasPrefix("import ") || line.hasPrefix("package import ")
     }
 
     private static func fail(_ message: String) -> Never {

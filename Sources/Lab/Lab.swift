@@ -196,7 +196,7 @@ extension Lab {
             let status = await status()
             // Replicas not yet configured still report as masters.
             let masters = kind == .cluster ? status.count / 2 : 1
-            if status.isHealthy, status.count(where: { $0.isMaster == true }) == masters { return true }
+            if status.isHealthy, status.count(where: { $0.role == .master }) == masters { return true }
             try await Task.sleep(for: .milliseconds(100))
         }
         return false
@@ -295,7 +295,7 @@ extension Lab {
         }
         status.condition = .answers
         let replication = replies[0].string.flatMap { ReplicationInfo(InfoText($0)) }
-        status.isMaster = replication.map { $0.role == .master }
+        status.role = replication?.role
         status.linkIsUp = replication?.linkStatus.map { $0 == .up }
         let cluster = replies[1].string.map(ClusterInfo.parse)
         status.clusterState = cluster?.state

@@ -40,7 +40,7 @@ import Testing
                     flavour: flavour.rawValue,
                     versionNumber: number,
                     clusterEnabled: server.cluster,
-                    role: server.master == nil ? "master" : "replica",
+                    role: server.master == nil ? .master : .replica,
                     configFile: "/etc/valkey/\(server.node.suffix(1)).conf"
                 )
             }
@@ -50,7 +50,7 @@ import Testing
                 MemberFact(
                     id: server.node,
                     node: server.node,
-                    role: server.master == nil ? "master" : "replica",
+                    role: server.master == nil ? .master : .replica,
                     master: server.master,
                     slotCount: server.slots,
                     slots: "",

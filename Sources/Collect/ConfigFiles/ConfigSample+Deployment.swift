@@ -188,7 +188,7 @@ extension ConfigSample {
             let hasEffect =
                 name.hasSuffix("PASSWORD")
                 ? ["requirepass", "masterauth", "aclfile", "user"].contains { last($0) != nil }
-                : master != nil || !["slave", "replica"].contains(container.variables[name] ?? "slave")
+                : master != nil || container.variables[name].map { Role(reported: $0) != .replica } == true
             return hasEffect || !isComplete || name.hasSuffix("HOST") ? nil : name
         }
         return ContainerFact(

@@ -109,7 +109,7 @@ package struct LogSample: Sendable {
                 at: entry.time.text,
                 seconds: entry.time.clock,
                 ageSeconds: age(entry.time),
-                role: "\(entry.role)",
+                role: entry.role,
                 kind: entry.kind.rawValue,
                 peer: entry.peer,
                 reason: entry.reason,

@@ -86,7 +86,7 @@ package struct NodesConfSample: Sendable {
             id: texts.id,
             address: texts.endpoint,
             isSelf: line.isMyself,
-            role: line.isReplica ? "replica" : "master",
+            role: line.isReplica ? .replica : .master,
             masterID: texts.master,
             flags: texts.flags,
             slots: texts.slots,

@@ -1,3 +1,4 @@
+import ClusterModel
 import Platform
 
 /// Simulates how the entrypoints of well-known images handle arguments and variables.
@@ -85,7 +86,7 @@ extension ContainerImage {
                 set("cluster-announce-\(part)", name: "CLUSTER_ANNOUNCE_" + part.uppercased().replacing("-", with: "_"))
             }
         } else if let mode = value("REPLICATION_MODE") {
-            if ["slave", "replica"].contains(mode.text) {
+            if Role(reported: mode.text) == .replica {
                 lines.append(SourceText("replicaof \(address)", at: master?.place ?? mode.place))
                 set("masterauth", name: "MASTER_PASSWORD")
             } else {

@@ -111,7 +111,7 @@ struct ContainerGroup {
 
     /// Whether the group has a master, which in a cluster must own slots.
     private var hasMaster: Bool {
-        members.contains { !$0.slots.isEmpty } || samples.contains { $0.nodes == nil && $0.info?["role"] == "master" }
+        members.contains { !$0.slots.isEmpty } || samples.contains { $0.nodes == nil && $0.info?.role == .master }
     }
 
     /// Whether the servers list more members than the group has containers.

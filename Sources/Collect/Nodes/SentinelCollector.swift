@@ -118,9 +118,17 @@ package struct SentinelEntry: Sendable {
     package init(_ fields: [String: String]) { self.fields = fields }
 
     package func text(_ name: String) -> String? { fields[name] }
+
+    /// The role in which the Sentinel monitors the server.
+    package var role: Role? { flags.lazy.compactMap { Role(reported: $0) }.first }
+
+    /// Whether the entry is a master without any other flag, such as `s_down` or `failover_in_progress`.
+    package var isUnflaggedMaster: Bool { role == .master && flags.count == 1 }
+
+    private var flags: [Substring] { (fields["flags"] ?? "").split(separator: ",") }
     package func integer(_ name: String) -> Int? { fields[name].flatMap { Int($0) } }
     package func hasFlag(_ flag: String) -> Bool {
-        (fields["flags"] ?? "").split(separator: ",").contains { $0 == flag }
+        flags.contains { $0 == flag }
     }
 
     /// Whether the last reply to a PING was an error; nil if the entry lacks the times.

@@ -99,11 +99,11 @@ struct ListedValues {
     /// `slave, host, port, state, offset` or `master, offset, (host, port, offset)…` (`roleCommand`).
     private var role: [InfoText.Entry]? {
         var fields = [("role", values[0])]
-        if ["slave", "replica"].contains(values[0]), values.count >= 4, values[2].isNumber {
+        if Role(reported: values[0]) == .replica, values.count >= 4, values[2].isNumber {
             fields += [("master_host", values[1]), ("master_port", values[2])]
             // During a full sync the link is neither up nor broken.
             if values[3] != "sync" { fields.append(("master_link_status", values[3] == "connected" ? "up" : "down")) }
-        } else if values[0] == "master", values[1].isNumber {
+        } else if Role(reported: values[0]) == .master, values[1].isNumber {
             fields.append(("master_repl_offset", values[1]))
             if !isTruncated { fields.append(("connected_slaves", "\((values.count - 2) / 3)")) }
         } else {
@@ -203,13 +203,13 @@ struct ListedValues {
             }
             let members = records(startingWith: "id", fields: fields, in: shard)
             // A master that was replaced is still listed as one.
-            let masters = members.filter { $0["role"] == "master" }
+            let masters = members.filter { Role(reported: $0["role"]) == .master }
             let owner = (masters.first { $0["health"] == "online" } ?? masters.first)?["id"]
             return members.compactMap { member in
                 guard let text = member["id"], let id = NodeLines.id(text[...]),
                     let port = (member["port"] ?? member["tls-port"]).flatMap({ UInt16($0) })
                 else { return nil }
-                let master = member["role"] == "master" ? nil : owner.flatMap { NodeLines.id($0[...]) }
+                let master = Role(reported: member["role"]) == .master ? nil : owner.flatMap { NodeLines.id($0[...]) }
                 var node = Self.node(id, host: member["ip"] ?? "", port: Int(port), master: master)
                 if text == owner { node.slots = slots }
                 if member["health"]?.hasPrefix("fail") == true { node.flags.insert(.fail) }

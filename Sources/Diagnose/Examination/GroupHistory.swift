@@ -42,7 +42,7 @@ extension LiveSample {
     /// Whether no node has responded in cluster mode.
     package var isOutsideCluster: Bool { nodes.allSatisfy { $0.nodes == nil && $0.info?["cluster_enabled"] != "1" } }
     private var downNodes: [NodeSample] { nodes.filter { $0.state.isSilent || $0.state == .unresponsive } }
-    private var masterCount: Int { nodes.count { $0.info?["role"] == "master" } }
+    private var masterCount: Int { nodes.count { $0.info?.role == .master } }
 
     /// Whether a server outside a cluster is down or disconnected, so that discovery may have missed members.
     var mayLackMembers: Bool {

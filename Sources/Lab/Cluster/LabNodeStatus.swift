@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import RESP
 
 /// One line of `lab status`.
@@ -13,7 +13,7 @@ package struct LabNodeStatus: Sendable, Equatable {
     package var port: Int
     package var pid: Int32?
     package var condition: Condition
-    package var isMaster: Bool?
+    package var role: Role?
     /// For a replica, the link to its master.
     package var linkIsUp: Bool?
     package var clusterState: String?

@@ -113,7 +113,7 @@ extension FaultStep {
 
 extension LabCluster {
     fileprivate func linksAre(up: Bool) async -> Bool {
-        await lab.status().filter { $0.condition == .answers }.allSatisfy { $0.isMaster == true || $0.linkIsUp == up }
+        await lab.status().filter { $0.condition == .answers }.allSatisfy { $0.role == .master || $0.linkIsUp == up }
     }
 
     /// Whether every node that lists this node ID has lost its address.

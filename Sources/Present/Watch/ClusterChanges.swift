@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Foundation
 import History
@@ -78,7 +79,7 @@ struct ClusterChanges {
         before: ComparedCluster,
         at time: Date
     ) -> [Event] {
-        let promoted = changes.filter { $0.kind == .role && $0.before == "replica" && $0.after == "master" }
+        let promoted = changes.filter { $0.oldRole == .replica && $0.newRole == .master }
         return promoted.flatMap(\.nodes).compactMap { node in
             guard let master = before.members.values.first(where: { $0.node == node })?.master else { return nil }
             let slots = changes.first { $0.kind == .slots && $0.nodes == [node] }?.after
@@ -104,7 +105,7 @@ struct ClusterChanges {
 
     /// Becoming a replica and getting a master are one event.
     private func extractNewReplicas(from changes: inout [Difference.Change], at time: Date) -> [Event] {
-        let demoted = changes.filter { $0.kind == .role && $0.after == "replica" }
+        let demoted = changes.filter { $0.newRole == .replica }
         return demoted.flatMap(\.nodes).compactMap { node in
             guard let master = changes.first(where: { $0.kind == .master && $0.nodes == [node] })?.after else {
                 return nil
@@ -114,8 +115,8 @@ struct ClusterChanges {
             var event = Event(time, kind: .changed, text: message)
             event.nodes = [node, master]
             event.subject = "role"
-            event.before = "master"
-            event.after = "replica"
+            event.before = Role.master.rawValue
+            event.after = Role.replica.rawValue
             return event
         }
     }
@@ -134,4 +135,9 @@ struct ClusterChanges {
         event.count = recent.count
         return event
     }
+}
+
+extension Difference.Change {
+    fileprivate var oldRole: Role? { kind == .role ? Role(reported: before) : nil }
+    fileprivate var newRole: Role? { kind == .role ? Role(reported: after) : nil }
 }

@@ -50,7 +50,7 @@ import Testing
             } else if old == nil || node.id != old?.id && node.masterID != old?.id {
                 let owner = try #require(view[node.masterID ?? node.id])
                 #expect(seen.slots == node.slots.description && seen.configEpoch == owner.configEpoch)
-                #expect(seen.role == (node.isMaster ? "master" : "replica") && seen.masterID == node.masterID?.text)
+                #expect(seen.role == (node.isMaster ? .master : .replica) && seen.masterID == node.masterID?.text)
             }
         }
     }

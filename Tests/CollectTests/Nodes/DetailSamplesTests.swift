@@ -40,7 +40,7 @@ import Testing
     func slots(version: String) throws {
         let details = try read(version, file: "cluster-slots.resp", as: .clusterSlots)
         let advertised = details.advertisedEndpoints
-        #expect(advertised.count(where: { $0.role == "master" }) == 3)
+        #expect(advertised.count(where: { $0.role == .master }) == 3)
         #expect(advertised.allSatisfy { $0.endpoint == "127.0.0.1" && ($0.port ?? 0) > 0 })
         if version != "redis-3.0.7" {
             #expect(Set(advertised.map(\.id)).count == advertised.count && advertised.allSatisfy { $0.id?.count == 40 })
@@ -52,7 +52,7 @@ import Testing
         let details = try read(version, file: "cluster-shards.resp", as: .clusterShards)
         let advertised = details.advertisedEndpoints
         #expect(Set(advertised.map(\.shardNo)) == [1, 2, 3] && advertised.count == 6)
-        #expect(advertised.count(where: { $0.role == "master" }) == 3)
+        #expect(advertised.count(where: { $0.role == .master }) == 3)
         #expect(
             advertised.allSatisfy { ["online", "loading", "fail"].contains($0.health) && $0.replicationOffset != nil }
         )

@@ -13,11 +13,11 @@ import Testing
 
         init() throws {
             store = try FactStore()
-            try store.add([Given.member("m", slots: "0-9"), Given.member("r", role: "replica", master: "m")])
+            try store.add([Given.member("m", slots: "0-9"), Given.member("r", role: .replica, master: "m")])
             for name in ["m", "r"] { try addNode(name) }
         }
 
-        func addNode(_ name: String, role: String? = nil) throws {
+        func addNode(_ name: String, role: Role? = nil) throws {
             var node = NodeFact(node: name, host: name, port: 1, state: "answered", seed: true)
             node.flavour = "redis"
             node.version = "7.2.11"
@@ -136,7 +136,7 @@ import Testing
         let replicas = (1...40).map { "r\($0)" }
         for node in replicas {
             try group.addNode(node)
-            try group.store.add([Given.member(node, role: "replica", master: "m")])
+            try group.store.add([Given.member(node, role: .replica, master: "m")])
             try group.set("masterauth", to: "usual", on: node)
             try group.addUser("default on >\(node == "r33" ? "other" : "usual") +@all", on: node)
         }

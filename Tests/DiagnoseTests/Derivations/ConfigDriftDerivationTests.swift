@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -56,7 +57,7 @@ import Testing
     @Test("placement comes from the host scan, or else from the address in gossip")
     func placement() throws {
         let store = try FactStore()
-        try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("10.0.0.2:1", role: "replica")])
+        try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("10.0.0.2:1", role: .replica)])
         try store.add([
             AddressClaimFact(
                 id: "id-127.0.0.1:1",
@@ -84,7 +85,7 @@ import Testing
     @Test("a stopped node at a loopback address is placed on the examined host")
     func deadNeighbour() throws {
         let store = try FactStore()
-        try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("127.0.0.1:2", role: "replica")])
+        try store.add([Given.member("127.0.0.1:1", slots: "0-9"), Given.member("127.0.0.1:2", role: .replica)])
         try store.add([HostProcessFact(node: "127.0.0.1:1", host: "box", pid: 7)])
         #expect(try store.read(PlacementDerivation.derive).map(\.host) == ["box", "box"])
     }
@@ -107,9 +108,9 @@ import Testing
         )
         try store.add([ConfigFact(node: "h:3", name: "replica-priority", value: "0", origin: "live")])
         try store.add([
-            Given.member("h:1"), Given.member("h:2", role: "replica", master: "h:1"),
-            Given.member("h:3", role: "replica", master: "h:1"), Given.member("h:4", role: "replica", master: "h:2"),
-            Given.member("g:1"), Given.member("g:2", role: "replica", master: "g:1"),
+            Given.member("h:1"), Given.member("h:2", role: .replica, master: "h:1"),
+            Given.member("h:3", role: .replica, master: "h:1"), Given.member("h:4", role: .replica, master: "h:2"),
+            Given.member("g:1"), Given.member("g:2", role: .replica, master: "g:1"),
         ])
         #expect(try store.read(ConfigDriftDerivation.derive).isEmpty)
     }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 
 @testable import Derivations
@@ -7,7 +8,7 @@ enum Given {
     static func nodeView(
         _ subject: String,
         id: String? = nil,
-        role: String = "master",
+        role: Role = .master,
         health: String = "ok",
         connected: Bool = true,
         masterID: String? = nil,
@@ -40,7 +41,7 @@ enum Given {
 
     static func member(
         _ node: String,
-        role: String = "master",
+        role: Role = .master,
         master: String? = nil,
         slots: String = "",
         fail: Int = 0,

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -29,17 +30,17 @@ import Testing
     func ownRole() throws {
         let found = try members([
             Given.nodeView("h:1", slots: "0-16383", observers: 2, consensus: true),
-            Given.nodeView("h:2", role: "master", observers: 2, consensus: true),
-            Given.nodeView("h:2", role: "replica", masterID: "id-h:1", own: true),
+            Given.nodeView("h:2", role: .master, observers: 2, consensus: true),
+            Given.nodeView("h:2", role: .replica, masterID: "id-h:1", own: true),
         ])
-        #expect(found.map(\.node) == ["h:1", "h:2"] && found.map(\.role) == ["master", "replica"])
+        #expect(found.map(\.node) == ["h:1", "h:2"] && found.map(\.role) == [.master, .replica])
         #expect(found[1].masterID == "id-h:1" && found[1].master == "h:1" && found[0].masterID == nil)
     }
 
     @Test("a master whose address nobody knows is named by its node ID alone")
     func unknownMaster() throws {
         let member = try #require(
-            members([Given.nodeView("h:2", role: "replica", masterID: "gone", consensus: true)]).first
+            members([Given.nodeView("h:2", role: .replica, masterID: "gone", consensus: true)]).first
         )
         #expect(member.masterID == "gone" && member.master == nil)
     }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -82,7 +83,7 @@ import Testing
         var nodes = (0..<500).map {
             ("h:\($0)", NodeViewBuilder.Word(slots: "\($0 * 32)-\($0 * 32 + 31)", epoch: Int64($0)))
         }
-        nodes += (500..<1000).map { ("h:\($0)", NodeViewBuilder.Word(role: "replica", master: "h:\($0 - 500)")) }
+        nodes += (500..<1000).map { ("h:\($0)", NodeViewBuilder.Word(role: .replica, master: "h:\($0 - 500)")) }
         var cluster = NodeViewBuilder(nodes)
         cluster.everyone(of: "h:7") { $0.health = "fail" }
         for (node, _) in nodes where node != "h:7" { cluster.say("h:7", of: node) { $0.health = "pfail" } }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import GRDB
 
@@ -6,7 +7,7 @@ import GRDB
 /// Builds node views and disagreements the way the collector interns them, from what each node reports.
 struct NodeViewBuilder {
     struct Word: Hashable {
-        var role = "master"
+        var role = Role.master
         var health = "ok"
         var connected = true
         var slots = ""
@@ -27,7 +28,7 @@ struct NodeViewBuilder {
             ["0-5460", "5461-10922", "10923-16383"].enumerated().map {
                 ("h:\($0 + 1)", Word(slots: $1, epoch: Int64($0 + 1)))
             }
-                + (1...3).map { ("h:\($0 + 3)", Word(role: "replica", epoch: Int64($0), master: "h:\($0)")) }
+                + (1...3).map { ("h:\($0 + 3)", Word(role: .replica, epoch: Int64($0), master: "h:\($0)")) }
         )
     }
 

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -23,7 +24,7 @@ import Testing
 
     @Test("both sides of a good link agree")
     func attached() throws {
-        let members = [Given.member("10.0.0.1:1"), Given.member("10.0.0.2:2", role: "replica", master: "10.0.0.1:1")]
+        let members = [Given.member("10.0.0.1:1"), Given.member("10.0.0.2:2", role: .replica, master: "10.0.0.1:1")]
         let link = try #require(
             links(
                 members,
@@ -38,7 +39,7 @@ import Testing
     @Test("a replica is missing if its master does not list it, and unknown if the master was not queried")
     func notAttached() throws {
         let down = [("master_link_status", "down"), ("master_link_down_since_seconds", "42")]
-        let members = [Given.member("h:1"), Given.member("h:2", role: "replica", master: "h:1")]
+        let members = [Given.member("h:1"), Given.member("h:2", role: .replica, master: "h:1")]
         let asked = try #require(links(members, replica("h:2", of: ("h", 1), adding: down), master("h:1")).first)
         #expect(asked.attached == false && asked.attachedState == nil)
         #expect(asked.status == "down" && asked.downSeconds == 42 && asked.lastIOSeconds == nil)
@@ -50,7 +51,7 @@ import Testing
     func nat() throws {
         let members = [
             Given.member("203.0.113.1:7001"),
-            Given.member("203.0.113.1:7002", role: "replica", master: "203.0.113.1:7001"),
+            Given.member("203.0.113.1:7002", role: .replica, master: "203.0.113.1:7001"),
         ]
         let link = try #require(
             links(
@@ -65,8 +66,8 @@ import Testing
     @Test("another replica with the same port on another host is not taken for this one")
     func samePort() throws {
         let members = [
-            Given.member("10.0.0.1:6379"), Given.member("10.0.0.2:6379", role: "replica", master: "10.0.0.1:6379"),
-            Given.member("10.0.0.3:6379", role: "replica", master: "10.0.0.1:6379"),
+            Given.member("10.0.0.1:6379"), Given.member("10.0.0.2:6379", role: .replica, master: "10.0.0.1:6379"),
+            Given.member("10.0.0.3:6379", role: .replica, master: "10.0.0.1:6379"),
         ]
         let found = try links(
             members,

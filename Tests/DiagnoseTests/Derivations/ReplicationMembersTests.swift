@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -43,8 +44,8 @@ import Testing
                 + replica("10.0.0.2:1", of: "10.0.0.1") + replica("10.0.0.3:1", of: "10.0.0.2")
         )
         let members = try members(store)
-        #expect(members["10.0.0.1:1"]?.role == "master" && members["10.0.0.1:1"]?.slotCount == 16384)
-        #expect(members["10.0.0.3:1"]?.masterID == "id-10.0.0.2:1" && members["10.0.0.2:1"]?.role == "replica")
+        #expect(members["10.0.0.1:1"]?.role == .master && members["10.0.0.1:1"]?.slotCount == 16384)
+        #expect(members["10.0.0.3:1"]?.masterID == "id-10.0.0.2:1" && members["10.0.0.2:1"]?.role == .replica)
         #expect(members["10.0.0.4:1"]?.master == "10.0.0.1:1" && members["10.0.0.4:1"]?.elsewhere == true)
     }
 
@@ -55,7 +56,7 @@ import Testing
         try store.add([AliasFact(address: "redis-master:1", node: "10.0.0.1:1")])
         try store.add(replica("10.0.0.2:1", of: "redis-master", link: "down"))
         let master = try #require(try members(store)["10.0.0.1:1"])
-        #expect(master.role == "master" && !master.answered && master.failVotes == 1 && master.elsewhere == false)
+        #expect(master.role == .master && !master.answered && master.failVotes == 1 && master.elsewhere == false)
     }
 
     @Test("Sentinels list a replica that its master no longer lists")
@@ -79,6 +80,6 @@ import Testing
         ])
         try store.add([SentinelReplicaFact(node: "s:1", name: "main", replica: "10.0.0.2:1", down: true)])
         let replica = try #require(try members(store)["10.0.0.2:1"])
-        #expect(replica.role == "replica" && replica.master == "10.0.0.1:1" && replica.failVotes == 1)
+        #expect(replica.role == .replica && replica.master == "10.0.0.1:1" && replica.failVotes == 1)
     }
 }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -15,8 +16,8 @@ import Testing
     func counts() throws {
         let found = try shards([
             Given.member("h:1", slots: "0-9"), Given.member("h:2", slots: "10-19"), Given.member("h:3"),
-            Given.member("h:4", role: "replica", master: "h:1"), Given.member("h:5", role: "replica", master: "h:1"),
-            Given.member("h:6", role: "replica", master: "h:3"),
+            Given.member("h:4", role: .replica, master: "h:1"), Given.member("h:5", role: .replica, master: "h:1"),
+            Given.member("h:6", role: .replica, master: "h:3"),
         ])
         #expect(found.map(\.master) == ["h:1", "h:2"] && found.map(\.slotCount) == [10, 10])
         #expect(found.map(\.replicas) == [2, 0] && found.map(\.liveReplicas) == [2, 0])
@@ -42,7 +43,7 @@ import Testing
                 Given.member("h:1", slots: "0-9", fail: fail, disconnected: lost, answered: answered),
                 Given.member(
                     "h:2",
-                    role: "replica",
+                    role: .replica,
                     master: "h:1",
                     fail: fail,
                     disconnected: lost,

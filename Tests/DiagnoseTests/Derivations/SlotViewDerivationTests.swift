@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -83,7 +84,7 @@ import Testing
     @Test("during a failover, slots that pass from the old master to the new one are not disowned")
     func failover() throws {
         var six = NodeViewBuilder.six()
-        six.itself("h:1") { $0 = NodeViewBuilder.Word(role: "replica", epoch: 9, master: "h:4") }
+        six.itself("h:1") { $0 = NodeViewBuilder.Word(role: .replica, epoch: 9, master: "h:4") }
         six.itself("h:4") { $0 = NodeViewBuilder.Word(slots: "0-5460", epoch: 9) }
         let store = try six.derived()
         try expectNothing(in: store, "slot_conflict", "slot_disowned")

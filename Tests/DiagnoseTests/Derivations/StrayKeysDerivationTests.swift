@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -8,7 +9,7 @@ import Testing
     func moving() throws {
         let store = try FactStore()
         var holder = Given.node("h:2")
-        holder.role = "master"
+        holder.role = .master
         try store.add([Given.node("h:1"), holder])
         try store.add([Given.member("h:1", slots: "0-9"), Given.member("h:2", slots: "10-16383")])
         try store.add((1...3).map { SlotKeysFact(node: "h:2", slot: $0, keys: 1) })

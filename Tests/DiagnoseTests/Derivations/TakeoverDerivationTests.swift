@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Testing
 
@@ -24,7 +25,7 @@ import Testing
         owners: Int = 3
     ) throws -> [TakeoverFact] {
         let store = try FactStore()
-        var replica = Given.member("h:4", role: "replica", master: "h:1")
+        var replica = Given.member("h:4", role: .replica, master: "h:1")
         change(&replica)
         let slots = ["0-9", "10-19", "20-29"].prefix(owners)
         try store.add(slots.enumerated().map { Given.member("h:\($0 + 1)", slots: $1) } + [replica])

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import Foundation
@@ -191,7 +192,7 @@ enum PictureSamples {
             }
         )
         try store.add(
-            members.filter { $0.role == "replica" }.map {
+            members.filter { $0.role == .replica }.map {
                 ReplicaLinkFact(
                     node: $0.node,
                     master: "h:1",

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 
 extension NodeFact {
@@ -13,7 +14,7 @@ extension MemberFact {
         MemberFact(
             id: "id-\(node)",
             node: node,
-            role: isReplica ? "replica" : "master",
+            role: isReplica ? .replica : .master,
             slotCount: isReplica ? 0 : 5461,
             slots: "",
             configEpoch: 1,

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ClusterModel
 import Lab
 
 /// `rcdoctor lab status`.
@@ -22,7 +23,7 @@ struct LabStatus: AsyncParsableCommand {
             "\(node.port)",
             node.pid.map { "\($0)" } ?? "-",
             node.condition.rawValue,
-            node.isMaster.map { $0 ? "master" : "replica" } ?? "-",
+            node.role?.rawValue ?? "-",
             node.linkIsUp.map { $0 ? "up" : "down" } ?? "-",
             node.clusterState ?? "-",
         ]

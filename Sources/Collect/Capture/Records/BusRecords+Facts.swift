@@ -117,7 +117,7 @@ extension BusRecords {
             hostname: node.hostname.isEmpty ? nil : node.hostname,
             busPort: node.busPort.map { Int($0) },
             busVersion: Int(node.version),
-            role: node.hasHeader ? node.flags.contains(.master) ? "master" : "replica" : nil,
+            role: node.hasHeader ? node.flags.contains(.master) ? .master : .replica : nil,
             masterID: node.master?.text,
             currentEpoch: Int(clamping: node.currentEpoch),
             configEpoch: Int(clamping: node.configEpoch),

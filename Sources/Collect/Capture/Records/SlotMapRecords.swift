@@ -48,7 +48,7 @@ struct SlotMapRecords {
             let bounds: [RESPValue]
             let master: (host: RESPValue?, port: RESPValue?)
             if let slots = entry["slots"]?.array, let nodes = entry["nodes"]?.array {
-                let masters = nodes.filter { $0["role"]?.string == "master" }
+                let masters = nodes.filter { Role(reported: $0["role"]?.string) == .master }
                 let node = masters.first { $0["health"]?.string == "online" } ?? masters.first
                 bounds = slots
                 master = (node?["endpoint"], node?["port"] ?? node?["tls-port"])

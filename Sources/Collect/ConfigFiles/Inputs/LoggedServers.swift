@@ -159,7 +159,7 @@ struct LoggedServers: Sendable {
 
     /// Returns the entry with its node ID resolved to a node name.
     func named(_ entry: LogEntryFact) -> LogEntryFact {
-        guard entry.role != "sentinel", let id = entry.peer.flatMap({ NodeID($0) }) else { return entry }
+        guard entry.role != .sentinel, let id = entry.peer.flatMap({ NodeID($0) }) else { return entry }
         var entry = entry
         entry.peer = name(of: id) ?? entry.peer
         entry.text = entry.text.replacing(/([0-9a-f]{40})( \([^ ]*\))?/) { match in

@@ -180,7 +180,7 @@ struct PasteSample: Sendable {
             let other = open ?? (unheard.first { !$0.isResponsive } ?? unheard.first)?.name
             let hasView = servers.contains { $0.view != nil }
             if !hasView || other != nil { commands.append(client(hasView ? other : first, command: "cluster nodes")) }
-        } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info["role"] != nil }) {
+        } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info.role != nil }) {
             commands.append(client(first, command: "info"))
         }
         if logs.isEmpty, replica == nil { commands.append("tail -n 100 LOGFILE") }

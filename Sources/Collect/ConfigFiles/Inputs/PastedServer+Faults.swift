@@ -82,12 +82,12 @@ extension PastedServer {
 
     /// Pods of one set have names that differ only in their number.
     private func roleFaults(among all: [PastedServer]) -> [(String, StatedFault)] {
-        guard let label = speaker.label, info["role"] == "master", info["connected_slaves"] == "0",
+        guard let label = speaker.label, info.role == .master, info["connected_slaves"] == "0",
             all.allSatisfy({ $0.lists.isEmpty && $0.clusterInfo.entries.isEmpty && $0.info["cluster_enabled"] != "1" })
         else { return [] }
         let masters = all.filter { other in
             other.speaker.label?.filter { !$0.isNumber } == label.filter { !$0.isNumber }
-                && other.info["role"] == "master" && other.info.integer("connected_slaves") ?? 0 > 0
+                && other.info.role == .master && other.info.integer("connected_slaves") ?? 0 > 0
         }
         guard masters.count == 1 else { return [] }
         return [("ROLE", StatedFault(.loneMaster, peer: masters[0].name.description, text: "master, without replicas"))]
@@ -111,11 +111,11 @@ extension PastedServer {
             var faults: [StatedFault] = []
             if line.hasFlag("s_down"), !heard.contains(node) {
                 let kind: StatedFault.Kind =
-                    line.hasFlag("master") ? .masterDown : line.hasFlag("sentinel") ? .sentinelDown : .replicaFailed
+                    .init(downWithRole: line.role)
                 let text = "\(node) flags \(line.hasFlag("o_down") ? "s_down,o_down" : "s_down")"
                 faults.append(StatedFault(kind, node: node, peer: name.description, text: text))
             }
-            guard line.hasFlag("master"), !whole.contains(line.text("name")) else { return faults }
+            guard line.role == .master, !whole.contains(line.text("name")) else { return faults }
             if line.integer("num-slaves") == 0 {
                 faults.append(StatedFault(.noReplicas, peer: node, text: "num-slaves 0"))
             }

@@ -162,7 +162,7 @@ struct PastedServer: Sendable {
                 id: line.id.text,
                 endpoint: line.host,
                 port: line.port,
-                role: line.isMaster ? "master" : "replica",
+                role: line.isMaster ? .master : .replica,
                 observers: 1,
                 observer: name.description
             )
@@ -195,14 +195,14 @@ struct PastedServer: Sendable {
     /// The masters with complete replica and Sentinel lists; a partial list would look like missing members.
     var sentinelView: SentinelView {
         let lines = watched
-        let masters = lines.filter { $0.hasFlag("master") }
+        let masters = lines.filter { $0.role == .master }
         return SentinelView(
             masters: masters.compactMap { line in
                 var master = SentinelView.Master(line)
                 // The lists don't name their master.
                 if masters.count == 1 {
-                    master.replicas = lines.filter { $0.hasFlag("slave") }
-                    master.sentinels = lines.filter { $0.hasFlag("sentinel") }
+                    master.replicas = lines.filter { $0.role == .replica }
+                    master.sentinels = lines.filter { $0.role == .sentinel }
                 }
                 let isComplete =
                     line.integer("num-slaves") == master.replicas.count

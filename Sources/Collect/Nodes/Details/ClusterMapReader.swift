@@ -30,7 +30,7 @@ struct ClusterMapReader {
                     endpoint: parts[0].string.map(Endpoint.checked),
                     port: parts[1].integer.map { Int($0) },
                     hostname: parts.count > 3 ? parts[3]["hostname"]?.string : nil,
-                    role: place == 0 ? "master" : "replica",
+                    role: place == 0 ? .master : .replica,
                     observers: 1,
                     observer: observer
                 )
@@ -51,7 +51,7 @@ struct ClusterMapReader {
                     plainPort: plain,
                     tlsPort: tls,
                     hostname: node["hostname"]?.string.flatMap { $0.isEmpty ? nil : $0 },
-                    role: node["role"]?.string,
+                    role: Role(reported: node["role"]?.string),
                     health: node["health"]?.string,
                     replicationOffset: node["replication-offset"]?.integer.map { Int($0) },
                     shardNo: number + 1,

@@ -76,7 +76,7 @@ struct MasterSample: Sendable {
     }
 
     private static func isWorthSampling(_ node: NodeSample) -> Bool {
-        guard node.state == .answered, !node.isSentinel, let info = node.info, info["role"] == "master",
+        guard node.state == .answered, !node.isSentinel, let info = node.info, info.role == .master,
             info.integer("loading") != 1,
             !node.refusals.values.contains(where: { $0.hasPrefix("NOPERM") }),
             let data = info.integer("used_memory_dataset"), data >= (isFull(node) ? minBytesIfFull : minBytes)

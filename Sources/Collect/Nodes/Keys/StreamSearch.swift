@@ -96,7 +96,7 @@ struct StreamSearch {
     }
 
     private static func isWorthSearching(_ node: NodeSample) -> Bool {
-        guard node.state == .answered, node.info?["role"] == "master", let details = node.details,
+        guard node.state == .answered, node.info?.role == .master, let details = node.details,
             details.commandStats.contains(where: {
                 // A former replica has received the reads as XCLAIM.
                 ["cmdstat_xreadgroup", "cmdstat_xclaim"].contains($0.field) || $0.field.hasPrefix("cmdstat_xgroup")

@@ -112,7 +112,7 @@ package struct LoadDetector: Sendable {
         var triggers = stalls || load.isBusy ? [load] : []
         // The threshold is 5% of the memory per minute; a replica's growth only mirrors its master's.
         let fastGrowth = max(2e6, Double(info.integer("used_memory") ?? 0) / 20 * seconds / 60)
-        if info["role"] == "master", rise("used_memory") >= fastGrowth || limits.contains("memory") {
+        if info.role == .master, rise("used_memory") >= fastGrowth || limits.contains("memory") {
             triggers.append(Trigger(node: node.name, subject: .memory, busyShare: busyShare))
         }
         if rise("connected_clients") >= max(20, 2 * seconds) || limits.contains("connections") {

@@ -164,7 +164,7 @@ package struct LoadProbe: Sendable {
         access: ClusterAccess
     ) async -> Reading {
         var reading = Reading(node: node)
-        let isMaster = node.info?["role"] == "master"
+        let isMaster = node.info?.role == .master
         let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: access.clock.now + access.timeout)
             .first?.integer
         if subject == .memory || subject == .queues,

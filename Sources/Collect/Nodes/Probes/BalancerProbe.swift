@@ -12,7 +12,7 @@ struct BalancerProbe {
 
     /// Returns probes for standalone seeds only; a load balancer in front of cluster nodes or Sentinels is harmless.
     static func needed(in sample: LiveSample) -> [BalancerProbe] {
-        sample.nodes.filter { $0.isSeed && $0.nodes == nil && $0.info?["role"] != nil && $0.info?["run_id"] != nil }
+        sample.nodes.filter { $0.isSeed && $0.nodes == nil && $0.info?.role != nil && $0.info?["run_id"] != nil }
             .map(BalancerProbe.init)
     }
 

@@ -49,7 +49,7 @@ struct PauseProbe {
     ///
     /// A cluster that is down would reject the probe and count it as a client error.
     private static func hidesPauses(_ node: NodeSample) -> Bool {
-        guard node.state == .answered, let info = node.info, info["role"] == "master", info["paused_actions"] == nil,
+        guard node.state == .answered, let info = node.info, info.role == .master, info["paused_actions"] == nil,
             node.clusterInfo?.state != "fail", node.details?.user.flatMap(node.rules)?.allows("pfcount") != false,
             !node.refusals.values.contains(where: { $0.hasPrefix("NOPERM") })
         else { return false }

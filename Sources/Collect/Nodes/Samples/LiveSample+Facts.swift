@@ -224,7 +224,7 @@ private struct AdvertisedKey: Hashable {
     let id: String?
     let endpoint: String?
     let hostname: String?
-    let role: String?
+    let role: Role?
     let health: String?
     let port: Int?
     let tlsPort: Int?

@@ -50,10 +50,10 @@ extension NodeSample {
     /// The cloud service that runs it, if one does.
     package var service: String? { ManagedService.name(requestedEndpoint.host, info: info) }
 
-    private var role: String? {
-        if isSentinel { return "sentinel" }
-        if let own = nodes?.myself { return own.isReplica ? "replica" : "master" }
-        return info.flatMap { ReplicationInfo($0) }?.role.rawValue
+    private var role: Role? {
+        if isSentinel { return .sentinel }
+        if let own = nodes?.myself { return own.isReplica ? .replica : .master }
+        return info?.role
     }
 
     var nodeTimeout: Int? { config?["cluster-node-timeout"]?.text.flatMap { Int($0) } }

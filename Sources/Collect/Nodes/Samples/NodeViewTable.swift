@@ -7,7 +7,7 @@ import Facts
 struct NodeViewTable {
     struct NodeView: Hashable {
         var subject: NodeID
-        var role: String
+        var role: Role
         var health: String
         var connected: Bool
         var masterID: NodeID?
@@ -65,7 +65,7 @@ struct NodeViewTable {
         }
         let nodeView = NodeView(
             subject: line.id,
-            role: line.isReplica ? "replica" : "master",
+            role: line.isReplica ? .replica : .master,
             health: Self.health(line.flags),
             connected: line.isMyself || line.linkConnected,
             masterID: line.masterID,

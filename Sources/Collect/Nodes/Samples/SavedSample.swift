@@ -159,7 +159,7 @@ package struct SavedSample {
             node.host = endpoint.host
             node.port = endpoint.port
         }
-        node.flags = row["role"] == "replica" ? .replica : .master
+        node.flags = row.role == .replica ? .replica : .master
         if row["own"] { node.flags.insert(.myself) }
         switch row["health"] as String {
         case "handshake": node.flags.insert(.handshake)

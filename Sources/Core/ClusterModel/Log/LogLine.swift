@@ -3,12 +3,15 @@
 /// `pid:role time level message` (`serverLogRaw` in `server.c`), or logfmt (Valkey 8.1 on). Lines of a start banner, of
 /// a crash report, or written by libraries have no such prefix.
 package struct LogLine: Sendable, Hashable {
-    /// The role of the logging process: master, replica, forked child or Sentinel.
-    package enum Role: Character, Sendable, Hashable {
-        case master = "M"
-        case replica = "S"
-        case child = "C"
-        case sentinel = "X"
+    /// The process that wrote a line.
+    package enum Writer: Sendable, Hashable {
+        case server(Role)
+        /// A forked child, which writes an RDB file or an AOF.
+        case child
+
+        var role: Role? {
+            if case .server(let role) = self { role } else { nil }
+        }
     }
 
     package enum Level: String, Sendable, Hashable {
@@ -25,7 +28,7 @@ package struct LogLine: Sendable, Hashable {
     }
 
     package let processID: Int
-    package let role: Role
+    package let writer: Writer
     package let level: Level
     package let time: LogTime
     package let message: String
@@ -45,7 +48,7 @@ package struct LogLine: Sendable, Hashable {
     private init?(plain line: Bytes) {
         guard let (process, afterProcess) = line.cut(atFirst: UInt8(ascii: ":")), process.count <= 10,
             let processID: Int = process.integer(), let letter = afterProcess.first,
-            let role = Role(rawValue: Character(Unicode.Scalar(letter))),
+            let writer = Writer(letter: letter),
             afterProcess.dropFirst().first == UInt8(ascii: " ")
         else { return nil }
         var rest = afterProcess.dropFirst(2)
@@ -70,7 +73,7 @@ package struct LogLine: Sendable, Hashable {
         let tail = rest.dropFirst()
         guard tail.isEmpty || tail.first == UInt8(ascii: " ") else { return nil }
         self.processID = processID
-        self.role = role
+        self.writer = writer
         self.level = level
         self.time = time
         self.format = format
@@ -97,12 +100,13 @@ package struct LogLine: Sendable, Hashable {
                 rest = value[end...].drop { $0 == UInt8(ascii: " ") }
             }
         }
-        guard let processID: Int = fields["pid"]?.integer(), let role = fields["role"].flatMap({ Role(word: $0.text) }),
+        guard let processID: Int = fields["pid"]?.integer(),
+            let writer = fields["role"].flatMap({ Writer(word: $0.text) }),
             let time = fields["timestamp"].flatMap({ LogTime($0) }),
             let level = fields["level"].flatMap({ Level(word: $0.text) }), let message = fields["message"]
         else { return nil }
         self.processID = processID
-        self.role = role
+        self.writer = writer
         self.level = level
         self.time = time
         self.format = .logfmt
@@ -116,15 +120,25 @@ package struct LogLine: Sendable, Hashable {
     }
 }
 
-extension LogLine.Role {
+extension LogLine.Writer {
+    fileprivate init?(letter: UInt8) {
+        switch letter {
+        case UInt8(ascii: "M"): self = .server(.master)
+        case UInt8(ascii: "S"): self = .server(.replica)
+        case UInt8(ascii: "X"): self = .server(.sentinel)
+        case UInt8(ascii: "C"): self = .child
+        default: return nil
+        }
+    }
+
     /// Parses the name that logfmt uses.
     fileprivate init?(word: String) {
-        switch word {
-        case "primary", "master": self = .master
-        case "replica": self = .replica
-        case "RDB/AOF": self = .child
-        case "sentinel": self = .sentinel
-        default: return nil
+        if let role = Role(reported: word) {
+            self = .server(role)
+        } else if word == "RDB/AOF" {
+            self = .child
+        } else {
+            return nil
         }
     }
 }

@@ -66,7 +66,7 @@ struct LogMessage: Sendable {
     var host: String? { tokens.last.flatMap { Endpoint.unmaskedHost($0.filter { $0 != "'" }) } }
 
     /// For an event of Sentinel: `master`, `slave` or `sentinel`.
-    var instanceType: Substring? { tokens.dropFirst().first }
+    var instanceRole: Role? { Role(reported: tokens.dropFirst().first) }
 
     /// For a Sentinel event, the name of the monitored master.
     var masterName: Substring? {
@@ -122,7 +122,7 @@ struct LogRecord: Sendable {
     /// The timestamp; a line without a prefix inherits that of the last prefixed line.
     let time: LogTime?
     var level: LogLine.Level?
-    var role: LogLine.Role?
+    var role: Role?
 
     var kind: LogEventKind { message.kind }
 

@@ -83,8 +83,14 @@ package struct LogSummary: Sendable {
         if message.kind == .slotKeysDeleted, let export = kinds[.slotsExported], number - export.line <= 3 {
             message = LogMessage(line.message, kind: .slotsExported)
         }
-        let record = LogRecord(message: message, line: number, time: line.time, level: line.level, role: line.role)
-        if line.role != .child {
+        let record = LogRecord(
+            message: message,
+            line: number,
+            time: line.time,
+            level: line.level,
+            role: line.writer.role
+        )
+        if line.writer != .child {
             processID = line.processID
             if line.level == .warning { lastWarning = record }
         }

@@ -5,7 +5,7 @@ package struct LogTimeline: Sendable {
     package struct Entry: Sendable {
         package let kind: TimelineKind
         package let time: LogTime
-        package let role: LogLine.Role
+        package let role: Role
         /// An address, or a node ID.
         package let peer: String?
         /// Why a link was lost: `timeout` or `buffer`; for `failed`, the kind of the line.
@@ -36,7 +36,7 @@ package struct LogTimeline: Sendable {
 
     /// - Parameter master: the master that the server last connected to.
     mutating func add(_ record: LogRecord, master: Endpoint?) {
-        guard let role = record.role, role != .child, let time = record.time else { return }
+        guard let role = record.role, let time = record.time else { return }
         let message = record.message
         var peer = String?.none
         var amount = Int?.none

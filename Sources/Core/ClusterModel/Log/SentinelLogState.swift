@@ -63,7 +63,7 @@ struct SentinelLogState: Sendable {
             master.abort = record
         // The Sentinel rebuilds its list of replicas, but keeps the other Sentinels.
         case .sentinelFailover:
-            master = Master(down: master.down.filter { $0.value.message.instanceType == "sentinel" })
+            master = Master(down: master.down.filter { $0.value.message.instanceRole == .sentinel })
         case .sentinelReset: master = Master()
         case .replicaReconfigured where master.reconfigured.count < Self.maxCount:
             let earlier = master.reconfigured[peer].flatMap { $0.last.age(at: record.time) < Self.maxPause ? $0 : nil }
@@ -83,9 +83,7 @@ struct SentinelLogState: Sendable {
         var faults: [StatedFault] = []
         for master in masters.values {
             for (server, record) in master.down {
-                let type = record.message.instanceType
-                let kind: StatedFault.Kind =
-                    type == "master" ? .masterDown : type == "sentinel" ? .sentinelDown : .replicaFailed
+                let kind = StatedFault.Kind(downWithRole: record.message.instanceRole)
                 faults.append(StatedFault(kind, node: server.description, text: record.message.sanitized))
             }
             for (replica, (last, count)) in master.reconfigured where count >= LogState.maxAttempts && isCurrent(last) {

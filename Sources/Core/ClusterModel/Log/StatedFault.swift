@@ -68,3 +68,14 @@ package struct StatedFault: Sendable, Hashable {
         self.text = text
     }
 }
+
+extension StatedFault.Kind {
+    /// The fault of a server that a Sentinel flags as down.
+    package init(downWithRole role: Role?) {
+        switch role {
+        case .master: self = .masterDown
+        case .sentinel: self = .sentinelDown
+        case .replica, nil: self = .replicaFailed
+        }
+    }
+}

@@ -1,9 +1,5 @@
 /// Section `replication` of `INFO`, with version differences normalized; nil means unknown.
 package struct ReplicationInfo: Sendable, Hashable {
-    package enum Role: String, Sendable, Hashable {
-        case master
-        case replica
-    }
 
     package enum LinkStatus: String, Sendable, Hashable {
         case up
@@ -51,11 +47,8 @@ extension ReplicationInfo {
     ///
     /// Source: `genRedisInfoString` in `server.c`.
     package init?(_ info: InfoText) {
-        switch info["role"] {
-        case "master": self.init(role: .master)
-        case "slave", "replica": self.init(role: .replica)
-        default: return nil
-        }
+        guard let role = info.role, role != .sentinel else { return nil }
+        self.init(role: role)
         masterReplOffset = info.integer("master_repl_offset").map(Int64.init)
         replicas = info.entries(withPrefix: "slave").filter { Self.isReplicaLine($0.field) }.map {
             AttachedReplica($0.value)

@@ -97,7 +97,7 @@ struct CredentialReader {
     private func runningCredentials(_ row: Row, file: Settings?) -> NodeCredentials {
         let live = settings[row["node"]]?[Self.live] ?? Settings()
         // A Sentinel has no CONFIG GET, and writes each change of its settings to its file.
-        let isSentinel = row.text("role") == "sentinel"
+        let isSentinel = row.role == .sentinel
         var own = live
         if isSentinel, let file {
             own.values = file.values

@@ -159,7 +159,7 @@ extension Copies {
         for node in try db.strings(Self.servers) {
             let info = try infoRows?.info(of: node)
             if let info {
-                links.append((node, info["role"] == "master", info["master_host"], info.integer("master_port")))
+                links.append((node, info.role == .master, info["master_host"], info.integer("master_port")))
             }
             let own = DataFiles(
                 facts: info != nil || isFileScan || stopped.contains(node) ? files[node] ?? [] : [],

@@ -47,7 +47,7 @@ package enum GhostMemberDerivation: Derivation {
                 observers: row["observers"],
                 flags: row["flags"] ?? "",
                 newID: row["new_id"],
-                role: row["role"],
+                role: row.role ?? .master,
                 slotCount: row["slot_count"]
             )
         }

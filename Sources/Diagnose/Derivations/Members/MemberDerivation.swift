@@ -49,8 +49,8 @@ package enum MemberDerivation: Derivation {
         let own = nodeViews.first { $0["own"] == 1 }
         guard let consensus = others.first(where: { $0["is_consensus"] == 1 }) ?? own else { return nil }
         let address: String = consensus["subject"]
-        let role: String = (own ?? consensus)["role"]
-        let masterID: String? = role == "replica" ? (own ?? consensus)["master_id"] : nil
+        let role = (own ?? consensus).role ?? .master
+        let masterID: String? = role == .replica ? (own ?? consensus)["master_id"] : nil
         let slots: String = consensus["slots"]
         let process = nodes[address]
         func votes(_ condition: (Row) -> Bool) -> Int {

@@ -50,8 +50,8 @@ package enum PlacementDerivation: Derivation {
                 host: host ?? (isLoopback(address) ? examined ?? "loopback" : hostsByAddress[address] ?? address),
                 certain: host != nil,
                 zone: zone == "" ? nil : zone,
-                role: row["role"],
-                owner: row.text("role") == "master" && (row.number("slot_count") ?? 0) > 0,
+                role: row.role ?? .master,
+                owner: row.role == .master && (row.number("slot_count") ?? 0) > 0,
                 loopback: Endpoint.isPlaceholder(announced) ? nil : isLoopback(announced)
             )
         }

@@ -37,10 +37,10 @@ struct ReplicationMembers {
         let nodes = try db.rows("SELECT node, id, state, role, cluster_enabled FROM node")
         ids = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["id"] as String? }
         states = nodes.reduce(into: [:]) { $0[$1["node"]] = $1["state"] as String? }
-        hasSentinels = nodes.contains { $0.text("role") == "sentinel" }
+        hasSentinels = nodes.contains { $0.role == .sentinel }
         allReports = try ReplicationReports(db)
         let own = nodes.filter {
-            $0.number("cluster_enabled") == 0 && $0.text("role") != "sentinel" && $0.text("state") == "answered"
+            $0.number("cluster_enabled") == 0 && $0.role != .sentinel && $0.text("state") == "answered"
         }
         let names = Set(own.map { $0["node"] as String })
         reports = allReports.byNode.filter { names.contains($0.key) }
@@ -112,7 +112,7 @@ struct ReplicationMembers {
             return MemberFact(
                 id: ids[node] ?? node,
                 node: node,
-                role: reported.isReplica ? "replica" : "master",
+                role: reported.isReplica ? .replica : .master,
                 masterID: reported.master.map { ids[$0] ?? $0 },
                 master: reported.master,
                 slotCount: reported.isReplica ? 0 : 16_384,

@@ -8,7 +8,7 @@ struct Views {
         let number: Int
         let id: String
         let subject: String
-        let role: String
+        let role: Role
         let health: String
         let connected: Bool
         let epoch: Int
@@ -72,7 +72,7 @@ extension Views.NodeView {
         number = row["node_view"]
         id = row["subject_id"]
         subject = row["subject"]
-        role = row["role"]
+        role = row.role ?? .master
         health = row["health"]
         connected = row["connected"] == 1
         epoch = row["config_epoch"]

@@ -107,7 +107,7 @@ extension Views.NodeView {
         number = 0
         id = claim.id
         subject = claim.node
-        role = "master"
+        role = .master
         health = "ok"
         connected = true
         epoch = claim.epoch

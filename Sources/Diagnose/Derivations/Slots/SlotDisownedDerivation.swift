@@ -9,7 +9,7 @@ package enum SlotDisownedDerivation: Derivation {
         let claims = SlotClaims(views)
         let keys = try SlotKeyCounts(db)
         return views.own.keys.sorted().compactMap { id in
-            guard let own = views.own[id], own.role == "master", let consensus = views.consensus[id],
+            guard let own = views.own[id], own.role == .master, let consensus = views.consensus[id],
                 consensus.slots != own.slots
             else { return nil }
             let slots = SlotText.set(consensus.slots).subtracting(claims.claimed)

@@ -43,7 +43,7 @@ enum CapturedSyncs {
         func event(_ kind: TimelineKind, reason: String? = nil, amount: Int? = nil) -> TimelineFact {
             TimelineFact(
                 node: row["node"],
-                role: "replica",
+                role: .replica,
                 kind: kind.rawValue,
                 peer: row.text("master"),
                 reason: reason,

@@ -39,7 +39,7 @@ package enum SequenceDerivation: Derivation {
             loop.reason = reasons.count == 1 ? reasons.first ?? nil : nil
             if loop.reason == nil, run.last?.is(.synced) == true { loop.reason = "synced" }
             loop.text = current.last { $0.is(.failed) && $0.at >= loop.firstAt }?.text
-            if syncs[0].role == "master" { (loop.node, loop.peer) = (peer, loop.node) }
+            if syncs[0].role == .master { (loop.node, loop.peer) = (peer, loop.node) }
             return loop
         }
     }
@@ -49,7 +49,7 @@ package enum SequenceDerivation: Derivation {
         var isMoved = false
         var sync: TimelineFact?
         var found: [SequenceFact] = []
-        for event in events where event.role == "replica" {
+        for event in events where event.role == .replica {
             if event.is(.demoted) { isMoved = true }
             if event.is(.fullSync) { sync = !isMoved && event.amount ?? 0 > usedOffset ? event : nil }
             guard event.is(.synced) else { continue }

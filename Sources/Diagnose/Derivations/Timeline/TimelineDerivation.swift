@@ -12,7 +12,7 @@ package enum TimelineDerivation: Derivation {
     private static func logged(_ row: Row) -> TimelineFact {
         TimelineFact(
             node: row["node"],
-            role: row["role"],
+            role: row.role ?? .master,
             kind: row["kind"],
             peer: row.text("peer"),
             reason: row.text("reason"),

@@ -8,7 +8,7 @@ package struct ComparedCluster: Sendable {
         /// Identifies the member across scans: its node ID, or its address outside a cluster, where IDs don't persist.
         let identity: String
         package let node: String
-        let role: String?
+        let role: Role?
         package let master: String?
         let slots: SlotSet
         let configEpoch: Int?
@@ -49,7 +49,7 @@ package struct ComparedCluster: Sendable {
                 members[id] = Member(
                     identity: hasIDs ? id : node,
                     node: node,
-                    role: row["role"],
+                    role: row.role,
                     master: row["master"],
                     slots: (row["slots"] as String?).flatMap { SlotSet(text: $0) } ?? SlotSet(),
                     configEpoch: row["config_epoch"]

@@ -73,16 +73,16 @@ package struct Difference: Sendable {
                         .member,
                         node: after[id]?.node ?? id,
                         from: nil,
-                        to: after[id]?.role ?? "member"
+                        to: after[id]?.role?.rawValue ?? "member"
                     )
                 ]
             }
             guard let new = after[id] else {
-                return [Change(.member, node: old.node, from: old.role ?? "member", to: nil)]
+                return [Change(.member, node: old.node, from: old.role?.rawValue ?? "member", to: nil)]
             }
             return [
                 Change(.address, node: new.node, from: old.node, to: new.node),
-                Change(.role, node: new.node, from: old.role, to: new.role),
+                Change(.role, node: new.node, from: old.role?.rawValue, to: new.role?.rawValue),
                 Change(.master, node: new.node, from: old.master, to: new.master),
                 Change(.slots, node: new.node, from: slots(old.slots), to: slots(new.slots)),
                 Change(.configEpoch, node: new.node, from: number(old.configEpoch), to: number(new.configEpoch)),

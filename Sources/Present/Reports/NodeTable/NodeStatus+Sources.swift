@@ -1,4 +1,5 @@
 import ClusterModel
+import Facts
 import GRDB
 import Nodes
 
@@ -27,7 +28,7 @@ extension NodeStatus {
             .reduce(SlotSet()) { $0.union(SlotSet(text: $1) ?? SlotSet()) }
         return try Row.fetchAll(db, sql: sql).map { row in
             var node = NodeStatus(address: row["address"])
-            node.role = Role(rawValue: row["role"] ?? "")
+            node.role = row.role
             node.master = row["master"]
             node.connection = NodeState(rawValue: row["state"] ?? "")
             node.isClusterDown = row["cluster_down"] && node.connection != nil
@@ -54,7 +55,7 @@ extension NodeStatus {
         self.init(address: sample.name)
         connection = sample.state
         info = sample.info
-        role = sample.isSentinel ? .sentinel : info?["role"].map { $0 == "master" ? .master : .replica }
+        role = sample.isSentinel ? .sentinel : info?.role
         isClusterDown = sample.clusterInfo?.state == "fail"
     }
 

@@ -3,9 +3,6 @@ import Nodes
 
 /// One row of the node table; a figure is nil if the node did not report it.
 struct NodeStatus: Sendable {
-    enum Role: String {
-        case master, replica, sentinel
-    }
 
     /// The most serious condition of a node; the raw values appear in JSON.
     enum State: String {

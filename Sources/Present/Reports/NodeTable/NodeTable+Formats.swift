@@ -15,7 +15,7 @@ extension NodeTable {
     }
 
     private func summary(style: TerminalStyle) -> String {
-        func count(_ role: NodeStatus.Role) -> Int { nodes.count { $0.role == role } }
+        func count(_ role: Role) -> Int { nodes.count { $0.role == role } }
         let answered = nodes.count { $0.connection == .answered || $0.state == .loading }
         let masters = nodes.count { $0.role == .master && !$0.wasReplaced }
         var parts = [

@@ -73,7 +73,7 @@ package struct BackupRestore: Sendable {
     }
 
     private static func masters(in examination: Examination) -> [String: SlotSet] {
-        let single = examination.servers.filter { $0.nodes == nil && $0.info?["role"] == "master" }
+        let single = examination.servers.filter { $0.nodes == nil && $0.info?.role == .master }
         let masters =
             examination.masters.map { ($0.name, $0.nodes?.myself?.slots ?? SlotSet()) }
             + (single.count == 1 ? single : []).map { ($0.name, .all) }

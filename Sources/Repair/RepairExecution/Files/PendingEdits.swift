@@ -101,7 +101,7 @@ struct PendingEdits: Sendable {
     /// Nil if the node is a master.
     private func master(of node: String) async throws(RepairError) -> Endpoint? {
         let info = InfoText(try await connections.send(RESPCommand("INFO", "replication"), to: node).string ?? "")
-        if info["role"] == "master" { return nil }
+        if info.role == .master { return nil }
         guard let host = info["master_host"], let port = info.integer("master_port") else {
             throw RepairError("\(node) does not report its role")
         }

@@ -49,8 +49,10 @@ struct AdviceFacts {
         return value.flatMap { !$0.isNull && ShellLine.accepts($0.description) ? $0.description : nil }
     }
 
+    func role(of node: String?) -> Role? { node.flatMap { rows[$0]?.role } }
+
     var isCluster: Bool { examination.diagnosis.cluster.topology == .cluster }
-    var servers: [String] { running.filter { self[$0, "role"] != "sentinel" } }
+    var servers: [String] { running.filter { self.role(of: $0) != .sentinel } }
 
     /// A representative container, preferably a running one; nil unless Kubernetes or Docker was queried.
     var anyContainer: ServerContainer? {
@@ -78,7 +80,7 @@ struct AdviceFacts {
 
     /// The value of a property, with spaces between the items of a list; nil or empty if it is not known.
     func value(_ property: AdviceReference.Property, of node: String) -> String? {
-        func having(role: String) -> [String] { running.filter { self[$0, "role"] == role } }
+        func having(role: Role) -> [String] { running.filter { self.role(of: $0) == role } }
         func replicas(of master: String) -> [String] { running.filter { self[$0, "master"] == master } }
         switch property {
         case .host: return endpoint(of: node)?.host
@@ -103,8 +105,8 @@ struct AdviceFacts {
         case .servers where !isCluster && !node.isEmpty:
             return examination.copies.shard(of: node).map(\.node).filter(servers.contains).joined(separator: " ")
         case .servers: return servers.joined(separator: " ")
-        case .masters: return having(role: "master").joined(separator: " ")
-        case .sentinels: return having(role: "sentinel").joined(separator: " ")
+        case .masters: return having(role: .master).joined(separator: " ")
+        case .sentinels: return having(role: .sentinel).joined(separator: " ")
         case .seed: return running.first ?? (examination.kind == .capture ? nodes.first : nil)
         }
     }

@@ -80,7 +80,7 @@ struct AdviceGate {
             let group = monitor.command.dropFirst(2).first
         else { return actions }
         var commands: [[String]] = []
-        if facts.nodes.contains(where: { facts[$0, "role"] != "sentinel" && facts[$0, "auth_required"] == "1" }) {
+        if facts.nodes.contains(where: { facts.role(of: $0) != .sentinel && facts[$0, "auth_required"] == "1" }) {
             commands.append(["SENTINEL", "SET", group, "auth-pass", ShellLine.variable("MASTER_PASSWORD")])
             // Before 7.0, a Sentinel authenticates only when it connects.
             commands.append(["SENTINEL", "RESET", group])
@@ -111,7 +111,7 @@ struct AdviceGate {
             if action.serverAction == .saveUsers {
                 let aclFile = facts[action.nodes.first, "aclfile"]
                 // A Sentinel has no CONFIG command, so only its config file shows an aclfile.
-                if facts[action.nodes.first, "role"] == "sentinel", aclFile?.isEmpty != false {
+                if facts.role(of: action.nodes.first) == .sentinel, aclFile?.isEmpty != false {
                     action.arguments = ["SENTINEL", "FLUSHCONFIG"]
                 } else if aclFile == "" {
                     action.arguments = ["CONFIG", "REWRITE"]

@@ -167,7 +167,7 @@ struct CommandRenderer {
     }
 
     private func isSentinel(_ node: String?) -> Bool {
-        facts[node, "role"] == "sentinel"
+        facts.role(of: node) == .sentinel
             || facts.examination.lockedNodes.contains { $0.name == node && $0.isLockedSentinel }
     }
 

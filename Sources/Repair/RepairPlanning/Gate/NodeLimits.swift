@@ -37,7 +37,7 @@ package struct NodeLimits: Sendable {
 
     package mutating func update(_ info: InfoText, view: ClusterNodes?) {
         version = ServerVersion(info: info)
-        isMaster = info["role"] == "master"
+        isMaster = info.role == .master
         hasDeletedKeys = KeyRemovalCounters(info).hasRemovals
         keys = info.databases.values.reduce(0) { $0.plus($1) }
         hasKeysOutsideDatabase0 = info.databases.keys.contains { $0 != 0 }

@@ -105,7 +105,7 @@ struct ServiceState {
     private var sentinelObstacles: [String] {
         if copies.sentinels.isEmpty { return examination.obstacles(fromUnqueriedSentinelsOf: examination.servers) }
         let unsettled = copies.sentinels.first {
-            examination.entry(of: $0)?.text("flags") != "master" || !masters.contains($0.master)
+            examination.entry(of: $0)?.isUnflaggedMaster != true || !masters.contains($0.master)
         }
         guard let unsettled else { return [] }
         return [

@@ -37,7 +37,7 @@ struct PasswordAlignment {
 
     /// The password that every master requires, or empty text if no server requires one; nil if the masters differ.
     private var agreedPassword: CommandWord? {
-        let masters = slotOwners.isEmpty ? examination.servers.filter { $0.info?["role"] == "master" } : slotOwners
+        let masters = slotOwners.isEmpty ? examination.servers.filter { $0.info?.role == .master } : slotOwners
         let locked = examination.lockedNodes.map(\.endpoint)
         guard !examination.slotOwners.contains(where: { $0.endpoint.map(locked.contains) == true }) else { return nil }
         guard masters.allSatisfy(examination.requiresPassword) else { return areAllOpen ? .text("") : nil }

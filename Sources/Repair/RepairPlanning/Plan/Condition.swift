@@ -167,7 +167,7 @@ extension Condition {
         case .reachesMaster:
             // A Sentinel flags a master that rejects its PINGs only after down-after-milliseconds.
             let master = SentinelEntry(reply)
-            return master?.text("flags") == "master" && master?.repliesWithError != true
+            return master?.isUnflaggedMaster == true && master?.repliesWithError != true
         case .failoverEnded(_, let master):
             guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
                 return false

@@ -191,7 +191,7 @@ extension Examination {
 
     /// Whether some keys have no master that serves them.
     package var hasOutage: Bool {
-        !Recovery(self).outages.isEmpty || !servers.contains { $0.info?["role"] == "master" }
+        !Recovery(self).outages.isEmpty || !servers.contains { $0.info?.role == .master }
             || clusterMembers.contains { $0.clusterInfo?.state == "fail" }
     }
 

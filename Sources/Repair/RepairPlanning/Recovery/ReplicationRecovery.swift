@@ -356,5 +356,5 @@ struct ReplicationRecovery {
 }
 
 extension NodeSample {
-    fileprivate var isReplica: Bool { info?["role"] == "slave" }
+    fileprivate var isReplica: Bool { info?.role == .replica }
 }

@@ -96,12 +96,12 @@ package struct UpgradePlanner {
     private mutating func addSteps() throws(PlanningError) {
         let left = servers.filter { !plan.target.isReached(by: $0.version) }
         // Upgrade a chain from its end, so that no old replica syncs from an upgraded server.
-        for server in left.filter({ $0.role == "replica" }).sorted(by: { depth($0) > depth($1) }) {
+        for server in left.filter({ $0.role == .replica }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
             let followsNewer = master.map { plan.target.isReached(by: $0.version) } ?? false
             try restart(server, reason: .replica(of: server.master ?? "?"), syncsInFull: followsNewer)
         }
-        for server in left where server.role == "master" {
+        for server in left where server.role == .master {
             if server.inCluster, !server.ownsSlots {
                 try restart(server, reason: .withoutSlots)
             } else if try handOver(server) {
@@ -110,7 +110,7 @@ package struct UpgradePlanner {
                 try restart(server, reason: .alone)
             }
         }
-        for server in left where server.role == "sentinel" { try restart(server, reason: .sentinel) }
+        for server in left where server.role == .sentinel { try restart(server, reason: .sentinel) }
     }
 
     private func depth(_ server: UpgradeServer) -> Int {
@@ -142,7 +142,7 @@ package struct UpgradePlanner {
 
     /// Shell lines that persist runtime changes of roles and settings; none in a cluster, which has nodes.conf.
     private mutating func persist(_ server: UpgradeServer) throws(PlanningError) -> [String] {
-        guard !server.inCluster, server.role != "sentinel", !server.configFile.isEmpty else { return [] }
+        guard !server.inCluster, server.role != .sentinel, !server.configFile.isEmpty else { return [] }
         try checkAndApply(.rewriteConfig, on: server.node)
         return [shell.checked(.rewriteConfig, on: server.node).line]
     }
@@ -185,7 +185,7 @@ package struct UpgradePlanner {
             let command = "! \(shell.command(stop, on: node)) | grep ."
             run += [Check(command: command, failure: "\(node) failed to stop").line] + aside + [start(server)]
         }
-        let listsAsReplica = server.role == "replica" || reason == .formerMaster
+        let listsAsReplica = server.role == .replica || reason == .formerMaster
         previousChecks = [isUpgraded(node)] + (listsAsReplica ? [shell.isLinked(node)] : [])
         var ready =
             previousChecks
@@ -293,7 +293,7 @@ package struct UpgradePlanner {
         guard !server.configFile.isEmpty else { return "# start \(path) with the same arguments as before" }
         let start = "\(path) \(ShellWord.quoted(server.configFile))"
         guard server.runsInBackground else { return "# use the process supervisor to run \(start)" }
-        let command = start + (server.role == "sentinel" ? " --sentinel" : "") + " --daemonize yes"
+        let command = start + (server.role == .sentinel ? " --sentinel" : "") + " --daemonize yes"
         return Check(command: command, failure: "\(server.node) failed to start").line
     }
 

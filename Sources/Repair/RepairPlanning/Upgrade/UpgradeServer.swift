@@ -5,7 +5,7 @@ import GRDB
 /// What the order of restarts depends on, for one server that responded.
 struct UpgradeServer {
     let node: String
-    let role: String
+    let role: Role?
     let master: String?
     let version: ServerVersion
     let ownsSlots: Bool
@@ -45,7 +45,7 @@ struct UpgradeServer {
         let number: Int = row["version_num"]
         version = ServerVersion(flavour, major: number / 10_000, minor: number / 100 % 100, patch: number % 100)
         node = row["node"]
-        role = row["role"]
+        role = row.role
         master = row["master"]
         ownsSlots = row["slots"] as Int > 0
         isLinked = row["linked"]
@@ -57,7 +57,7 @@ struct UpgradeServer {
         // A systemd template's file name does not contain the name of the instance.
         unit = file.flatMap { $0.contains("@") ? nil : $0 }
         // A Sentinel reports none of its settings, and mostly has them in its file.
-        runsInBackground = row["background"] as Bool? == true || role == "sentinel"
+        runsInBackground = row["background"] as Bool? == true || role == .sentinel
         rdbFile = row["rdb"]
         isVolatile = row["volatile"] as Bool? == true
     }

@@ -7,21 +7,21 @@ import Testing
         "each format of each version: process, role, level, time, message",
         arguments: [
             (
-                "17201:M 22 Nov 21:24:50.972 * Ready", LogLine.Format.plainWithoutYear, LogLine.Role.master,
+                "17201:M 22 Nov 21:24:50.972 * Ready", LogLine.Format.plainWithoutYear, LogLine.Writer.server(.master),
                 "--11-22T21:24:50.972"
             ),
-            ("7:S 22 Nov 2026 21:28:36.404 * Ready", .plain, .replica, "2026-11-22T21:28:36.404"),
+            ("7:S 22 Nov 2026 21:28:36.404 * Ready", .plain, .server(.replica), "2026-11-22T21:28:36.404"),
             ("7:C 1 Feb 2026 01:02:03.004 * Ready", .plain, .child, "2026-02-01T01:02:03.004"),
-            ("7:X 2026-11-25T18:44:51.052+01:00 * Ready", .iso, .sentinel, "2026-11-25T18:44:51.052+01:00"),
-            ("7:M 1795632293086 * Ready", .iso, .master, "2026-11-25T18:44:53.086Z"),
+            ("7:X 2026-11-25T18:44:51.052+01:00 * Ready", .iso, .server(.sentinel), "2026-11-25T18:44:51.052+01:00"),
+            ("7:M 1795632293086 * Ready", .iso, .server(.master), "2026-11-25T18:44:53.086Z"),
             (
                 #"pid=7 role=primary timestamp="25 Nov 2026 18:44:55.116" level=notice message="Ready""#, .logfmt,
-                .master,
+                .server(.master),
                 "2026-11-25T18:44:55.116"
             ),
             (
                 #"pid=7 role=replica timestamp="2026-11-25T18:44:57.176+00:00" level=notice message="Ready""#, .logfmt,
-                .replica, "2026-11-25T18:44:57.176+00:00"
+                .server(.replica), "2026-11-25T18:44:57.176+00:00"
             ),
             (
                 #"pid=7 role=RDB/AOF timestamp="1795632299231" level=notice message="Ready""#, .logfmt, .child,
@@ -29,9 +29,9 @@ import Testing
             ),
         ]
     )
-    func formats(text: String, format: LogLine.Format, role: LogLine.Role, time: String) throws {
+    func formats(text: String, format: LogLine.Format, writer: LogLine.Writer, time: String) throws {
         let line = try #require(LogLine(text))
-        #expect(line.format == format && line.role == role && line.time.text == time)
+        #expect(line.format == format && line.writer == writer && line.time.text == time)
         #expect(line.level == .notice && line.message == "Ready")
     }
 

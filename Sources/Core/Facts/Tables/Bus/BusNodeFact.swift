@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A cluster member, as described by its latest bus messages.
 package struct BusNodeFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
@@ -15,7 +17,7 @@ package struct BusNodeFact: Fact {
     /// 0 for 3.0 and 3.2, 1 for all later ones.
     package var busVersion: Int
     /// master or replica.
-    package var role: String?
+    package var role: Role?
     /// Node ID of its master.
     package var masterID: String?
     /// Its current epoch.

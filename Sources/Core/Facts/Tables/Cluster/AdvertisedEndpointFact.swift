@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The endpoints that nodes advertise to clients, from each distinct reply to CLUSTER SLOTS and CLUSTER SHARDS.
 package struct AdvertisedEndpointFact: Fact {
     static let filledBy: [CollectorName] = [.clusterSlots, .clusterShards]
@@ -19,7 +21,7 @@ package struct AdvertisedEndpointFact: Fact {
     /// Host name besides the endpoint.
     package var hostname: String?
     /// master or replica.
-    package var role: String?
+    package var role: Role?
     /// online, loading or fail (SHARDS).
     package var health: String?
     /// Replication offset as gossiped (SHARDS).

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The addresses that a cluster client uses at startup: the seed, and each address in the seed's slot map.
 package struct ClientRouteFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
@@ -13,7 +15,7 @@ package struct ClientRouteFact: Fact {
     /// The port that a client gets.
     package var port: Int?
     /// master or replica.
-    package var role: String?
+    package var role: Role?
     /// ok, empty_host, unknown_host (a question mark), a state of node or a result of probe; NULL if it was not tried.
     package var result: String?
     /// The verbatim server or system error.

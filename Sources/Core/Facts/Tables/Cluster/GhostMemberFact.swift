@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A stale node ID that some nodes still list, but no server uses.
 package struct GhostMemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
@@ -13,7 +15,7 @@ package struct GhostMemberFact: Fact {
     /// ID that responds at that address now.
     package var newID: String?
     /// master or replica.
-    package var role: String
+    package var role: Role
     /// Slots that it still owns by consensus.
     package var slotCount: Int
 }

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Cluster members as the responding nodes see them; outside a cluster, masters and replicas as listed by INFO
 /// replication and Sentinels.
 package struct MemberFact: Fact {
@@ -8,7 +10,7 @@ package struct MemberFact: Fact {
     /// Its address.
     package var node: String
     /// master or replica, as self-reported or by consensus.
-    package var role: String
+    package var role: Role
     /// ID of its master, for a replica.
     package var masterID: String?
     /// Address of its master, for a replica.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Every known node: its address, whether it responded, and what it reports about itself.
 package struct NodeFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
@@ -33,7 +35,7 @@ package struct NodeFact: Fact {
     /// 1 if the server runs in cluster mode.
     package var clusterEnabled: Bool?
     /// master, replica or sentinel, as self-reported.
-    package var role: String?
+    package var role: Role?
     /// 1 if the default user needs a password here, 0 if not.
     package var authRequired: Bool?
     /// How many nodes it knows, itself included.

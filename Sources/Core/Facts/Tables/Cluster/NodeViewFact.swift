@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// How nodes see a node: one row per distinct view, with the number of nodes that hold it.
 package struct NodeViewFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
@@ -9,7 +11,7 @@ package struct NodeViewFact: Fact {
     /// Address of that node.
     package var subject: String
     /// master or replica.
-    package var role: String
+    package var role: Role
     /// ok, pfail (fail?), fail, handshake or noaddr.
     package var health: String
     /// 1 if the bus link is up.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The host that each member runs on, as far as is known.
 package struct PlacementFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
@@ -12,7 +14,7 @@ package struct PlacementFact: Fact {
     /// Availability zone that it announces (Valkey 8+).
     package var zone: String?
     /// master or replica.
-    package var role: String
+    package var role: Role
     /// 1 if it owns slots.
     package var owner: Bool
     /// 1 if the address under which the others know it is a loopback address; NULL if pasted text omits it.

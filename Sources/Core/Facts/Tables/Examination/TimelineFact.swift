@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Events from logs and captures, oldest first.
 package struct TimelineFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog, .captureReplication]
@@ -5,7 +7,7 @@ package struct TimelineFact: Fact {
     /// Address of the server.
     package var node: String
     /// master, replica or sentinel: the role at that time.
-    package var role: String
+    package var role: Role
     /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed, saved,
     /// marked-down, marked-up, cluster-down, cluster-up, master-switched, sentinel-id, sentinel-found, tilt, new-id, or
     /// failed for any other warning.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The latest events of each kind in a log, in order; rules read them in `timeline`.
 package struct LogEntryFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog]
@@ -13,7 +15,7 @@ package struct LogEntryFact: Fact {
     /// How long ago, or how long before the end of a log that was pasted.
     package var ageSeconds: Int?
     /// master, replica or sentinel: the role at that time.
-    package var role: String
+    package var role: Role
     /// See timeline.
     package var kind: String
     /// Address or ID of the other server.

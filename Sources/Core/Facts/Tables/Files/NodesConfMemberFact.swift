@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A line of a nodes.conf: a node as the file's owner last knew it.
 package struct NodesConfMemberFact: Fact {
     static let filledBy: [CollectorName] = [.nodesConf]
@@ -13,7 +15,7 @@ package struct NodesConfMemberFact: Fact {
     /// 1 for the owner's own line.
     package var isSelf: Bool
     /// master or replica.
-    package var role: String
+    package var role: Role
     /// ID of its master, for a replica.
     package var masterID: String?
     /// Flags as written.
