@@ -24,6 +24,7 @@ import Testing
         _ target: String,
         executable: String? = nil,
         servers: [Server],
+        connection: ConnectionArguments = ConnectionArguments(),
         adding: (FactStore) throws -> Void = { _ in }
     ) throws -> UpgradePlan {
         let store = try FactStore()
@@ -83,10 +84,12 @@ import Testing
                     + [InfoFact(node: server.node, section: "keyspace", field: "db0", value: "keys=5,expires=0")]
             )
         }
+        var sample = LiveSample()
+        sample.commandLine = connection
         let examination = Examination(
             store: store,
             diagnosis: try Diagnosis(outcomes: [], store: store),
-            sample: LiveSample(),
+            sample: sample,
             started: "",
             targets: [],
             seconds: 0
@@ -121,14 +124,32 @@ import Testing
         #expect(
             plan.steps[0].run.contains(#/-p 3 SHUTDOWN.*\s+/opt/new/valkey-server /etc/valkey/3.conf --daemonize yes/#)
         )
-        #expect(plan.steps[2].run.contains(/link_status:up &&\s+redis-cli -h h -p 3 CLUSTER FAILOVER/))
-        #expect(plan.steps[2].wait.contains("-p 1 INFO replication | grep -q role:slave"))
+        #expect(plan.steps[2].run.contains("rcdoctor fix h:1 --drain h:1 --for-upgrade --apply --yes --wait 60s ||"))
+        #expect(plan.steps[2].wait.hasPrefix("rcdoctor ok-to-stop h:1 h:1 --wait 60s ||"))
         #expect(
             plan.steps.map { $0.run.contains("rdb=/data/dump.rdb") } == [
                 false, false, false, true, false, true,
             ]
         )
         #expect(plan.rollback == .sameOrder)
+    }
+
+    @Test func `a failover has the options of the upgrade command`() throws {
+        var connection = ConnectionArguments()
+        connection.options = ["--tls", "--askpass"]
+        connection.passwordFile = "secret.txt"
+        connection.hostOptions = ["--ssh"]
+        connection.scopeOptions = ["--ignore", "a/b"]
+        let failover = try plan("valkey-9.1", servers: cluster, connection: connection).steps[2]
+        let options = "--ignore a/b --tls --password-file secret.txt --ssh ||"
+        #expect(failover.run.contains(options))
+        #expect(failover.wait.contains(options))
+    }
+
+    @Test func `the plan names no successor if the drain has a choice`() throws {
+        let failover = try plan("valkey-9.1", servers: cluster + [Server(node: "h:5", master: "h:1")]).steps[3]
+        #expect(failover.reason == .replacedInCluster)
+        #expect(failover.node == "h:1")
     }
 
     @Test func `a half-done upgrade has its rest as plan`() throws {
@@ -145,15 +166,14 @@ import Testing
         #expect(plan.steps[0].run.contains("SHUTDOWN SAVE"))
     }
 
-    @Test func `outside a cluster the master hands over by FAILOVER, and roles are written down`() throws {
+    @Test func `outside a cluster the master is drained, and roles are written down`() throws {
         let servers = [
             Server(node: "h:1", version: (.redis, 70_015), cluster: false),
             Server(node: "h:2", master: "h:1", version: (.redis, 70_015), cluster: false),
         ]
         let plan = try plan("redis-8.2", servers: servers)
         #expect(order(plan) == ["restart h:2", "failover h:1", "restart h:1"])
-        #expect(plan.steps[1].run.contains("redis-cli -h h -p 1 FAILOVER TO h 2 TIMEOUT 10000"))
-        #expect(plan.steps[1].run.contains("redis-cli -h h -p 2 CONFIG REWRITE"))
+        #expect(plan.steps[1].run.contains("rcdoctor fix h:1 --drain h:1 --for-upgrade"))
         #expect(plan.steps[2].run.contains("redis-cli -h h -p 1 CONFIG REWRITE"))
         #expect(plan.rollback == .backupOnly)
     }

@@ -43,7 +43,7 @@ extension RealClusters {
                 )
                 try directory.write(plan, to: "plan")
                 let standIn = try ProjectDirectory.url().appending(path: "Tests/Support/upgrade-stand-in").path
-                for name in ["redis-cli", "server", "mv", "sleep", "seq", "timeout"] {
+                for name in ["rcdoctor", "redis-cli", "server", "mv", "timeout"] {
                     symlink(standIn, directory.file(name))
                 }
                 let roles = zip(

@@ -40,7 +40,9 @@ extension RealClusters {
                     ]
                 )
                 #expect(Set(upgrade.steps.filter { $0.action == "restart" }.map(\.node)) == Set(cluster.names))
-                #expect(upgrade.steps.allSatisfy { $0.wait.hasPrefix("timeout ") })
+                for step in upgrade.steps {
+                    #expect(step.wait.hasPrefix(step.action == "restart" ? "timeout " : "rcdoctor ok-to-stop "))
+                }
 
                 let scan = try await cluster.doctor(["scan", cluster.names[0], "-v"])
                 #expect(scan.text.contains("log events"), "\(scan.text)")

@@ -127,6 +127,9 @@ struct FixCommand: RepairCommand {
     )
     var drain: [String] = []
 
+    @Flag(help: "With --drain: promote newer replicas, because the masters are upgraded next.")
+    var forUpgrade = false
+
     @Flag(help: "Spread the masters evenly over the hosts. All nodes must be running and synced.")
     var spread = false
 
@@ -241,6 +244,7 @@ struct FixCommand: RepairCommand {
         if promote != nil, gone == nil { throw ValidationError("--promote needs --gone") }
         let goals = given.filter { $1 && Mode.show.options.contains($0) }.map(\.0).sorted()
         if goals.count > 1 { throw ValidationError("\(goals[0]) and \(goals[1]) can't be combined") }
+        if forUpgrade, drain.isEmpty { throw ValidationError("--for-upgrade needs --drain") }
         if wait != nil, !movesRoles { throw ValidationError("--wait needs --drain or --spread") }
         if lostNodes?.isEmpty == true {
             throw ValidationError("--gone needs addresses or node IDs, separated by commas")
@@ -377,11 +381,9 @@ struct FixCommand: RepairCommand {
     {
         guard movesRoles else { return (try await scanner.examine(seeds), nil) }
         var poll = Poll(limit: wait)
-        let names = drain.flatMap(NodeSelection.names(in:))
         while true {
             let examination = try await poll.examine(seeds, with: scanner)
-            let maintenance: Maintenance =
-                spread ? .spread : .drain(try await NodeSelection(arguments: names, in: examination))
+            let maintenance = try await requestedHandovers(in: examination)
             do {
                 _ = try maintenance.plan(in: examination)
             } catch {
@@ -389,6 +391,12 @@ struct FixCommand: RepairCommand {
             }
             return (examination, maintenance)
         }
+    }
+
+    private func requestedHandovers(in examination: Examination) async throws -> Maintenance {
+        if spread { return .spread }
+        let selection = try await NodeSelection(arguments: drain.flatMap(NodeSelection.names(in:)), in: examination)
+        return forUpgrade ? .drainForUpgrade(selection) : .drain(selection)
     }
 
     /// - Parameter saved: the values from a saved plan, which replace `--gone` and `--promote`.

@@ -11,7 +11,7 @@ extension Maintenance {
     /// What is printed once everything is as requested.
     func result(in examination: Examination, style: TerminalStyle) -> String {
         if case .password(let request) = self { return request.result(in: examination, style: style) }
-        guard case .drain(let selection) = self else {
+        guard let selection = drainedNodes else {
             return style.localized(
                 "All servers are running and synced. The masters are spread over the hosts as evenly as possible.\n"
             )

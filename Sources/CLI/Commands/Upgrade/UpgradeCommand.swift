@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Foundation
 import Hosts
+import Nodes
 import RepairPlanning
 import Reports
 import RuleFormat
@@ -89,6 +90,7 @@ struct UpgradeCommand: ResultCommand {
         }
         var sources = Sources(seeds: seeds, access: access)
         try hostFlags.configure(&sources.access)
+        sources.access.commandLine.scopeOptions = ruleFlags.arguments
         sources.knownServers = ScanStore.knownServers
         // The systemd units show how servers are started.
         sources.tools = ToolCollector()

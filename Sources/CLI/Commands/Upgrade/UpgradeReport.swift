@@ -89,13 +89,13 @@ struct UpgradeReport {
                 \(restarts, "restart"), \(failovers, "failover"). Upgrade the containers to \(plan.target) in this \
                 order, and wait for each to sync. A StatefulSet needs the update strategy OnDelete. Data that is not \
                 on a volume is lost. Addresses change, so generate this plan again before each failover, and run the \
-                failover script in one of the containers.
+                failover on this host.
                 """
             )
             : style.localized(
                 """
                 The upgrade takes \(restarts, "restart") and \(failovers, "failover"). Install \(plan.target) first. \
-                Run each step on the node's host, and stop if a command fails.
+                Run each restart on the node's host, and each failover on this host. Stop if a command fails.
                 """
             )
         var text = line(lead, indent: 2)
@@ -124,6 +124,7 @@ struct UpgradeReport {
         case .replica(let master): style.localized("Restart \(node), a replica of \(report.labels[master])")
         case .withoutSlots: style.localized("Restart \(node), a master without slots")
         case .takesOver(let master): style.localized("Promote \(node) in place of \(report.labels[master])")
+        case .replacedInCluster: style.localized("Fail over \(node) to a replica")
         case .replaced:
             style.localized("Fail over \(node) to a replica (clients must switch to the new master)")
         case .formerMaster: style.localized("Restart the former master \(node) (it will need a full sync)")

@@ -3,7 +3,7 @@ import Platform
 import RESP
 import RepairPlanning
 
-/// Runs SENTINEL FAILOVER without losing an acknowledged write, as `UpgradeShell.sentinelHandover` does in sh.
+/// Runs SENTINEL FAILOVER without losing an acknowledged write.
 ///
 /// Sentinel leaves the old master writable for about 11 seconds. So writes are paused, the replicas catch up, and the
 /// old master becomes a replica before the pause ends.

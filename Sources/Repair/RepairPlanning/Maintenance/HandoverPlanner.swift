@@ -15,6 +15,8 @@ struct HandoverPlanner {
     private static let neededByMasters: Set = ["commands", "disk", "address", "bus", "saved_passwords"]
 
     let state: ServiceState
+    /// Whether each old master is restarted with a newer version right after its handover.
+    var isForUpgrade = false
     private let gate: Gate
     private let rule: String
     private let finding: String
@@ -132,6 +134,7 @@ struct HandoverPlanner {
             if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal(in: language) {
                 return refusal
             }
+            if isForUpgrade, node == master.name { continue }
             if gate.formatIncompatibility(from: replica, at: node) != nil {
                 return language.localized("\(node) can't read the RDB format of \(replica). Use rcdoctor upgrade.")
             }
@@ -180,6 +183,11 @@ struct HandoverPlanner {
         return step
     }
 
+    /// Before its upgrade, an old master may be unable to load its successor's RDB file, so the link may stay down.
+    private func demotion(of master: NodeSample) -> Condition {
+        Condition(master.name, kind: isForUpgrade ? .isDemoted : .linkUp)
+    }
+
     private func persistRole(of node: String) -> RepairStep {
         step(on: node, title: language.localized("save the new role in the config file"), action: .rewriteConfig)
     }
@@ -198,9 +206,12 @@ struct HandoverPlanner {
         ]
         step.checks =
             [Condition(replica.name, kind: .isMaster)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
-            + [Condition(master.name, kind: .linkUp)]
-        step.undo = .failover(.coordinated)
-        step.undoNodes = [master.name]
+            + [demotion(of: master)]
+        // An older version may skip commands of its new master, so a failback could lose writes.
+        if !isForUpgrade {
+            step.undo = .failover(.coordinated)
+            step.undoNodes = [master.name]
+        }
         // Redis 6.2.6 keeps the writers of the old master waiting for ten seconds; CLIENT UNPAUSE came with 6.2.
         guard (60_200..<70_000).contains(gate.nodes[master.name]?.version?.number ?? 0) else { return [step] }
         let title = language.localized("redirect the clients that are still paused")
@@ -220,7 +231,7 @@ struct HandoverPlanner {
             notes: [warning] + caveats(of: successor.name)
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
-        handover.checks = [Condition(successor.name, kind: .isMaster), Condition(master.name, kind: .linkUp)]
+        handover.checks = [Condition(successor.name, kind: .isMaster), demotion(of: master)]
         let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
         let following = others.compactMap(examination.member).flatMap { replica in
             let address = examination.replicationAddress(of: successor, for: replica.name)
@@ -310,7 +321,7 @@ struct HandoverPlanner {
         )
         step.guards = [Condition(master.name, kind: .isMaster)]
         let switches = state.copies.sentinels.filter { $0.master == master.name }.map(examination.endOfFailover)
-        step.checks = switches + [Condition(master.name, kind: .linkUp)]
+        step.checks = switches + [demotion(of: master)]
         step.checks += unverified.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
         return editedFiles[master.name] == nil ? [step, persistRole(of: master.name)] : [step]
     }

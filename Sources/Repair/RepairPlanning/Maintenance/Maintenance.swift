@@ -10,10 +10,20 @@ import RuleFormat
 package enum Maintenance: Sendable, Hashable, Codable {
     /// Moves the master roles away from these nodes.
     case drain(NodeSelection)
+    /// A drain of masters that are upgraded next, and so need not be able to sync from their successors.
+    case drainForUpgrade(NodeSelection)
     /// Distributes the masters of a cluster evenly over its hosts.
     case spread
     /// Sets, rotates or retires a password.
     case password(PasswordRequest)
+
+    /// The nodes that give up their master roles; nil unless the change is a drain.
+    package var drainedNodes: NodeSelection? {
+        switch self {
+        case .drain(let selection), .drainForUpgrade(let selection): selection
+        case .spread, .password: nil
+        }
+    }
 
     /// The subcommand of rcdoctor that requests the change.
     var subcommand: String { if case .password = self { "password" } else { "fix" } }
@@ -22,6 +32,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     var arguments: [String] {
         switch self {
         case .drain(let selection): ["--drain", selection.names.joined(separator: ",")]
+        case .drainForUpgrade(let selection): Self.drain(selection).arguments + ["--for-upgrade"]
         case .spread: ["--spread"]
         case .password(let request): request.arguments
         }
@@ -33,8 +44,7 @@ package enum Maintenance: Sendable, Hashable, Codable {
     package func plan(in examination: Examination) throws(PlanningError) -> RepairPlan {
         let plan =
             switch self {
-            case .drain(let selection): try handovers(draining: selection, in: examination)
-            case .spread: try handovers(draining: nil, in: examination)
+            case .drain, .drainForUpgrade, .spread: try handovers(in: examination)
             case .password(let request): try PasswordPlanner(request, in: examination).plan()
             }
         let gated = RepairPlanner.gated(plan, in: examination)
@@ -46,15 +56,13 @@ package enum Maintenance: Sendable, Hashable, Codable {
         return gated
     }
 
-    /// - Parameter selection: nil spreads the masters.
-    private func handovers(draining selection: NodeSelection?, in examination: Examination) throws(PlanningError)
-        -> RepairPlan
-    {
-        let planner = try HandoverPlanner(examination, rule: arguments[0], finding: arguments[0])
+    private func handovers(in examination: Examination) throws(PlanningError) -> RepairPlan {
+        var planner = try HandoverPlanner(examination, rule: arguments[0], finding: arguments[0])
+        if case .drainForUpgrade = self { planner.isForUpgrade = true }
         let state = planner.state
         try PlanningError.requireNone(of: state.obstacles)
         var plan = RepairPlan(maintenance: self)
-        if let selection {
+        if let selection = drainedNodes {
             plan.steps = try planner.drain(selection.nodes)
         } else {
             // A node that is still starting would get no master role.

@@ -18,6 +18,8 @@ package struct Condition: Sendable, Hashable, Codable {
         case syncEnded(port: Int)
         /// The node reports role:master.
         case isMaster
+        /// The node reports role:slave, whether or not its link is up.
+        case isDemoted
         /// The node is a replica and still has this replication ID, so no sync has replaced its data.
         case isReplica(replicationID: String)
         /// The Sentinel gives clients one of these addresses, as `host:port`, for the master of this group.
@@ -63,7 +65,7 @@ package struct Condition: Sendable, Hashable, Codable {
         private enum CodingKeys: String, CodingKey {
             case config, linkUp, caughtUp, syncEnded, isReplica, announces, failoverEnded, keysInSlot, noKeys
             case slotClosed, slotOpen, slotsBelong, knows, ownEpoch, forgotten, answers, stateOK
-            case postponesFailover, reachesMaster
+            case postponesFailover, reachesMaster, isDemoted
             case isMaster = "leads"
             case listsAsReplica = "follows"
             case listsAsMaster = "isMaster"
@@ -90,6 +92,7 @@ extension Condition: CustomStringConvertible {
         case .caughtUp(let master): "\(node) has caught up with \(master)"
         case .syncEnded(let port): "\(node) has finished syncing its replica on port \(port)"
         case .isMaster: "\(node) is a master"
+        case .isDemoted: "\(node) is a replica"
         case .isReplica: "\(node) is still a replica, and has not synced since the scan"
         case .announces(let group, let addresses):
             "Sentinel \(node) reports the master \"\(group)\" at \(addresses.joined(separator: " or "))"
@@ -122,7 +125,7 @@ extension Condition {
     package var query: RESPCommand {
         switch kind {
         case .config(let name, _): RESPCommand("CONFIG", "GET", .text(name))
-        case .linkUp, .caughtUp, .syncEnded, .isMaster, .isReplica: RESPCommand("INFO", "replication")
+        case .linkUp, .caughtUp, .syncEnded, .isMaster, .isDemoted, .isReplica: RESPCommand("INFO", "replication")
         case .announces(let group, _):
             RESPCommand("SENTINEL", "GET-MASTER-ADDR-BY-NAME", .text(group))
         case .failoverEnded(let group, _), .postponesFailover(let group, _), .reachesMaster(let group):
@@ -150,6 +153,7 @@ extension Condition {
             let replicas = reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.replicas
             return replicas?.allSatisfy { $0.port != port || $0.state == "online" } ?? false
         case .isMaster: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .master
+        case .isDemoted: return reply.string.flatMap { ReplicationInfo(InfoText($0)) }?.role == .replica
         case .isReplica(let replicationID):
             let info = InfoText(reply.string ?? "")
             return ReplicationInfo(info)?.role == .replica && info["master_replid"] == replicationID

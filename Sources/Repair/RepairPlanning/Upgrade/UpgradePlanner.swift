@@ -1,11 +1,13 @@
 package import ClusterModel
 import Derivations
+import Diagnosis
 package import Examination
 import Facts
 import GRDB
 import Localization
 import Nodes
 import Platform
+import Rules
 
 /// Plans an upgrade as actions that pass the gate, and writes them down for a person or a script.
 ///
@@ -26,6 +28,7 @@ package struct UpgradePlanner {
     private let files: ConfigEdits
     private let shell: UpgradeShell
     private let language: Language
+    private let isInContainers: Bool
     /// The new binary as a shell finds it; nil for the path at which each server's binary is now.
     private let executable: String?
     /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
@@ -60,6 +63,7 @@ package struct UpgradePlanner {
         files = ConfigEdits(examination.store, language: examination.language)
         shell = UpgradeShell(connection: examination.sample.commandLine)
         language = examination.language
+        isInContainers = !examination.diagnosis.labels.isEmpty
         self.executable = executable
     }
 
@@ -246,7 +250,7 @@ package struct UpgradePlanner {
                     )
                 ]
             case .sentinel: [shell.replyCheck(node, query: "ROLE", answer: "^sentinel", otherwise: "does not respond")]
-            case .alone, .takesOver, .replaced: [shell.isMaster(node)]
+            case .alone, .takesOver, .replacedInCluster, .replaced: [shell.isMaster(node)]
             }
         if let unit = server.unit.map(ShellWord.quoted) {
             // The master's host has a unit of the same name.
@@ -307,10 +311,10 @@ package struct UpgradePlanner {
     /// - Returns: false if no replica can be promoted.
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
-        guard let best = gate.copies.successors(among: replicas.map(\.node), areCurrent: true).first,
-            let successor = replicas.first(where: { $0.node == best.node }),
-            let address = addresses[best.node] ?? Endpoint(best.node)
-        else { return false }
+        let candidates = gate.copies.successors(among: replicas.map(\.node), areCurrent: true)
+        guard let best = candidates.first, let address = addresses[best.node] ?? Endpoint(best.node) else {
+            return false
+        }
         if let setting = best.noFailoverSetting {
             plan.notes.append(
                 language.localized(
@@ -322,81 +326,84 @@ package struct UpgradePlanner {
             )
             return false
         }
-        let watching = sentinels.filter { $0.master == master.node }
         // FAILOVER and CLIENT PAUSE WRITE came with 6.2.
         let canPause = master.version.number >= 60_200
-        var done = [shell.isReplica(master.node)]
-        var run = (previousChecks + [shell.isMaster(master.node)]).map(\.line)
         if master.inCluster {
-            try checkAndApply(.failover(.coordinated), on: successor.node)
-            run.append(shell.clusterHandover(to: successor.node))
-        } else if let sentinel = watching.first {
+            try checkAndApply(.failover(.coordinated), on: best.node)
+            if candidates.count(where: { $0.noFailoverSetting == nil }) == 1 {
+                addDrain(of: master, target: master.node, listedAs: best.node, reason: .takesOver(from: master.node))
+            } else {
+                addDrain(of: master, target: master.node, listedAs: master.node, reason: .replacedInCluster)
+            }
+        } else if let sentinel = sentinels.first(where: { $0.master == master.node }) {
             try checkAndApply(.sentinelFailover(sentinel.group), on: sentinel.node)
             if canPause {
-                // The Sentinel might pick a replica that this plan does not know.
-                run.append(
-                    shell.replyCheck(
-                        master.node,
-                        query: "INFO replication",
-                        answer: "-w connected_slaves:\(replicas.count)",
-                        otherwise: "now has a different number of replicas"
-                    ).line
-                )
-                run.append(
-                    shell.sentinelHandover(
-                        from: master.node,
-                        to: replicas.compactMap { Endpoint($0.node) },
-                        by: sentinel
-                    )
-                )
+                addDrain(of: master, target: sentinel.node, listedAs: master.node, reason: .replaced)
             } else {
-                run.append(shell.checked(.sentinelFailover(sentinel.group), on: sentinel.node).line)
-                plan.notes.append(
-                    language.localized(
-                        """
-                        Writes to \(master.node) during its failover will be lost, because versions before 6.2 can't \
-                        pause writes. Stop the writing clients for that step.
-                        """
-                    )
-                )
-            }
-            // Sentinel updates the master's address once it has reconfigured all replicas.
-            let old = (addresses[master.node] ?? Endpoint(master.node)).map { "\($0.host).port.\($0.port).runid" } ?? ""
-            done += watching.map {
-                let query =
-                    "SENTINEL MASTER \(ShellWord.quoted($0.group)) | xargs |\n    grep -v \(ShellWord.quoted("ip." + old))"
-                return shell.replyCheck(
-                    $0.node,
-                    query: query,
-                    answer: "flags.master.link",
-                    otherwise: "still reports the old master"
-                )
+                addUnpausedFailover(of: master, by: sentinel)
             }
         } else if canPause {
             try checkAndApply(.switchOver(address), on: master.node)
-            run.append(shell.checked(.switchOver(address), on: master.node).line)
-            let failure = "\(successor.node) has not been promoted"
-            run.append(
-                shell.wait(for: [shell.isMaster(successor.node)], seconds: Self.handoverSeconds, failure: failure).line
-            )
-            run += try persist(successor) + persist(master)
-            for other in replicas where other.node != successor.node {
-                run += [shell.checked(.replicaOf(address), on: other.node).line] + (try persist(other))
-                done.append(shell.isLinked(other.node))
+            // The drain must be able to save the new roles.
+            for server in replicas + [master] where !server.configFile.isEmpty {
+                try checkAndApply(.rewriteConfig, on: server.node)
             }
+            addDrain(of: master, target: master.node, listedAs: master.node, reason: .replaced)
         } else {
             return false
         }
-        let wait = shell.wait(
-            for: done,
-            seconds: Self.handoverSeconds,
-            failure: "the failover from \(master.node) is not complete"
-        )
-        let (node, reason): (String, UpgradeStep.Reason) =
-            master.inCluster ? (successor.node, .takesOver(from: master.node)) : (master.node, .replaced)
-        plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: run, wait: wait))
         // The restart of the former master has checks of its own.
         previousChecks = []
         return true
+    }
+
+    /// Adds a step that runs `fix --drain`, and waits for `ok-to-stop`.
+    ///
+    /// - Parameters:
+    ///   - target: the node at which both commands begin their scan.
+    ///   - node: the node that the title of the step names.
+    private mutating func addDrain(
+        of master: UpgradeServer,
+        target: String,
+        listedAs node: String,
+        reason: UpgradeStep.Reason
+    ) {
+        // Containers are selected by options, and redis-cli may have no route to them.
+        let targets = isInContainers ? [] : [target]
+        let checks = isInContainers ? [] : previousChecks
+        let timeout = ["--wait", "\(Self.handoverSeconds)s"]
+        let drain = shell.rcdoctor(
+            "fix",
+            arguments: targets + ["--drain", master.node, "--for-upgrade", "--apply", "--yes"] + timeout,
+            otherwise: "the failover from \(master.node) is not complete"
+        )
+        let canStop = shell.rcdoctor(
+            "ok-to-stop",
+            arguments: targets + [master.node] + timeout,
+            otherwise: "\(master.node) is not safe to stop"
+        )
+        let lines = (checks + [drain]).map(\.line)
+        plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: lines, wait: canStop))
+    }
+
+    /// Adds a plain SENTINEL FAILOVER for a version before 6.2, which `fix --drain` refuses because writes are lost.
+    private mutating func addUnpausedFailover(of master: UpgradeServer, by sentinel: Copies.Sentinel) {
+        plan.notes.append(
+            language.localized(
+                """
+                Writes to \(master.node) during its failover will be lost, because versions before 6.2 can't \
+                pause writes. Stop the writing clients for that step.
+                """
+            )
+        )
+        let failover = shell.checked(.sentinelFailover(sentinel.group), on: sentinel.node)
+        let lines = (previousChecks + [shell.isMaster(master.node), failover]).map(\.line)
+        // Sentinel demotes the old master only after it has announced the new one.
+        let wait = shell.wait(
+            for: [shell.isReplica(master.node)],
+            seconds: Self.handoverSeconds,
+            failure: "the failover from \(master.node) is not complete"
+        )
+        plan.steps.append(shell.step(.failover, node: master.node, reason: .replaced, lines: lines, wait: wait))
     }
 }

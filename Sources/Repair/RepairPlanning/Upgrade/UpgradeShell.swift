@@ -4,7 +4,7 @@ import HostAccess
 import Nodes
 import ServerConnection
 
-/// Actions, checks and handovers as lines for a POSIX shell.
+/// Actions and checks as lines for a POSIX shell.
 ///
 /// Each step is a subshell that exits at its first failure, so it does not depend on `set -e`.
 struct UpgradeShell {
@@ -94,62 +94,9 @@ struct UpgradeShell {
         )
     }
 
-    /// A cluster failover with retries, since an election can fail while other nodes still consider the replica down.
-    ///
-    /// It requires the link to be up, or a master that was never written to could be replaced by an empty replica.
-    func clusterHandover(to successor: String) -> String {
-        """
-        for try in $(seq 10); do
-          \(isMaster(successor).command) && break
-          \(isLinked(successor).command) &&
-            \(command(.failover(.coordinated), on: successor))
-          sleep 1
-          \(isMaster(successor).command) || sleep 5
-        done
-        """
-    }
-
-    /// A failover by Sentinel that loses no write.
-    ///
-    /// SENTINEL FAILOVER alone loses about 11 s of writes to the old master. So writes are paused, the replicas catch
-    /// up, and the old master becomes a replica before the pause ends. That takes well under a second.
-    ///
-    /// If the Sentinel rejects the command, the pause ends at once and the script retries. If the failover may have
-    /// started, only a promotion ends the pause early.
-    func sentinelHandover(from master: String, to replicas: [Endpoint], by sentinel: Copies.Sentinel) -> String {
-        // A try takes about 20 ms, and the Sentinels' pings wait behind the pause.
-        let tries = max(5, min(50, sentinel.downAfterMilliseconds / 100))
-        let caughtUp = replicas.map { #"[ "$(\#(client($0.description)) ROLE | sed -n 5p)" -ge "$offset" ] &&"# }
-        let follow = replicas.map {
-            "\(isMaster($0.description).command) &&\n    old REPLICAOF \(ShellWord.quoted($0.host)) \($0.port) | grep -q ^OK && break"
-        }
-        return """
-            old() { \(client(master)) "$@"; }
-            sentinel() { timeout 5 \(client(sentinel.node)) "$@"; }
-            pause() { old CLIENT PAUSE 30000 WRITE | grep -q ^OK; }
-            # Pause writes, let the replicas catch up, and ask for the failover.
-            for try in $(seq 30) last; do
-              [ $try != last ] || stop "the failover did not start: $reply"
-              sentinel PING | grep -q PONG || stop \(ShellWord.quoted("Sentinel \(sentinel.node) does not respond"))
-              pause || stop \(ShellWord.quoted("\(master) failed to pause writes"))
-              offset=$(old ROLE | sed -n 2p) reply='the replicas are lagging'
-              for i in $(seq \(tries)); do
-                \(caughtUp.joined(separator: "\n    "))
-                  reply=$(sentinel SENTINEL FAILOVER \(ShellWord.quoted(sentinel.group)) || true) && break
-                sleep 0.01
-              done
-              case $reply in OK | INPROG* | '') break ;; esac
-              old CLIENT UNPAUSE
-              sleep 1
-            done
-            # The old master must become a replica before writes are unpaused.
-            for i in $(seq 500); do
-              \(follow.joined(separator: "\n  "))
-              pause && sleep 0.02
-            done
-            old INFO replication | grep -q role:slave ||
-              stop \(ShellWord.quoted("\(master) was not demoted, and will accept writes again in 30 s"))
-            old CLIENT UNPAUSE
-            """
+    /// Runs a subcommand of rcdoctor with the options of the current run.
+    func rcdoctor(_ subcommand: String, arguments: [String], otherwise failure: String) -> Check {
+        let words = arguments.map(ShellWord.quoted) + connection.scopeOptions
+        return Check(command: connection.command(subcommand, arguments: words), failure: failure)
     }
 }

@@ -11,6 +11,8 @@ package struct UpgradeStep: Sendable, Hashable {
         case withoutSlots
         /// This replica replaces its master.
         case takesOver(from: String)
+        /// The drain chooses among several replicas of this master, and the cluster redirects the clients.
+        case replacedInCluster
         /// A replica of this master is promoted, and clients must switch to the new master.
         case replaced
         /// The server has been demoted to a replica.
@@ -23,8 +25,7 @@ package struct UpgradeStep: Sendable, Hashable {
     package let kind: Kind
     package let node: String
     package let reason: Reason
-    /// One shell command of several lines, for the host of the node; it fails without a change if the step is not safe
-    /// now.
+    /// One shell command of several lines, which fails without a change if the step is not safe now.
     package let run: String
     /// A command that exits when the next step may begin, or fails with a message at its deadline.
     package let wait: String
