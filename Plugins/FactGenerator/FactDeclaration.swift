@@ -2,15 +2,17 @@
 ///
 ///     /// What the table holds.
 ///     package struct ResyncFact: Fact {
+///         static let columnNames: ColumnNames = [\.lagLast: "lag_last_bytes"]
+///
 ///         /// What the column holds.
-///         package var lagLast: Int?  // lag_last_bytes
+///         package var lagLast: Int?
 ///     }
 ///
-/// Table and columns are named after struct and property, `resync` and `lag_last`, unless a trailing comment gives
+/// The table and its columns are named after the struct and its properties, unless `tableName` or `columnNames` gives
 /// another name. Interpolations in the documentation, `\(…)`, are evaluated at run time.
 struct FactDeclaration {
     struct Column {
-        let name: String
+        var name: String
         let property: String
         let type: Substring
         let value: Substring?
@@ -22,8 +24,15 @@ struct FactDeclaration {
         let text: String
     }
 
+    /// An entry of `columnNames`.
+    private struct Renaming {
+        let property: Substring
+        let name: String
+        let line: Int
+    }
+
     let type: String
-    let table: String
+    var table: String
     let meaning: String
     var columns: [Column] = []
 
@@ -32,6 +41,8 @@ struct FactDeclaration {
         var facts: [FactDeclaration] = []
         var open: FactDeclaration?
         var documentation: [Substring] = []
+        var renamings: [Renaming] = []
+        var isInColumnNames = false
         for (index, line) in source.split(separator: "\n", omittingEmptySubsequences: false).enumerated() {
             let text = line.drop { $0 == " " }
             if text.hasPrefix("///") {
@@ -40,15 +51,21 @@ struct FactDeclaration {
             }
             let meaning = documentation.filter { !$0.isEmpty }.joined(separator: " ")
             documentation = []
-            if let declared = text.after("package struct ") {
-                let (declaration, name) = declared.dividedAtComment
+            if text.hasPrefix("package "), text.contains("//") {
+                throw ParseError(line: index + 1, text: "unexpected comment; declare an SQL name in 'columnNames'")
+            }
+            if let entries = isInColumnNames ? text : text.after("static let columnNames: ColumnNames = [") {
+                isInColumnNames = !entries.hasSuffix("]")
+                renamings += try Self.renamings(in: isInColumnNames ? entries : entries.dropLast(), line: index + 1)
+            } else if let literal = text.after("static let tableName = ") {
+                open?.table = try sqlName(in: literal, line: index + 1)
+            } else if let declaration = text.after("package struct ") {
                 let type = String(declaration.prefix { $0 != ":" })
                 guard declaration.hasSuffix("Fact: Fact {"), !meaning.isEmpty else {
                     throw ParseError(line: index + 1, text: "expected a documented 'package struct …Fact: Fact {'")
                 }
-                open = FactDeclaration(type: type, table: name ?? type.dropLast(4).snakeCase, meaning: meaning)
-            } else if let declared = text.after("package var ") {
-                let (declaration, name) = declared.dividedAtComment
+                open = FactDeclaration(type: type, table: type.dropLast(4).snakeCase, meaning: meaning)
+            } else if let declaration = text.after("package var ") {
                 let property = String(declaration.prefix { $0 != ":" })
                 let parts = declaration.dropFirst(property.count + 2).split(separator: " = ", maxSplits: 1)
                 guard let type = parts.first, !meaning.isEmpty, open != nil else {
@@ -57,21 +74,62 @@ struct FactDeclaration {
                 let value = parts.count > 1 ? parts[1] : type.hasSuffix("?") ? "nil" : nil
                 open?.columns.append(
                     Column(
-                        name: name ?? property[...].snakeCase,
+                        name: property[...].snakeCase,
                         property: property,
                         type: type,
                         value: value,
                         meaning: meaning
                     )
                 )
-            } else if line == "}", let fact = open {
+            } else if line == "}", var fact = open {
+                try fact.renameColumns(renamings)
                 facts.append(fact)
+                renamings = []
                 open = nil
-            } else if open != nil, !text.isEmpty, !text.hasPrefix("static let ") {
-                throw ParseError(line: index + 1, text: "a fact has nothing but columns, 'filledBy' and 'index'")
+            } else if open != nil, !text.isEmpty,
+                !["static let filledBy:", "static let index ="].contains(where: text.hasPrefix)
+            {
+                throw ParseError(
+                    line: index + 1,
+                    text: "expected a column, 'filledBy', 'index', 'tableName' or 'columnNames'"
+                )
             }
         }
         return facts
+    }
+
+    /// Parses entries of the form `\.property: "name"`, which are separated by commas.
+    private static func renamings(in entries: Substring, line: Int) throws(ParseError) -> [Renaming] {
+        try entries.split(separator: ",").map { entry throws(ParseError) in
+            let parts = entry.drop { $0 == " " }.split(separator: ": ")
+            guard parts.count == 2, let property = parts[0].after("\\.") else {
+                throw ParseError(line: line, text: #"expected '\.property: "name"'"#)
+            }
+            return Renaming(property: property, name: try sqlName(in: parts[1], line: line), line: line)
+        }
+    }
+
+    private static func sqlName(in literal: Substring, line: Int) throws(ParseError) -> String {
+        guard let match = literal.wholeMatch(of: #/"([a-z][a-z0-9_]*)"/#) else {
+            throw ParseError(line: line, text: "expected a quoted name of lowercase letters, digits and underscores")
+        }
+        return String(match.1)
+    }
+
+    private mutating func renameColumns(_ renamings: [Renaming]) throws(ParseError) {
+        var renamed: Set<Int> = []
+        for renaming in renamings {
+            guard let index = columns.firstIndex(where: { $0.property == renaming.property }) else {
+                throw ParseError(line: renaming.line, text: "\(type) has no property '\(renaming.property)'")
+            }
+            guard renamed.insert(index).inserted else {
+                throw ParseError(line: renaming.line, text: "'\(renaming.property)' is listed twice")
+            }
+            columns[index].name = renaming.name
+        }
+        for renaming in renamings where columns.count(where: { $0.name == renaming.name }) > 1 {
+            throw ParseError(line: renaming.line, text: "\(type) has two columns named '\(renaming.name)'")
+        }
     }
 
     /// The source code of the fact's initializer, cells and table.
@@ -128,12 +186,6 @@ extension FactDeclaration.Column {
 
 extension StringProtocol where SubSequence == Substring {
     fileprivate func after(_ start: String) -> Substring? { hasPrefix(start) ? dropFirst(start.count) : nil }
-
-    /// The code before a comment, and the comment.
-    fileprivate var dividedAtComment: (Substring, String?) {
-        let parts = split(separator: "  // ", maxSplits: 1)
-        return (parts.first ?? "", parts.count > 1 ? String(parts[1]) : nil)
-    }
 
     /// `masterID` is `master_id`, `isTCPOnly` is `is_tcp_only`.
     fileprivate var snakeCase: String {

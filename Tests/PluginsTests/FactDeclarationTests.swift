@@ -12,11 +12,12 @@ import Testing
         /// One row each, "quoted".
         package struct ReplicaLinkFact: Fact {
             static let filledBy: [CollectorName] = [.info]
+            static let columnNames: ColumnNames = [\\.lag: "lag_s"]
 
             /// Its master.
             package var masterID: String?
             /// How far it is behind.
-            package var lag: Double  // lag_s
+            package var lag: Double
             /// Name that a user gave it.
             package var name: UserText
             /// How often it was cut.
@@ -41,6 +42,34 @@ import Testing
         ] {
             #expect(fact.generated.contains(line), "\(line)")
         }
+    }
+
+    private func fact(declaring names: String) throws -> FactDeclaration? {
+        let columns = "/// A.\npackage var a: Int\n/// B.\npackage var b: Int"
+        return try FactDeclaration.read("/// A.\npackage struct AFact: Fact {\n\(names)\n\(columns)\n}").first
+    }
+
+    @Test("the table and several columns can be renamed")
+    func names() throws {
+        #expect(try fact(declaring: #"static let tableName = "other""#)?.table == "other")
+        let list = "static let columnNames: ColumnNames = [\n\\.a: \"b\",\n\\.b: \"c\",\n]"
+        #expect(try fact(declaring: list)?.columns.map(\.name) == ["b", "c"])
+    }
+
+    @Test(
+        "a mistake in an SQL name is rejected",
+        arguments: [
+            #"static let columnNames: ColumnNames = [\.missing: "c"]"#,
+            #"static let columnNames: ColumnNames = [\.a: "b"]"#,
+            #"static let columnNames: ColumnNames = [\.a: "c", \.a: "d"]"#,
+            #"static let columnNames: ColumnNames = [\.a: "two words"]"#,
+            #"static let columnName: ColumnNames = [\.a: "c"]"#,
+            "static let tableName = other",
+            "/// C.\npackage var c: Int  // d",
+        ]
+    )
+    func invalidNames(declaration: String) {
+        #expect(throws: FactDeclaration.ParseError.self) { try fact(declaring: declaration) }
     }
 
     @Test("an invalid declaration is rejected with its line")

@@ -9,6 +9,9 @@ package protocol Fact: Sendable {
 }
 
 extension Fact {
+    /// The SQL names of the columns that are not named after their properties; `FactGenerator` reads them.
+    typealias ColumnNames = KeyValuePairs<any PartialKeyPath<Self> & Sendable, String>
+
     /// At least one of these collectors must have succeeded somewhere for an empty table to mean anything.
     static var filledBy: [CollectorName] { [] }
     /// Columns to index, for tables too large to scan on each lookup.

@@ -1,6 +1,7 @@
 /// Failover attempts by replicas, as seen on the bus.
 package struct BusElectionFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
+    static let columnNames: ColumnNames = [\.isManual: "manual"]
 
     /// The replica that asks for votes.
     package var node: String
@@ -13,7 +14,7 @@ package struct BusElectionFact: Fact {
     /// ID of that master.
     package var masterID: String?
     /// 1 for a manual failover, which requests votes while the master is up.
-    package var isManual: Bool  // manual
+    package var isManual: Bool
     /// Time of the master's last message before the election, RFC 3339 in UTC.
     package var masterHeardAt: String?
     /// Its frame number.

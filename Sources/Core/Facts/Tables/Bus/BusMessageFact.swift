@@ -1,15 +1,19 @@
 /// Messages of one type from one member to another host.
 package struct BusMessageFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
+    static let columnNames: ColumnNames = [
+        \.from: "source",
+        \.to: "destination",
+    ]
 
     /// Client address of the sender, or its host.
     package var sender: String
     /// Its node ID; NULL for light headers until a full header identifies the sender.
     package var senderID: String?
     /// Host that it came from.
-    package var from: String  // source
+    package var from: String
     /// Host that it went to.
-    package var to: String  // destination
+    package var to: String
     /// PING, PONG, MEET, FAIL, PUBLISH, FAILOVER_AUTH_REQUEST, FAILOVER_AUTH_ACK, UPDATE, MFSTART, MODULE or
     /// PUBLISHSHARD.
     package var type: String

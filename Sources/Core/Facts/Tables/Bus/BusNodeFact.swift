@@ -3,6 +3,13 @@ package import ClusterModel
 /// A cluster member, as described by its latest bus messages.
 package struct BusNodeFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
+    static let columnNames: ColumnNames = [
+        \.isClusterDown: "cluster_down",
+        \.sendsExtensions: "extensions",
+        \.isFailed: "failed",
+        \.epochSeconds: "epoch_s",
+        \.lastSeconds: "last_s",
+    ]
 
     /// Its client address.
     package var node: String
@@ -27,7 +34,7 @@ package struct BusNodeFact: Fact {
     /// Its replication offset, bytes.
     package var replicationOffset: Int
     /// 1 if the cluster is down in its view.
-    package var isClusterDown: Bool?  // cluster_down
+    package var isClusterDown: Bool?
     /// Slots that it claims; none for a replica.
     package var slots: String
     /// Slot count.
@@ -35,9 +42,9 @@ package struct BusNodeFact: Fact {
     /// Its shard (7.2+).
     package var shardID: String?
     /// 1 if its pings carry extensions.
-    package var sendsExtensions: Bool  // extensions
+    package var sendsExtensions: Bool
     /// 1 if the others consider it failed at the end.
-    package var isFailed: Bool  // failed
+    package var isFailed: Bool
     /// Messages that it sent.
     package var messages: Int
     /// Their size, bytes.
@@ -53,9 +60,9 @@ package struct BusNodeFact: Fact {
     /// Number of its cluster: members that talk to or gossip about each other.
     package var cluster: Int
     /// Seconds from the start of the capture to the last change of its current epoch.
-    package var epochSeconds: Double  // epoch_s
+    package var epochSeconds: Double
     /// Seconds from the start of the capture to its last message.
-    package var lastSeconds: Double  // last_s
+    package var lastSeconds: Double
     /// 1 if it has cluster-replica-no-failover yes.
     package var noFailover: Bool?
 }

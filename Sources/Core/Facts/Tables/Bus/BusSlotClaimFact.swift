@@ -1,19 +1,25 @@
 /// Slots that two masters claim at the same time, according to their own messages at the end of the capture.
 package struct BusSlotClaimFact: Fact {
     static let filledBy: [CollectorName] = [.captureBus]
+    static let columnNames: ColumnNames = [
+        \.first: "node",
+        \.second: "other",
+        \.firstEpoch: "config_epoch",
+        \.secondEpoch: "other_epoch",
+    ]
 
     /// Client address of one master.
-    package var first: String  // node
+    package var first: String
     /// Client address of the other.
-    package var second: String  // other
+    package var second: String
     /// Slots that both claim.
     package var slots: String
     /// Slot count.
     package var slotCount: Int
     /// Config epoch of the first.
-    package var firstEpoch: Int  // config_epoch
+    package var firstEpoch: Int
     /// Config epoch of the other.
-    package var secondEpoch: Int  // other_epoch
+    package var secondEpoch: Int
     /// A frame that shows the claim.
     package var frame: Int
     /// Minimum duration of the conflict, seconds.

@@ -1,6 +1,7 @@
 /// A connection of the cluster bus, as CLUSTER LINKS shows it (7.0+).
 package struct BusLinkFact: Fact {
     static let filledBy: [CollectorName] = [.busLinks]
+    static let columnNames: ColumnNames = [\.ageMilliseconds: "age_ms"]
 
     /// Address of the node that shows it.
     package var observer: String
@@ -13,7 +14,7 @@ package struct BusLinkFact: Fact {
     /// 1 once established, 0 while the observer waits for a response to its SYN.
     package var made: Bool?
     /// Age of the connection, milliseconds.
-    package var ageMilliseconds: Int?  // age_ms
+    package var ageMilliseconds: Int?
     /// Bytes allocated for the send buffer.
     package var bufferBytes: Int?
     /// Bytes waiting to be sent.

@@ -3,6 +3,7 @@ package import ClusterModel
 /// The addresses that a cluster client uses at startup: the seed, and each address in the seed's slot map.
 package struct ClientRouteFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
+    static let columnNames: ColumnNames = [\.milliseconds: "ms"]
 
     /// seed, CLUSTER SLOTS or CLUSTER SHARDS; the latter only for addresses that CLUSTER SLOTS lacks.
     package var source: String
@@ -21,7 +22,7 @@ package struct ClientRouteFact: Fact {
     /// The verbatim server or system error.
     package var detail: String?
     /// Time to connect, milliseconds.
-    package var milliseconds: Double?  // ms
+    package var milliseconds: Double?
     /// 1 if the node's certificate is valid for this host, 0 if not; NULL without TLS, or with --sni.
     package var certificateFits: Bool?
     /// The hosts that the certificate is valid for, separated by spaces; NULL without TLS.

@@ -3,6 +3,12 @@ package import ClusterModel
 /// Every known node: its address, whether it responded, and what it reports about itself.
 package struct NodeFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
+    static let columnNames: ColumnNames = [
+        \.connectMilliseconds: "connect_ms",
+        \.replyMilliseconds: "reply_ms",
+        \.versionNumber: "version_num",
+        \.nodeTimeoutMilliseconds: "node_timeout_ms",
+    ]
 
     /// Address that rcdoctor used, host:port: the name of the node in every table.
     package var node: String
@@ -21,15 +27,15 @@ package struct NodeFact: Fact {
     /// 1 if it was given as a target, 0 if it was found through another node.
     package var seed: Bool
     /// Time to connect, milliseconds.
-    package var connectMilliseconds: Double?  // connect_ms
+    package var connectMilliseconds: Double?
     /// Time from sending the commands to the last reply, milliseconds.
-    package var replyMilliseconds: Double?  // reply_ms
+    package var replyMilliseconds: Double?
     /// redis or valkey.
     package var flavour: String?
     /// Version, for example 7.0.15.
     package var version: String?
     /// Version as a sortable number: 7.0.15 is 70015.
-    package var versionNumber: Int?  // version_num
+    package var versionNumber: Int?
     /// Version of the RDB files that it writes, which is the newest that it reads.
     package var rdbVersion: Int?
     /// 1 if the server runs in cluster mode.
@@ -57,7 +63,7 @@ package struct NodeFact: Fact {
     /// Port on which it accepts TLS clients; NULL if disabled or unknown.
     package var tlsPort: Int?
     /// cluster-node-timeout, milliseconds.
-    package var nodeTimeoutMilliseconds: Int?  // node_timeout_ms
+    package var nodeTimeoutMilliseconds: Int?
     /// ACL user of this scan (6.0+).
     package var user: String?
     /// ID of its shard (7.2+).

@@ -1,5 +1,7 @@
 /// The outcome of each query to each node.
 package struct CollectionFact: Fact {
+    static let columnNames: ColumnNames = [\.milliseconds: "ms"]
+
     /// Address of the node.
     package var node: String
     /// The query: connect, INFO, CONFIG GET, CLUSTER NODES and so on.
@@ -7,7 +9,7 @@ package struct CollectionFact: Fact {
     /// ok, denied, unsupported, renamed, unreachable, timed_out or not_asked.
     package var status: CollectionStatus
     /// Time it took, in milliseconds.
-    package var milliseconds: Double?  // ms
+    package var milliseconds: Double?
     /// The verbatim server or system error.
     package var detail: String?
 }

@@ -1,5 +1,7 @@
 /// The repair that the scan proposed for a finding: one row per step, or a single row if it has no steps.
-package struct FixFact: Fact {  // fix_step
+package struct FixFact: Fact {
+    static let tableName = "fix_step"
+
     /// ID of the finding.
     package var finding: String
     /// 1 if rcdoctor fix can do it.

@@ -1,6 +1,7 @@
 /// Probes run from here: bus ports, announced addresses, and whether a master accepts its replica's password.
 package struct ProbeFact: Fact {
     static let filledBy: [CollectorName] = [.busProbe, .authenticationProbe, .addressProbe]
+    static let columnNames: ColumnNames = [\.milliseconds: "ms"]
 
     /// bus-port, replication-login, announced-address, replication-state (the state of a disconnected replica),
     /// key-events (clients subscribe to keyspace notifications that are off), same-server (whether new connections
@@ -27,5 +28,5 @@ package struct ProbeFact: Fact {
     /// The verbatim server or system response.
     package var detail: String?
     /// Time it took, milliseconds.
-    package var milliseconds: Double?  // ms
+    package var milliseconds: Double?
 }

@@ -1,5 +1,7 @@
 /// What was examined: one row.
 package struct RunFact: Fact {
+    static let columnNames: ColumnNames = [\.timeoutMilliseconds: "timeout_ms"]
+
     /// Start of the scan, RFC 3339 in UTC.
     package var started: String
     /// live, files, pasted (replies or logs), snapshot or capture.
@@ -9,5 +11,5 @@ package struct RunFact: Fact {
     /// Version of rcdoctor.
     package var toolVersion: String
     /// Timeout per node, in milliseconds.
-    package var timeoutMilliseconds: Int  // timeout_ms
+    package var timeoutMilliseconds: Int
 }

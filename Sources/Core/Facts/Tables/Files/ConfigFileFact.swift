@@ -1,13 +1,20 @@
 /// The config file of each node, with what it includes: one row for each file that a server is started with.
 package struct ConfigFileFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
+    static let columnNames: ColumnNames = [
+        \.directory: "folder",
+        \.dataDirectory: "data_folder",
+        \.directoryAssumed: "folder_assumed",
+        \.executable: "program",
+        \.versionNumber: "version_num",
+    ]
 
     /// Address that the node would have: host:port.
     package var node: String
     /// Path of the file that the server is started with; else what starts it, and its name there.
     package var file: String
     /// Directory of that file, assumed to be the server's working directory.
-    package var directory: String  // folder
+    package var directory: String
     /// cluster-announce-ip, else the first address of bind that is neither loopback nor a wildcard, else 127.0.0.1.
     package var host: String?
     /// Client port, the TLS port where the cluster uses TLS.
@@ -21,7 +28,7 @@ package struct ConfigFileFact: Fact {
     /// 1 if it configures renamed commands for a Sentinel.
     package var renamesForSentinel: Bool?
     /// Where nodes.conf and the data files are: dir, or the directory.
-    package var dataDirectory: String?  // data_folder
+    package var dataDirectory: String?
     /// 1 if the file could be read.
     package var readable: Bool
     /// 1 if it and all that it includes could be read.
@@ -40,13 +47,13 @@ package struct ConfigFileFact: Fact {
     package var isLocal: Bool?
     /// 1 if data_folder relies on the assumption that the server is started in the directory of its file, or on a
     /// default of its image.
-    package var directoryAssumed: Bool?  // folder_assumed
+    package var directoryAssumed: Bool?
     /// 1 if unrecognized startup logic may make it a replica.
     package var roleUnknown: Bool?
     /// The server that will read it, as an image or --server names it.
-    package var executable: String?  // program
+    package var executable: String?
     /// redis or valkey, for that server.
     package var flavour: String?
     /// The newest version that this name can mean, as a sortable number: 7.2 is 70299.
-    package var versionNumber: Int?  // version_num
+    package var versionNumber: Int?
 }

@@ -2,13 +2,17 @@
 /// unavailable.
 package struct ConnectionHolderFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [
+        \.clientHost: "client_host",
+        \.executable: "program",
+    ]
 
     /// Address of the node.
     package var node: String
     /// Host from which most connections come.
-    package var clientHost: String  // client_host
+    package var clientHost: String
     /// Name of the process that holds them; NULL if it runs on another host or is not visible.
-    package var executable: String?  // program
+    package var executable: String?
     /// How many connections it holds.
     package var connections: Int
     /// Total connections.

@@ -1,9 +1,10 @@
 /// A rule of a host's firewall that drops or rejects packets; one row for each range of ports that it matches.
 package struct FirewallRuleFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [\.host: "machine"]
 
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// Chain that contains it.
     package var chain: String
     /// in, out or forward; NULL for a chain that others jump to.

@@ -1,9 +1,10 @@
 /// A host that was examined locally.
 package struct HostFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [\.host: "machine"]
 
     /// Its host name.
-    package var host: String  // machine
+    package var host: String
     /// Nodes of the cluster that run on it.
     package var nodes: Int
     /// Kernel release.

@@ -1,11 +1,17 @@
 /// The process of a node that runs on an examined host.
 package struct HostProcessFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [
+        \.host: "machine",
+        \.workingDirectory: "working_folder",
+        \.cpuLimit: "processor_limit",
+        \.cpus: "processors",
+    ]
 
     /// Address of the node.
     package var node: String
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// Process ID.
     package var pid: Int
     /// Path of the executable.
@@ -37,7 +43,7 @@ package struct HostProcessFact: Fact {
     /// Seconds since it started.
     package var startedSeconds: Int?
     /// Its working directory.
-    package var workingDirectory: String?  // working_folder
+    package var workingDirectory: String?
     /// 1 if it is stopped (SIGSTOP or a debugger).
     package var stopped: Bool?
     /// 1 if its cgroup is frozen, as by docker pause.
@@ -53,11 +59,11 @@ package struct HostProcessFact: Fact {
     /// Tasks in its cgroup.
     package var tasks: Int?
     /// CPU limit of its cgroup, in percent of one CPU.
-    package var cpuLimit: Int?  // processor_limit
+    package var cpuLimit: Int?
     /// Percentage of periods in which its cgroup was throttled, without those that probes and exec shells account for.
     package var throttledPercent: Int?
     /// The kernel function in which its main thread sleeps (wchan).
     package var waitsIn: String?
     /// CPUs that it may run on.
-    package var cpus: Int?  // processors
+    package var cpus: Int?
 }

@@ -1,13 +1,17 @@
 /// A process that was OOM-killed, according to the kernel log.
 package struct KernelKillFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [
+        \.host: "machine",
+        \.executable: "program",
+    ]
 
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// Process ID.
     package var pid: Int
     /// Name of the process.
-    package var executable: String  // program
+    package var executable: String
     /// Address of the killed node; NULL for another process, or if unknown.
     package var node: String?
     /// How long ago, if the line has a timestamp.

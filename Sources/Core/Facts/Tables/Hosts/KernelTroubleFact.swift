@@ -1,9 +1,10 @@
 /// Kernel errors on a host: one row for each kind and device.
 package struct KernelTroubleFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [\.host: "machine"]
 
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// disk, conntrack-full, neighbours-full, hung-task, denied, link-down, lockup, file-max or segfault.
     package var kind: String
     /// Disk that it refers to, such as sda1.

@@ -1,9 +1,13 @@
 /// A TCP port on which something listens on an examined host.
 package struct ListenerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [
+        \.host: "machine",
+        \.executable: "program",
+    ]
 
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// Address that it is bound to; 0.0.0.0 or :: for all.
     package var address: String
     /// Port.
@@ -11,7 +15,7 @@ package struct ListenerFact: Fact {
     /// Process ID; NULL if not visible.
     package var pid: Int?
     /// Name of the process.
-    package var executable: String?  // program
+    package var executable: String?
     /// Address of the node whose process it is; NULL for other processes.
     package var node: String?
     /// Longest queue of connections that are not accepted yet.

@@ -1,6 +1,7 @@
 /// The network path from one node's host to another node, according to its kernel.
 package struct NetworkPathFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [\.roundTrip: "round_trip_ms"]
 
     /// Address of the node whose host was queried.
     package var node: String
@@ -19,7 +20,7 @@ package struct NetworkPathFact: Fact {
     /// Hardware address to which the packets are sent.
     package var card: String?
     /// Round-trip time measured by TCP, milliseconds.
-    package var roundTrip: Double?  // round_trip_ms
+    package var roundTrip: Double?
     /// Packets with data that were sent over the open connections between the two.
     package var sent: Int?
     /// How many of them were retransmitted.

@@ -1,6 +1,10 @@
 /// The pod of a node according to Kubernetes, or its container according to Docker.
 package struct PodFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [
+        \.host: "machine",
+        \.cpuLimit: "processor_limit",
+    ]
 
     /// Address of the node; the name and port of a container that has none, and is not a known member.
     package var node: String
@@ -9,7 +13,7 @@ package struct PodFact: Fact {
     /// Its namespace or Compose project; empty for a container without a project.
     package var namespace: String
     /// Host that it runs on.
-    package var host: String?  // machine
+    package var host: String?
     /// Container with the server.
     package var container: String
     /// Restart count of that container.
@@ -33,7 +37,7 @@ package struct PodFact: Fact {
     /// Memory limit of the container, bytes.
     package var memoryLimit: Int?
     /// CPU limit of the container, percent of one CPU.
-    package var cpuLimit: Int?  // processor_limit
+    package var cpuLimit: Int?
     /// The probe that has failed: liveness, startup, readiness, or health for Docker's check.
     package var probe: String?
     /// What that probe printed.

@@ -1,23 +1,29 @@
 /// A node that is not running, on a host that could be examined.
 package struct StoppedServerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
+    static let columnNames: ColumnNames = [
+        \.host: "machine",
+        \.directory: "folder",
+        \.startDirectory: "start_folder",
+        \.executable: "program",
+    ]
 
     /// Address of the node.
     package var node: String
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// Config file that it was started with, from --server-config, the last scan that saw it alive, or a search.
     package var configFile: String?
     /// Its log.
     package var logFile: String?
     /// Directory of its data.
-    package var directory: String?  // folder
+    package var directory: String?
     /// Directory in which it is started; NULL if unknown, or if the config file is only a guess.
-    package var startDirectory: String?  // start_folder
+    package var startDirectory: String?
     /// User that it ran as, or that its unit names.
     package var user: String?
     /// Its executable, from the last scan that saw it alive or its unit.
-    package var executable: String?  // program
+    package var executable: String?
     /// The version that it last ran, according to its log.
     package var version: String?
     /// 1 if its config file makes it daemonize.

@@ -1,9 +1,10 @@
 /// A cluster administration tool, as found on an examined host.
 package struct ToolFact: Fact {
     static let filledBy: [CollectorName] = [.tools]
+    static let columnNames: ColumnNames = [\.host: "machine"]
 
     /// Name of the host.
-    package var host: String  // machine
+    package var host: String
     /// redis-server, redis-cli, valkey-server, valkey-cli, redis-trib.rb, ruby, gem redis, ruby openssl, ruby zlib;
     /// apt-get, dnf, yum, apk, pacman or zypper only if installed.
     package var name: String

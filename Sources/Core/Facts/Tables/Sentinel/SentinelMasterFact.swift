@@ -1,6 +1,13 @@
 /// Each master as each Sentinel sees it.
 package struct SentinelMasterFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
+    static let columnNames: ColumnNames = [
+        \.downAfterMilliseconds: "down_after_ms",
+        \.failoverTimeoutMilliseconds: "failover_timeout_ms",
+        \.replyAgeMilliseconds: "reply_age_ms",
+        \.okReplyAgeMilliseconds: "ok_reply_age_ms",
+        \.downMilliseconds: "down_ms",
+    ]
 
     /// Address of the Sentinel.
     package var node: String
@@ -31,9 +38,9 @@ package struct SentinelMasterFact: Fact {
     /// The reply to SENTINEL CKQUORUM.
     package var quorumWord: String?
     /// Milliseconds without a reply before it is considered down.
-    package var downAfterMilliseconds: Int?  // down_after_ms
+    package var downAfterMilliseconds: Int?
     /// failover-timeout, milliseconds.
-    package var failoverTimeoutMilliseconds: Int?  // failover_timeout_ms
+    package var failoverTimeoutMilliseconds: Int?
     /// Replicas that sync with a new master at the same time.
     package var parallelSyncs: Int?
     /// Epoch of the last failover.
@@ -41,11 +48,11 @@ package struct SentinelMasterFact: Fact {
     /// State of the failover in progress.
     package var failoverState: String?
     /// Time since the last reply to a PING, including errors, milliseconds.
-    package var replyAgeMilliseconds: Int?  // reply_age_ms
+    package var replyAgeMilliseconds: Int?
     /// Time since the last valid reply, milliseconds: if reply_age_ms is lower, the server is rejecting this Sentinel.
-    package var okReplyAgeMilliseconds: Int?  // ok_reply_age_ms
+    package var okReplyAgeMilliseconds: Int?
     /// How long this Sentinel has marked it down, milliseconds; NULL if it is up.
-    package var downMilliseconds: Int?  // down_ms
+    package var downMilliseconds: Int?
     /// Script that is called for events.
     package var notificationScript: String?
     /// Script that is called for a new master.

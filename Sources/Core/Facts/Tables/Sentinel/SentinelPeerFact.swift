@@ -1,6 +1,7 @@
 /// Each other Sentinel as a Sentinel sees it.
 package struct SentinelPeerFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
+    static let columnNames: ColumnNames = [\.helloAgeMilliseconds: "hello_age_ms"]
 
     /// Address of the Sentinel.
     package var node: String
@@ -13,7 +14,7 @@ package struct SentinelPeerFact: Fact {
     /// 1 if this Sentinel reports that the other one is down.
     package var down: Bool
     /// Time since its last hello, milliseconds.
-    package var helloAgeMilliseconds: Int?  // hello_age_ms
+    package var helloAgeMilliseconds: Int?
     /// 1 if its last reply to a PING was an error.
     package var repliesWithError: Bool?
 }

@@ -1,6 +1,11 @@
 /// Each replica as each Sentinel sees it.
 package struct SentinelReplicaFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
+    static let columnNames: ColumnNames = [
+        \.linkDownMilliseconds: "link_down_ms",
+        \.replyAgeMilliseconds: "reply_age_ms",
+        \.okReplyAgeMilliseconds: "ok_reply_age_ms",
+    ]
 
     /// Address of the Sentinel.
     package var node: String
@@ -21,9 +26,9 @@ package struct SentinelReplicaFact: Fact {
     /// 1 if it has replied to this Sentinel at least once since the Sentinel started.
     package var heard: Bool?
     /// For how long the replica has had no link to its master, milliseconds: a stale replica is not promoted.
-    package var linkDownMilliseconds: Int?  // link_down_ms
+    package var linkDownMilliseconds: Int?
     /// Time since the last reply to a PING, including errors, milliseconds.
-    package var replyAgeMilliseconds: Int?  // reply_age_ms
+    package var replyAgeMilliseconds: Int?
     /// Time since the last valid reply, milliseconds.
-    package var okReplyAgeMilliseconds: Int?  // ok_reply_age_ms
+    package var okReplyAgeMilliseconds: Int?
 }

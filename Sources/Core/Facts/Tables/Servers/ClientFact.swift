@@ -1,6 +1,10 @@
 /// A connection to a node, as CLIENT LIST shows it.
 package struct ClientFact: Fact {
     static let filledBy: [CollectorName] = [.clientList]
+    static let columnNames: ColumnNames = [
+        \.libraryNumber: "library_num",
+        \.protocolVersion: "protocol",
+    ]
 
     /// Address of the node.
     package var node: String
@@ -39,9 +43,9 @@ package struct ClientFact: Fact {
     /// Client library and version, if reported (7.2+).
     package var library: String?
     /// Version of the library as a sortable number: 9.7.3 is 90703.
-    package var libraryNumber: Int?  // library_num
+    package var libraryNumber: Int?
     /// RESP version: 2 or 3 (7.0+).
-    package var protocolVersion: Int?  // protocol
+    package var protocolVersion: Int?
     /// 1 for the connection of this scan.
     package var own: Bool?
 }

@@ -3,6 +3,7 @@
 /// Only `rcdoctor why` measures. Its own commands and connections are excluded.
 package struct LoadShareFact: Fact {
     static let filledBy: [CollectorName] = [.info]
+    static let columnNames: ColumnNames = [\.longestMilliseconds: "longest_ms"]
 
     /// Address of the node.
     package var node: String
@@ -23,7 +24,7 @@ package struct LoadShareFact: Fact {
     /// Calls of the command, or keys that expired, were evicted or were sampled.
     package var count: Int?
     /// The longest of these calls in the slow log, milliseconds.
-    package var longestMilliseconds: Int?  // longest_ms
+    package var longestMilliseconds: Int?
     /// Host of the client responsible for most of it; NULL if it can't be identified.
     package var clientHost: String?
     /// Its pod or container.

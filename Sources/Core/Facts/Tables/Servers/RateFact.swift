@@ -2,6 +2,7 @@
 /// a watch.
 package struct RateFact: Fact {
     static let filledBy: [CollectorName] = [.info]
+    static let columnNames: ColumnNames = [\.windowMilliseconds: "window_ms"]
 
     /// Address of the node.
     package var node: String
@@ -15,5 +16,5 @@ package struct RateFact: Fact {
     /// The same per second; for CPU time the share of one CPU.
     package var perSecond: Double
     /// Time between the two samples, milliseconds.
-    package var windowMilliseconds: Int  // window_ms
+    package var windowMilliseconds: Int
 }

@@ -1,6 +1,7 @@
 /// An entry of SLOWLOG or COMMANDLOG: a command that was slow or large.
 package struct SlowEntryFact: Fact {
     static let filledBy: [CollectorName] = [.slowlog]
+    static let columnNames: ColumnNames = [\.durationMicroseconds: "duration_us"]
 
     /// Address of the node.
     package var node: String
@@ -11,7 +12,7 @@ package struct SlowEntryFact: Fact {
     /// How long ago, by the node's clock.
     package var ageSeconds: Int?
     /// Time that the command took in the server, microseconds; for slow entries.
-    package var durationMicroseconds: Int?  // duration_us
+    package var durationMicroseconds: Int?
     /// Size of a large request or reply, excluding possible earlier replies in its transaction; NULL if those are
     /// unknown.
     package var bytes: Int?

@@ -3,6 +3,7 @@
 /// The values are never stored.
 package struct SecretFact: Fact {
     static let filledBy: [CollectorName] = [.config, .configFile]
+    static let columnNames: ColumnNames = [\.valueNumber: "value_no"]
 
     /// Address of the node.
     package var node: String
@@ -13,7 +14,7 @@ package struct SecretFact: Fact {
     /// Number of the distinct value within this run: equal numbers are equal passwords.
     ///
     /// NULL if not set.
-    package var valueNumber: Int?  // value_no
+    package var valueNumber: Int?
     /// Path of the config file that the node starts with, NULL for live.
     package var origin: String?
     /// File that sets it; NULL for live and if no file sets it.

@@ -1,6 +1,7 @@
 /// A capture that was read.
 package struct CaptureFileFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let columnNames: ColumnNames = [\.clockShift: "clock_shift_s"]
 
     /// Path, or standard input.
     package var file: String
@@ -21,5 +22,5 @@ package struct CaptureFileFact: Fact {
     /// Captures that were concatenated in it; 1 for an ordinary file.
     package var parts: Int?
     /// Seconds that were added to its times to match the other clocks; the largest, if its parts differ.
-    package var clockShift: Double?  // clock_shift_s
+    package var clockShift: Double?
 }

@@ -1,6 +1,10 @@
 /// How reliable the captures are: one row for all that were read together.
 package struct CaptureQualityFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let columnNames: ColumnNames = [
+        \.isComplete: "complete",
+        \.isRenumbered: "renumbered",
+    ]
 
     /// Frames.
     package var frames: Int
@@ -67,7 +71,7 @@ package struct CaptureQualityFact: Fact {
     /// Cluster bus messages that are truncated or have a wrong length.
     package var busDamaged: Int
     /// 1 if everything was read and all counts are complete.
-    package var isComplete: Bool  // complete
+    package var isComplete: Bool
     /// Frames of client, bus and replication connections, and of failed attempts to connect.
     ///
     /// With the next three and the duplicates, they add up to all frames.
@@ -81,5 +85,5 @@ package struct CaptureQualityFact: Fact {
     /// Tunnels that were decoded, such as VXLAN, separated by commas; NULL for none.
     package var tunnels: String?
     /// 1 if frames are numbered in time order across several captures, as after mergecap.
-    package var isRenumbered: Bool?  // renumbered
+    package var isRenumbered: Bool?
 }

@@ -1,6 +1,7 @@
 /// A password sent in plain text: sender and receiver, never the value.
 package struct ClearPasswordFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [\.isLoopback: "loopback"]
 
     /// Host of the client.
     package var client: String
@@ -23,5 +24,5 @@ package struct ClearPasswordFact: Fact {
     /// Seconds from the first to the last.
     package var seconds: Double
     /// 1 if it did not leave its host.
-    package var isLoopback: Bool  // loopback
+    package var isLoopback: Bool
 }

@@ -1,6 +1,7 @@
 /// Failed connection attempts.
 package struct ConnectFailureFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let columnNames: ColumnNames = [\.isBus: "bus"]
 
     /// Host that tried.
     package var client: String
@@ -29,7 +30,7 @@ package struct ConnectFailureFact: Fact {
     /// Host of the address that was tried.
     package var serverHost: String
     /// 1 if it is the bus port of a member that is known.
-    package var isBus: Bool  // bus
+    package var isBus: Bool
     /// Client address of that member.
     package var node: String?
 }

@@ -1,6 +1,14 @@
 /// A TCP connection: client, bus, replication, TLS, or opened but never used.
 package struct FlowFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let columnNames: ColumnNames = [
+        \.protocolVersion: "protocol",
+        \.handshakeMilliseconds: "handshake_ms",
+        \.isOneSided: "one_sided",
+        \.clientUnheard: "client_unheard_s",
+        \.serverUnheard: "server_unheard_s",
+        \.serverZeroWindow: "server_zero_window_s",
+    ]
 
     /// Number of the connection: tcp.stream in Wireshark, if the capture is one file without a filter.
     package var stream: Int
@@ -43,17 +51,17 @@ package struct FlowFact: Fact {
     /// Most requests in flight at once.
     package var deepestPipeline: Int
     /// 2 or 3; NULL where there is no RESP.
-    package var protocolVersion: Int?  // protocol
+    package var protocolVersion: Int?
     /// answered, requested (no response), refused, or missed: its start is not in the capture.
     package var handshake: String
     /// SYN to SYN-ACK, milliseconds.
-    package var handshakeMilliseconds: Double?  // handshake_ms
+    package var handshakeMilliseconds: Double?
     /// client or server; NULL if it was open at the end.
     package var closedBy: String?
     /// 1 if a RST ended it.
     package var wasReset: Bool
     /// 1 if one direction is missing altogether.
-    package var isOneSided: Bool  // one_sided
+    package var isOneSided: Bool
     /// Places where bytes are missing in the capture.
     package var holes: Int
     /// Bytes missing there.
@@ -87,9 +95,9 @@ package struct FlowFact: Fact {
     /// Requests without a reply when it or the capture ended, except those that may block.
     package var unanswered: Int
     /// Longest time that the client kept retransmitting unacknowledged bytes, seconds.
-    package var clientUnheard: Double  // client_unheard_s
+    package var clientUnheard: Double
     /// The same for the server.
-    package var serverUnheard: Double  // server_unheard_s
+    package var serverUnheard: Double
     /// Why the TLS handshake was refused, if it was.
     package var tlsAlert: String?
     /// Who refused it: client or server.
@@ -99,7 +107,7 @@ package struct FlowFact: Fact {
     /// The command that got the last reply, if that reply was an error.
     package var lastRefused: String?
     /// Longest time that the server's window stayed zero, seconds.
-    package var serverZeroWindow: Double?  // server_zero_window_s
+    package var serverZeroWindow: Double?
     /// Frame at which the longest run of retransmissions began; NULL without one.
     package var unheardFrame: Int?
     /// 1 or 2 if it began with a PROXY protocol header; client is then the one that the header names.

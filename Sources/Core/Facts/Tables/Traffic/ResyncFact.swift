@@ -1,6 +1,13 @@
 /// A replica's sync request and its outcome.
 package struct ResyncFact: Fact {
     static let filledBy: [CollectorName] = [.captureReplication]
+    static let columnNames: ColumnNames = [
+        \.askedReplicationID: "asked_replid",
+        \.replicationID: "replid",
+        \.acknowledgements: "acks",
+        \.lagMaximum: "lag_max_bytes",
+        \.lagLast: "lag_last_bytes",
+    ]
 
     /// Host of the replica.
     package var replica: String
@@ -15,11 +22,11 @@ package struct ResyncFact: Fact {
     /// Code of the error.
     package var refusal: String?
     /// Replication ID that the replica had; a question mark for none.
-    package var askedReplicationID: String?  // asked_replid
+    package var askedReplicationID: String?
     /// Offset that it asked for.
     package var askedOffset: Int?
     /// Replication ID of the master.
-    package var replicationID: String?  // replid
+    package var replicationID: String?
     /// Offset at the start.
     package var offset: Int?
     /// Time, RFC 3339 in UTC.
@@ -49,11 +56,11 @@ package struct ResyncFact: Fact {
     /// Bytes of commands after that.
     package var streamBytes: Int
     /// REPLCONF ACKs.
-    package var acknowledgements: Int  // acks
+    package var acknowledgements: Int
     /// Largest lag at an ACK, bytes.
-    package var lagMaximum: Int?  // lag_max_bytes
+    package var lagMaximum: Int?
     /// Lag at the last ACK, bytes.
-    package var lagLast: Int?  // lag_last_bytes
+    package var lagLast: Int?
     /// 1 if the master closed it, 0 if the replica did, NULL if it was open at the end.
     package var closedByMaster: Bool?
     /// Format of the RDB file that the master sent, for example REDIS0012.

@@ -1,6 +1,12 @@
 /// The requests that waited the longest: at most twenty, above one millisecond.
 package struct SlowRequestFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [
+        \.milliseconds: "ms",
+        \.began: "began_s",
+        \.ended: "ended_s",
+        \.isCheap: "cheap",
+    ]
 
     /// Host of the client.
     package var client: String
@@ -13,7 +19,7 @@ package struct SlowRequestFact: Fact {
     /// Name of its first key; NULL without --include-user-data.
     package var key: String?
     /// Milliseconds from the last byte of the request to the first of the reply, or to the end.
-    package var milliseconds: Double  // ms
+    package var milliseconds: Double
     /// Time of the reply or of the end, RFC 3339 in UTC.
     package var at: String
     /// Frame of the request.
@@ -25,14 +31,14 @@ package struct SlowRequestFact: Fact {
     /// The connection.
     package var stream: Int
     /// Seconds from the start of the capture to the request.
-    package var began: Double  // began_s
+    package var began: Double
     /// Seconds from the start of the capture to the reply.
-    package var ended: Double  // ended_s
+    package var ended: Double
     /// Time of the request, RFC 3339 in UTC.
     package var beganAt: String
     /// 1 if the connection or the capture ended before a reply came.
     package var unanswered: Bool
     /// 1 if this command, with a request and a reply of this size, can't cost that much time: it waited for something
     /// else.
-    package var isCheap: Bool?  // cheap
+    package var isCheap: Bool?
 }

@@ -1,6 +1,7 @@
 /// An administrative command sent to a server: roles, settings, members, slots, users, pause, shutdown.
 package struct TrafficActionFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [\.isSentinel: "by_sentinel"]
 
     /// Host that it came from.
     package var client: String
@@ -19,7 +20,7 @@ package struct TrafficActionFact: Fact {
     /// ACL user that it changes.
     package var user: String?
     /// 1 if a Sentinel sent it.
-    package var isSentinel: Bool  // by_sentinel
+    package var isSentinel: Bool
     /// Error code of the reply; NULL if it was executed, or if that was not seen.
     package var refusal: String?
     /// Time, RFC 3339 in UTC.

@@ -1,6 +1,17 @@
 /// Usage and latency of a command, per client host and node.
 package struct TrafficCommandFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [
+        \.isDangerous: "dangerous",
+        \.meanMicroseconds: "mean_us",
+        \.p50: "p50_us",
+        \.p90: "p90_us",
+        \.p99: "p99_us",
+        \.p999: "p999_us",
+        \.maximum: "max_us",
+        \.maximumFrame: "max_frame",
+        \.lastSeconds: "last_s",
+    ]
 
     /// Host of the client.
     package var client: String
@@ -11,7 +22,7 @@ package struct TrafficCommandFact: Fact {
     /// 1 if it writes.
     package var writes: Bool
     /// 1 if it can stop a server or lose data.
-    package var isDangerous: Bool  // dangerous
+    package var isDangerous: Bool
     /// Requests.
     package var calls: Int
     /// Requests whose reply is known.
@@ -33,25 +44,25 @@ package struct TrafficCommandFact: Fact {
     /// Requests with a usable latency: non-blocking and reliably paired.
     package var timed: Int
     /// Mean latency, microseconds, from the last byte of the request to the first of the reply.
-    package var meanMicroseconds: Double?  // mean_us
+    package var meanMicroseconds: Double?
     /// Median latency; NULL where nothing was timed or memory was short.
-    package var p50: Double?  // p50_us
+    package var p50: Double?
     /// 90th percentile.
-    package var p90: Double?  // p90_us
+    package var p90: Double?
     /// 99th percentile.
-    package var p99: Double?  // p99_us
+    package var p99: Double?
     /// 99.9th percentile.
-    package var p999: Double?  // p999_us
+    package var p999: Double?
     /// The longest latency, microseconds.
-    package var maximum: Double?  // max_us
+    package var maximum: Double?
     /// Frame of the reply that took longest.
-    package var maximumFrame: Int?  // max_frame
+    package var maximumFrame: Int?
     /// Time of the first request, RFC 3339 in UTC.
     package var firstAt: String
     /// Time last seen.
     package var lastAt: String
     /// Seconds from the start of the capture to the last one.
-    package var lastSeconds: Double  // last_s
+    package var lastSeconds: Double
     /// Frame of the first request.
     package var firstFrame: Int
     /// Frame last seen.

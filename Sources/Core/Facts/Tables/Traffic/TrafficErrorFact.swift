@@ -3,6 +3,7 @@
 /// MOVED and ASK are in redirect.
 package struct TrafficErrorFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [\.isOptional: "optional"]
 
     /// Host of the client.
     package var client: String
@@ -32,7 +33,7 @@ package struct TrafficErrorFact: Fact {
     package var perSecond: Double?
     /// 1 if libraries only try this command, and work without it: CLIENT SETINFO, COMMAND DOCS; also CONFIG GET if
     /// the client kept working after it.
-    package var isOptional: Bool?  // optional
+    package var isOptional: Bool?
     /// For NOPERM, what the user may not use: command, key or channel.
     package var denied: String?
     /// For NOPERM, the ACL user, if the error or AUTH names it.

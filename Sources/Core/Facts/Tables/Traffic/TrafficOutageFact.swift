@@ -1,6 +1,10 @@
 /// A period when a node's host responded but nothing listened on its ports: the process was down.
 package struct TrafficOutageFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let columnNames: ColumnNames = [
+        \.began: "began_s",
+        \.ended: "ended_s",
+    ]
 
     /// Client address of the node, if known from the bus; else the address that was tried.
     package var node: String
@@ -11,9 +15,9 @@ package struct TrafficOutageFact: Fact {
     /// NULL if it did not come back in this capture.
     package var endedAt: String?
     /// Seconds from the start of the capture.
-    package var began: Double  // began_s
+    package var began: Double
     /// The same; NULL if it did not come back.
-    package var ended: Double?  // ended_s
+    package var ended: Double?
     /// How long, or until the end of the capture.
     package var seconds: Double
     /// 1 if dropped connections show when it began.

@@ -1,6 +1,7 @@
 /// What a Sentinel reports about a master that it monitors, in its messages to the other Sentinels.
 package struct TrafficSentinelFact: Fact {
     static let filledBy: [CollectorName] = [.captureClients]
+    static let columnNames: ColumnNames = [\.firstSeconds: "first_s"]
 
     /// Address of the Sentinel.
     package var sentinel: String
@@ -29,7 +30,7 @@ package struct TrafficSentinelFact: Fact {
     /// Time last seen.
     package var lastAt: String
     /// Seconds from the start of the capture to the first.
-    package var firstSeconds: Double  // first_s
+    package var firstSeconds: Double
     /// Frame number of the first, as in Wireshark.
     package var firstFrame: Int
     /// Frame number of the last.

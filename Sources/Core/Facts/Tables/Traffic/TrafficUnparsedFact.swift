@@ -1,6 +1,7 @@
 /// Connections with data from the client, but no RESP replies or bus messages.
 package struct TrafficUnparsedFact: Fact {
     static let filledBy: [CollectorName] = [.capture]
+    static let columnNames: ColumnNames = [\.isBus: "bus"]
 
     /// Host that connected.
     package var client: String
@@ -9,7 +10,7 @@ package struct TrafficUnparsedFact: Fact {
     /// resp (requests without a reply), tls, http, text (lines without a reply) or other.
     package var kind: String
     /// 1 if it is the bus port of a member.
-    package var isBus: Bool  // bus
+    package var isBus: Bool
     /// Client address of that member.
     package var node: String?
     /// Occurrences.
