@@ -6,15 +6,14 @@ import Foundation
 import Hosts
 import Localization
 import Nodes
+import RepairExecution
+import RepairPlanning
 import Reports
 import RuleFormat
 import RuleLoading
 
 /// Examinations as the commands run them: interruptible, with the exit codes for targets that can't be reached.
 struct ExaminationRun {
-    /// The number of fallback seeds; small, because reports list each one as a target.
-    private static let maxNeighbours = 3
-
     var access: ClusterAccess
     var book = RuleBook()
     var examinesHost = true
@@ -71,52 +70,31 @@ struct ExaminationRun {
         let examiner = book.examiner
         // Reading files is quick, so Ctrl-C may simply end the command.
         guard !sources.seeds.isEmpty else { return try await examiner.examine(sources) }
+        let search = MemberSearch {
+            ScanStore.neighbours(of: $0)
+        } scan: { sources in
+            try await examiner.examine(sources) { Output.progress($0) }
+        }
         let work = Task {
-            let first = try await examiner.examine(sources) { Output.progress($0) }
-            // No server may be started before all datasets of its shard have been compared.
-            if isDown(first), case let members = first.hosts.membersOfStoppedServers.subtracting(sources.seeds),
-                !members.isEmpty, !Task.isCancelled
-            {
-                var all = sources
-                all.seeds += members.sorted()
-                let whole = try await examiner.examine(all) { Output.progress($0) }
-                if isDown(whole) || ScanStore.neighbours(of: sources.seeds).isEmpty { return whole }
+            try await search.examine(sources, keepsSeeds: allowsUnreachable) { failed, others in
+                Output.error(
+                    "rcdoctor: \(reasons(failed))\n          "
+                        + Language.current.localized("Trying other nodes from the last scan: ")
+                        + others.map(\.description).joined(separator: " ")
+                )
             }
-            // If the seeds are down, try other nodes from their last scan.
-            let examined = Set(first.sample.nodes.map(\.endpoint))
-            let remembered =
-                isDown(first) && sources.access.containers == nil
-                ? ScanStore.neighbours(of: sources.seeds).filter { !examined.contains($0) } : []
-            let others = remembered.prefix(maxNeighbours)
-            guard !others.isEmpty, !Task.isCancelled else { return first }
-            Output.error(
-                "rcdoctor: \(reasons(first.sample.nodes))\n          "
-                    + Language.current.localized("Trying other nodes from the last scan: ")
-                    + others.map(\.description).joined(separator: " ")
-            )
-            var fallback = sources
-            fallback.seeds = (allowsUnreachable ? sources.seeds : []) + others
-            let second = try await examiner.examine(fallback) { Output.progress($0) }
-            guard isDown(second), !Task.isCancelled else { return second }
-            fallback.seeds = sources.seeds + remembered
-            return try await examiner.examine(fallback) { Output.progress($0) }
         }
         let interrupt = InterruptHandler { work.cancel() }
         defer { interrupt.end() }
         var examination = try await work.value
-        JournalFinder.addHistory(to: &examination)
+        RepairHistory().add(to: &examination)
         if !allowsUnreachable { try requireAnswer(examination) }
         return examination
     }
 
     /// Throws a usage error if the seeds belong to two complete clusters with no member in common.
     private static func requireOneCluster(_ nodes: [NodeSample]) throws {
-        let whole = nodes.filter { node in
-            node.isSeed && node.nodes?.nodes.reduce(0) { $0 + $1.slots.count } == HashSlot.count
-        }
-        guard let first = whole.first, let view = first.nodes else { return }
-        for other in whole.dropFirst() {
-            guard let members = other.nodes?.nodes, members.allSatisfy({ view[$0.id] == nil }) else { continue }
+        if let (first, other) = MemberSearch.seedsOfSeparateClusters(in: nodes) {
             throw CommandError(
                 .usage,
                 localized:
@@ -126,11 +104,6 @@ struct ExaminationRun {
                     """
             )
         }
-    }
-
-    /// Whether no node could even be reached.
-    private static func isDown(_ examination: Examination) -> Bool {
-        examination.sample.nodes.allSatisfy { [.refused, .timedOut, .unreachable].contains($0.state) }
     }
 
     private static func reasons(_ nodes: [NodeSample]) -> String {

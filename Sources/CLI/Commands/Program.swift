@@ -3,6 +3,7 @@ import CSQLite
 import Foundation
 import Localization
 import Platform
+import RepairExecution
 import StockRules
 
 /// The entry point: parses a command line, runs the command, and maps errors to an exit status.
@@ -107,6 +108,15 @@ package enum Program {
             return code.rawValue
         }
         Output.error("rcdoctor: \(error)")
-        return ((error as? CommandError)?.status ?? (error is InputError ? .unreadableInput : .internalError)).rawValue
+        return status(for: error).rawValue
+    }
+
+    private static func status(for error: any Error) -> ExitStatus {
+        switch error {
+        case let error as CommandError: error.status
+        case is InputError: .unreadableInput
+        case is PreflightError: .fixFailed
+        default: .internalError
+        }
     }
 }

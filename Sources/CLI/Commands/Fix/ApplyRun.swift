@@ -19,9 +19,8 @@ struct ApplyRun {
     /// How the cluster is scanned before, between and after the steps.
     private(set) var scanner: ExaminationRun
     let flags: ReportFlags
-    let confirmation: PlanConfirmation
-    /// Plans a further round; nil if only the confirmed plan may run.
-    var replan: (@Sendable (Examination) -> RepairPlan)?
+    let confirmation: ConfirmationPolicy
+    var scope = RepairScope.exactPlan
     var options = RepairOptions()
     /// The steps that were confirmed so far, and their journals.
     private var confirmed: [RepairStep] = []
@@ -29,11 +28,11 @@ struct ApplyRun {
     /// See `Examination.manualBackup`.
     private var manualBackup: NextStep?
 
-    init(examining: ExaminationRun, flags: ReportFlags, confirmation: PlanConfirmation) {
+    init(examining: ExaminationRun, flags: ReportFlags, confirmation: ConfirmationPolicy) {
         self.scanner = examining
         self.flags = flags
         self.confirmation = confirmation
-        options.allowsDestructive = confirmation.allowDestructive
+        options.allowsDestructive = confirmation.allowsDestructive
     }
 
     private var language: Language { flags.languageFlags.language }
@@ -45,10 +44,7 @@ struct ApplyRun {
         scanner.lost = plan.lost.map { Set($0.addresses) } ?? scanner.lost
         examination.lost = scanner.lost
         manualBackup = manualBackup ?? examination.manualBackup
-        // Run the other steps if destructive ones are not allowed. A saved or preconfirmed plan is never split.
-        if plan.risk == .destructive, !confirmation.allowDestructive, confirmation.confirm == nil, replan != nil,
-            case let rest = plan.withoutDestructive(examination), !rest.steps.isEmpty
-        {
+        if let rest = confirmation.permittedPart(of: plan, scope: scope, in: examination) {
             Output.result(
                 language.localized(
                     """
@@ -58,10 +54,7 @@ struct ApplyRun {
             )
             plan = rest
         }
-        // A backup changes nothing, and the sync would not wait for the operator.
-        if !confirmation.yes, replan != nil, examination.needsUrgentBackup, plan.steps.first?.action == .saveCopy {
-            var backups = plan
-            backups.steps = Array(plan.steps.prefix { $0.action == .saveCopy })
+        if let backups = confirmation.urgentBackups(of: plan, scope: scope, in: examination) {
             plan.steps.removeFirst(backups.steps.count)
             try await run(backups, from: examination, seeds: seeds)
             if plan.steps.isEmpty { return try await finish(plan, seeds: seeds, asksAgain: true) }
@@ -69,7 +62,7 @@ struct ApplyRun {
         let later: Examination?
         do {
             later = try await RepairSession.confirm(Consent(to: plan, in: examination)) {
-                try confirmation.ask(
+                try ask(
                     plan.steps,
                     target: examination.targets.first,
                     labels: examination.diagnosis.labels
@@ -80,7 +73,7 @@ struct ApplyRun {
         } catch is CommandError where !confirmed.isEmpty {
             // Earlier rounds have changed the servers, so report their state instead of the error.
             return try await report(try await scanner.examine(seeds), of: plan)
-        } catch  where plan.risk == .destructive && !confirmation.allowDestructive && replan != nil {
+        } catch  where confirmation.forbids(plan.risk) && scope != .exactPlan {
             let command = examination.command(applying: plan)
             show(
                 plan.next ?? NextStep(applying: plan, command: command, in: language),
@@ -90,18 +83,13 @@ struct ApplyRun {
         }
         if let later {
             examination = later
-            let open = Set(later.diagnosis.findings.map(\.id))
-            plan.steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
+            plan.removeResolvedSteps(in: later)
         }
-        learnPasswords(examination, for: plan)
+        scanner.access.learnPasswords(from: examination, for: plan)
         scanner.knownMembers = examination.groupMembers
-        // After CLUSTER FORGET of a foreign node's old ID, that node may no longer be listed anywhere.
-        let foreignNodes = examination.sample.nodes.filter { $0.state == .answered && $0.nodes?.nodes.count == 1 }
-        var known = seeds.filter { scanner.lost?.contains($0.description) != true }
-        if known.isEmpty { known = examination.servers.prefix(1).map(\.endpoint) }
-        let remainingSeeds = known + foreignNodes.map(\.endpoint).filter { !known.contains($0) }
+        let remainingSeeds = examination.seedsForRescans(from: seeds)
         try await run(plan, from: examination, seeds: remainingSeeds)
-        try await finish(plan, seeds: remainingSeeds, asksAgain: later != nil && !confirmation.yes)
+        try await finish(plan, seeds: remainingSeeds, asksAgain: later != nil && !confirmation.assumesYes)
     }
 
     /// Runs a plan with a new journal.
@@ -115,7 +103,7 @@ struct ApplyRun {
             try await loop(journal: journal, seeds: seeds).run(
                 plan,
                 from: first,
-                replan: confirmation.yes ? replan : nil,
+                scope: confirmation.unattendedPart(of: scope),
                 report: report
             ) {
                 Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
@@ -131,7 +119,7 @@ struct ApplyRun {
         let after = try await RepairLoop.awaitElections(after: nil, clock: scanner.access.clock) { [scanner] in
             try await scanner.examine(seeds)
         }
-        if asksAgain, let further = replan?(after).remainder(after: confirmed, in: after) {
+        if asksAgain, let further = scope.nextRound(after: confirmed, in: after) {
             Output.result(language.localized("\n  Steps for remaining or new problems:\n\n"))
             Output.result(PlanText(further, of: after, style: style, for: .apply, rules: scanner.book.rules).steps)
             return try await apply(further, in: after, seeds: seeds)
@@ -150,7 +138,7 @@ struct ApplyRun {
 
     /// Resumes the plan of a journal.
     ///
-    /// - Parameter passwordRequest: for a password change, which is planned again: a restart may have undone steps.
+    /// - Parameter passwordRequest: set to resume a password change.
     mutating func resume(_ journal: Journal, passwordRequest: PasswordRequest? = nil) async throws {
         if passwordRequest == nil {
             try JournalFinder.requireNoPasswordChange(
@@ -159,61 +147,38 @@ struct ApplyRun {
                 commandLine: scanner.access.commandLine
             )
         }
-        let state = try JournalFinder.state(journal, commandLine: scanner.access.commandLine)
+        let state = try JournalFinder.state(of: journal)
+        try state.requireUnfinished(journal, connection: scanner.access.commandLine)
         let seeds = state.targets.compactMap { Endpoint($0) }
         scanner.lost = state.plan.lost.map { Set($0.addresses) }
         if passwordRequest != nil { scanner.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         let examination = try await scanner.examine(seeds)
-        // A password change recognizes restarted servers by the password that it has set.
-        if passwordRequest == nil { try state.cluster.requireMatch(in: examination, for: journal.path) }
-        let replacement = try passwordRequest.map { request in
-            try RepairSession.refusing {
-                try request.requireSamePassword(asIn: try RepairUndo(journal).executedSteps, in: examination)
-                return try Maintenance.password(request).plan(in: examination)
-            }
-        }
-        learnPasswords(examination, for: state.plan)
-        let left = replacement?.steps ?? state.remainingSteps
+        let resumption = try Resumption(of: journal, state: state, passwordRequest: passwordRequest, in: examination)
+        scanner.access.learnPasswords(from: examination, for: state.plan)
+        let left = resumption.remainingSteps
         Output.result(
             language.localized(
                 "Resuming the repair recorded in \(journal.path), with \(left.count, "step") left.\n\n"
             )
         )
-        let consent =
-            replacement.map { Consent(to: $0, in: examination) }
-            ?? Consent(to: left.map { ($0.action, $0.node) }, in: examination)
-        let later = try await RepairSession.confirm(consent) {
-            try confirmation.ask(left, target: state.targets.first, labels: examination.diagnosis.labels)
+        let later = try await RepairSession.confirm(resumption.consent) {
+            try ask(left, target: state.targets.first, labels: examination.diagnosis.labels)
         } reexamine: { [scanner] in
             try await scanner.examine(seeds)
         }
         finishedJournals += try await execute(later ?? examination, seeds: seeds) {
             journal
         } run: { [self] examination, journal, report in
-            try await loop(journal: journal, seeds: seeds).resume(
-                state,
-                replacement: replacement,
-                from: examination,
-                report: report
-            )
+            try await loop(journal: journal, seeds: seeds).resume(resumption, from: examination, report: report)
         }
-        try await report(try await scanner.examine(seeds), of: replacement ?? state.plan)
+        try await report(try await scanner.examine(seeds), of: resumption.plan)
     }
 
-    /// Remembers the passwords that rcdoctor itself may need once the plan has changed them.
-    private mutating func learnPasswords(_ examination: Examination, for plan: RepairPlan) {
-        let user = scanner.access.username ?? "default"
-        let new = scanner.access.newPasswords[user]
-        // A repair may give a node the password of another.
-        let known = examination.vault.passwords(for: "requirepass").union([new].compactMap(\.self))
-        scanner.access.fallbackPasswords.formUnion(
-            known.filter { password in examination.servers.contains { $0.hasPassword(password, for: user) } }
+    /// Throws unless the steps are confirmed, and returns whether there was a prompt.
+    private func ask(_ steps: [RepairStep], target: String?, labels: NodeLabels) throws -> Bool {
+        try confirmation.decision(on: ConfirmationRequest(for: steps, target: target)).ask(
+            steps.question(labels: labels)
         )
-        guard let new, case .password = plan.maintenance else { return }
-        for server in examination.servers where server.isOpen(to: user) || server.hasPassword(new, for: user) {
-            scanner.access.nodePasswords[server.endpoint] = new
-            scanner.access.nodePasswords[server.requestedEndpoint] = new
-        }
     }
 
     /// Runs the steps under the locks, and returns their journal; throws unless all succeed.
@@ -304,10 +269,9 @@ struct ApplyRun {
     /// - Returns: the recommendation to resume the repair; nil if it can't be resumed.
     private func showJournal(of result: RepairResultBox, in examination: Examination) -> NextStep? {
         guard let journal = result.journal else { return nil }
-        let state = JournalFinder.readableState(of: journal)
+        let state = journal.readableState
         let connection = scanner.access.commandLine.allOptions
-        // A recovery with --gone cannot be undone: the previous masters no longer exist.
-        let canUndo = state.map { $0.plan.lost == nil && $0.plan.steps.contains { $0.undo != nil } } ?? true
+        let canUndo = state?.plan.canBeUndone ?? true
         let plan = state?.plan ?? .empty
         var undo = plan.command("--undo", journal: journal.path, options: connection)
         if case .password(let request) = plan.maintenance, request.needsOldFile(toUndo: plan.steps, in: examination) {
@@ -361,30 +325,19 @@ struct ApplyRun {
                 return Data((headline + restore.text(style, labels: labels)).utf8)
             }
         }
-        var left = replan?(after)
-        left?.steps.removeAll { $0.risk < .destructive }
-        left?.advice = []
-        if let left, !left.steps.isEmpty {
+        let followUp = RepairFollowUp(restore: restore, manualBackup: manualBackup, scope: scope, in: after)
+        if let left = followUp.withheld {
             let text = PlanText(left, of: after, style: style, for: .offer, rules: scanner.book.rules)
             Output.result(
                 language.localized("These steps may lose data, so they require separate confirmation.")
                     + "\n\(text.steps)\n"
             )
         }
-        // A restore needs running masters. It comes before other repairs, because no later scan knows of the backups.
-        if let restore, after.hasOutage || left?.risk == .destructive {
-            remind(of: restore, labels: labels)
-        } else {
-            reports.nextStep = restore
-        }
-        if let manualBackup, restore != nil || RepairPlanner.plan(after).next != nil {
-            remind(of: manualBackup, labels: labels)
-        } else if let manualBackup {
-            reports.nextStep = manualBackup
-        }
+        for reminder in followUp.reminders { remind(of: reminder, labels: labels) }
+        reports.nextStep = followUp.next
         try await reports.write(after, with: scanner.book)
         // Running the command again would be refused; exit with the same status now.
-        if left?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
+        if followUp.withheld?.risk == .destructive { throw ExitCode(ExitStatus.fixFailed.rawValue) }
         if restore != nil { throw ExitCode(ExitStatus.findings.rawValue) }
         try reports.exit(after.diagnosis)
         if plan.selection == nil, after.unmetGoal != nil { throw ExitCode(ExitStatus.findings.rawValue) }

@@ -17,7 +17,7 @@ struct FileFixRun {
 
     private var language: Language { flags.languageFlags.language }
 
-    func run(apply: Bool, only: Selection?, confirmation: PlanConfirmation) async throws {
+    func run(apply: Bool, only: Selection?, confirmation: ConfirmationPolicy) async throws {
         let examination = try await examine()
         let plan = RepairPlanner.plan(examination, only: only)
         try SnapshotWriter.remember(examination, planned: plan)
@@ -33,12 +33,10 @@ struct FileFixRun {
             return
         }
         let edits = plan.steps.compactMap(\.edit)
-        if plan.risk == .destructive {
-            try confirmation.ask(plan.steps, target: nil)
-        } else {
-            let files = language.localized("\(Set(edits.map(\.file)).count, "file")")
-            try confirmation.ask(language.localized("\(files) will be changed."))
-        }
+        let files = language.localized("\(Set(edits.map(\.file)).count, "file")")
+        let question =
+            plan.risk == .destructive ? plan.steps.question() : language.localized("\(files) will be changed.")
+        try confirmation.decision(onEditsOf: plan).ask(question)
         Output.ignoreBrokenPipe()
         let directory = try RepairSession.stateDirectory()
         let lock = try RepairSession.mappingErrors {

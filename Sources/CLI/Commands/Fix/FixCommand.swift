@@ -257,7 +257,11 @@ struct FixCommand: RepairCommand {
     }
 
     func run() async throws {
-        let confirmation = PlanConfirmation(yes: yes, allowDestructive: allow == .destructive, confirm: confirm)
+        let confirmation = ConfirmationPolicy(
+            assumesYes: yes,
+            allowsDestructive: allow == .destructive,
+            givenWord: confirm
+        )
         if undo {
             let nodes = Array(targets.dropFirst())
             let run = UndoRun(access: try await access(nodes), confirmation: confirmation)
@@ -312,9 +316,7 @@ struct FixCommand: RepairCommand {
         let saved = try plan.map(Self.loadPlan)
         let seeds = try saved.map { $0.targets.compactMap { Endpoint($0) } } ?? seeds(examining.access)
         var (examination, maintenance) = try await examine(seeds, with: examining)
-        if mode == .apply, only == nil, gone == nil, !movesRoles, examination.awaitsElection,
-            !examination.needsUrgentBackup
-        {
+        if mode == .apply, only == nil, gone == nil, !movesRoles, RepairLoop.shouldAwaitElection(in: examination) {
             Output.error(Language.current.localized("Waiting for the automatic failover."))
             examination = try await RepairLoop.awaitElections(after: examination, clock: examining.access.clock) {
                 if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
@@ -324,21 +326,8 @@ struct FixCommand: RepairCommand {
         let selection = saved?.plan.selection ?? only
         maintenance = saved?.plan.maintenance ?? maintenance
         let fresh = try plan(for: examination, only: selection, saved: saved?.plan.lost, maintenance: maintenance)
-        if let saved, let plan {
-            try saved.cluster.requireMatch(in: examination, for: plan)
-            if let objection = saved.mismatch(with: fresh) {
-                throw CommandError(
-                    .fixFailed,
-                    localized:
-                        """
-                        the saved plan is out of date: \(objection). Create a new plan with \
-                        --plan-out. Nothing was changed.
-                        """
-                )
-            }
-        } else if maintenance == nil {
-            run.replan = { RepairPlanner.plan($0, only: selection) }
-        }
+        if let saved, let plan { try saved.requireMatch(with: fresh, in: examination, path: plan) }
+        run.scope = RepairScope(of: fresh, isReviewed: saved != nil)
         try SnapshotWriter.remember(examination, planned: fresh)
         try present(fresh, of: examination, with: examining)
         if let planOut { try write(fresh, of: examination, to: planOut) }
@@ -348,7 +337,7 @@ struct FixCommand: RepairCommand {
     }
 
     /// Restores each backup in turn; keys that one backup has to skip don't stop the others.
-    private func restoreBackups(confirmation: PlanConfirmation) async throws {
+    private func restoreBackups(confirmation: ConfirmationPolicy) async throws {
         let access = try await access(targets)
         let incomplete = ExitCode(ExitStatus.findings.rawValue)
         var isComplete = true

@@ -9,9 +9,6 @@ import Synchronization
 
 /// Finds the journals of earlier repairs, for `--resume` and `--undo`.
 enum JournalFinder {
-    /// How many journals are searched, newest first.
-    private static let searchLimit = 20
-
     /// Reads the progress of a repair.
     static func state(of journal: Journal) throws -> JournalState {
         do {
@@ -30,56 +27,16 @@ enum JournalFinder {
         throw CommandError(.usage, localized: "the journal records a password change. Use this command: \(command)")
     }
 
-    /// The recent changes of a user's password, in any cluster.
-    static func passwordRequests(for user: String) -> [PasswordRequest] {
-        newestFirst().prefix(searchLimit).compactMap { journal in
-            guard case .password(let request)? = readableState(of: journal)?.plan.maintenance else { return nil }
-            return request.user == user ? request : nil
-        }
-    }
-
-    /// Reads the progress of a repair; throws if there is nothing to resume.
-    static func state(_ journal: Journal, commandLine: ConnectionArguments) throws -> JournalState {
-        let state = try state(of: journal)
-        let fix = state.plan.command(for: state.targets, options: commandLine.allOptions)
-        if let number = state.harmfulStep {
-            throw CommandError(
-                .fixFailed,
-                localized:
-                    """
-                    step \(number) of \(journal.path) made the cluster worse, so the repair can't be resumed. Create \
-                    a new plan: \(fix)
-                    """
-            )
-        }
-        if state.isUndone {
-            throw CommandError(
-                .fixFailed,
-                localized: "the repair in \(journal.path) was undone. Create a new plan: \(fix)"
-            )
-        }
-        if state.isFinished {
-            throw CommandError(
-                .fixFailed,
-                localized: "the repair in \(journal.path) was completed. There is nothing to resume."
-            )
-        }
-        return state
-    }
-
     /// Returns the journal at `path`, or else the newest unfinished one of the most recently repaired cluster.
     static func journalToResume(_ path: String?) throws -> Journal {
-        let newest = try journal(path)
-        guard path == nil, let state = try? JournalState(newest) else { return newest }
-        return repairs(of: state.targets).first { $0.state.isResumable }?.journal ?? newest
+        if path == nil, let resumable = RepairHistory().latestResumable { return resumable }
+        return try journal(path)
     }
 
     /// The journal at the path, or else the newest journal in which a step was begun.
     static func journal(_ path: String?) throws -> Journal {
         if let path { return Journal(path: path) }
-        // A repair that was refused before its first step also leaves a journal, which must not hide the journal of an
-        // earlier repair.
-        guard let newest = newestFirst().first(where: \.hasSteps) ?? newestFirst().first else {
+        guard let newest = RepairHistory().latest else {
             throw CommandError(
                 .unreadableInput,
                 localized:
@@ -91,43 +48,6 @@ enum JournalFinder {
             )
         }
         return newest
-    }
-
-    /// The newest repair of one of these targets, if it was neither finished nor undone.
-    static func unfinished(in examination: Examination) -> (journal: Journal, state: JournalState)? {
-        repairs(of: examination.targets).first { !$0.state.cluster.isReplaced(in: examination) }
-            .flatMap { $0.state.isResumable ? $0 : nil }
-    }
-
-    /// Adds what the journals of earlier repairs record about the examined nodes.
-    static func addHistory(to examination: inout Examination) {
-        let journals = Array(newestFirst().prefix(searchLimit))
-        examination.failedSteps = Journal.failedSteps(in: journals, for: examination)
-        examination.unfinishedHandBack = Journal.unfinishedHandBack(in: journals, for: examination)?.path
-    }
-
-    /// Nil for a journal without a plan and, with a warning, for one that can't be read.
-    static func readableState(of journal: Journal) -> JournalState? {
-        if let state = try? JournalState(journal) { return state }
-        _ = withWarningOnFailure("an earlier repair can't be resumed or undone", do: journal.entries)
-        return nil
-    }
-
-    /// Returns the readable journals that involve any of `targets`, newest first.
-    private static func repairs(of targets: [String]) -> some Sequence<(journal: Journal, state: JournalState)> {
-        newestFirst().prefix(searchLimit).lazy.compactMap { journal in
-            guard let state = readableState(of: journal), !Set(state.targets).isDisjoint(with: targets) else {
-                return nil
-            }
-            return (journal, state)
-        }
-    }
-
-    private static func newestFirst() -> [Journal] {
-        guard let directory = StateDirectory.url()?.appending(path: "journals") else { return [] }
-        return StateDirectory.stems(in: directory, suffix: ".journal").reversed().map {
-            Journal(path: directory.appending(path: $0 + ".journal").path)
-        }
     }
 }
 

@@ -211,7 +211,7 @@ struct PlanText {
     /// The `--confirm` hint for scripts; empty unless the plan is destructive.
     private var confirmation: String {
         guard plan.risk == .destructive else { return "" }
-        let word = PlanConfirmation.word(for: plan.steps, target: targets.first)
+        let word = ConfirmationRequest(for: plan.steps, target: targets.first).word
         return style.localized("  in a script, add:  --confirm \(word)\n")
     }
 

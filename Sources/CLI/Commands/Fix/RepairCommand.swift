@@ -79,7 +79,7 @@ extension RepairCommand {
     }
 
     private static func warnAboutUnfinishedRepair(in examination: Examination) {
-        guard let (journal, state) = JournalFinder.unfinished(in: examination) else { return }
+        guard let (journal, state) = RepairHistory().unfinished(in: examination) else { return }
         let options = examination.sample.commandLine.allOptions
         let resume = state.plan.command("--resume", journal: journal.path, options: options)
         let undo = state.plan.command("--undo", journal: journal.path, options: options)

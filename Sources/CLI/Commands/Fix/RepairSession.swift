@@ -49,21 +49,18 @@ struct RepairSession {
     func withLocks(for examination: Examination, work: @escaping @Sendable () async throws -> Bool) async throws -> Bool
     {
         Output.ignoreBrokenPipe()
-        let members = examination.sample.nodes.compactMap(\.id?.text)
-        let directory = try Self.stateDirectory().appending(path: "locks")
-        let host = try Self.mappingErrors { try LocalLock.acquire(cluster: members, in: directory) }
-        let cluster: ClusterLock
+        let directory = try Self.stateDirectory()
+        let locks: RepairLocks
         do {
-            cluster = try await ClusterLock.acquire(access: access, examination: examination)
+            locks = try await RepairLocks.acquire(for: examination, access: access, stateDirectory: directory)
         } catch {
             throw CommandError(.fixFailed, "\(error)")
         }
-        let task = ClusterLock.$current.withValue(cluster) { Task { try await work() } }
+        let task = locks.start(work)
         let interrupt = InterruptHandler { task.cancel() }
         let result = await task.result
         interrupt.end()
-        await cluster.release()
-        _ = consume host
+        await locks.release()
         do {
             return try result.get()
         } catch let error as JournalError {
@@ -87,22 +84,5 @@ struct RepairSession {
         } catch {
             throw CommandError(.fixFailed, "\(error)")
         }
-    }
-}
-
-extension ClusterIdentity {
-    /// Throws if the file at `path` was made for a different set of nodes.
-    func requireMatch(in examination: Examination, for path: String) throws {
-        guard isReplaced(in: examination) else { return }
-        let name = examination.targets.joined(separator: " ")
-        let command = examination.sample.commandLine.command("fix", arguments: [name])
-        throw CommandError(
-            .fixFailed,
-            localized:
-                """
-                \(path) was not created for the nodes that now run at \(name). Create a new plan: \
-                \(command). Nothing was changed.
-                """
-        )
     }
 }

@@ -18,7 +18,7 @@ struct RestoreRun {
     /// The server that loads saved data files.
     let executable: String
     let access: ClusterAccess
-    let confirmation: PlanConfirmation
+    let confirmation: ConfirmationPolicy
 
     private var language: Language { .current }
 
@@ -49,10 +49,7 @@ struct RestoreRun {
         }
         let examining = ExaminationRun(access: access)
         guard named.isEmpty else { return try await examining.rescan(named) }
-        if let cluster = file.origin?.cluster, !cluster.targets.isEmpty {
-            let examination = try await examining.rescan(cluster.targets.compactMap { Endpoint($0) })
-            if !cluster.isReplaced(in: examination) { return examination }
-        }
+        if let origin = try await BackupRestore.origin(of: file, scan: examining.rescan) { return origin }
         let command = access.commandLine.command("fix", arguments: ["HOST:PORT", "--restore", ShellWord.quoted(path)])
         throw CommandError(
             .usage,
@@ -83,26 +80,15 @@ struct RestoreRun {
                 )
             )
         }
-        let replaces = conflict == .replace && planned.different > 0
-        guard planned.missing + planned.prefixed + planned.expiringSooner > 0 || replaces else {
+        guard let request = restore.confirmationRequest(for: planned) else {
             return try requireNoConflicts(planned, in: examination)
         }
         let later = try await RepairSession.confirm(Consent(in: examination)) {
-            try confirmation.ask(
-                language.localized("Keys will be written to \(name)."),
-                risk: replaces ? .destructive : .disruptive,
-                word: replaces
-                    ? planned.differingNodes.sorted().joined(separator: ",") : examination.targets.first ?? "yes"
-            )
+            try confirmation.decision(on: request).ask(language.localized("Keys will be written to \(name)."))
         } reexamine: {
             try await ExaminationRun(access: access).rescan(examination.targets.map { try Target($0).endpoint })
         }
-        if let later, !restore.hasSameSlotOwners(as: later) {
-            throw CommandError(
-                .fixFailed,
-                localized: "the keys have moved to other masters. Run the command again. Nothing was changed."
-            )
-        }
+        if let later { try restore.requireSameSlotOwners(in: later) }
         let directory = try RepairSession.stateDirectory().appending(path: "journals")
         _ = try await RepairSession(access: access).withLocks(for: examination) { [self] in
             let journal = try RepairSession.mappingErrors {

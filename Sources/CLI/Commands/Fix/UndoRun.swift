@@ -14,7 +14,7 @@ import Rules
 /// Undoes the repair that a journal holds.
 struct UndoRun {
     let access: ClusterAccess
-    let confirmation: PlanConfirmation
+    let confirmation: ConfirmationPolicy
     /// Set to undo a password change.
     var passwordRequest: PasswordRequest?
 
@@ -47,26 +47,15 @@ struct UndoRun {
         var examining = ExaminationRun(access: access)
         if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var examination = try await examining.rescan(seeds)
-        // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
-        // A password change recognizes them by the password that it has set.
-        if named.isEmpty && passwordRequest == nil || examination.sample.nodes.contains(where: { $0.nodes != nil }) {
-            try undo.cluster.requireMatch(in: examination, for: journal.path)
-        }
-        if let request = passwordRequest {
-            try RepairSession.refusing {
-                try request.requireSamePassword(asIn: undo.executedSteps, in: examination)
-                try request.requireSafeUndo(of: undo.steps.compactMap(\.planned), in: examination)
-            }
-            if let old = request.oldPassword(in: examination) {
-                examining.access.oldPasswords[request.user] = old
-                if access.username ?? "default" == request.user { examining.access.fallbackPasswords.insert(old) }
-                examination = try await examining.rescan(seeds)
-            }
+        try undo.requireSafe(in: examination, hasNamedNodes: !named.isEmpty, passwordRequest: passwordRequest)
+        if let passwordRequest, let old = passwordRequest.oldPassword(in: examination) {
+            examining.access.addOldPassword(old, of: passwordRequest.user)
+            examination = try await examining.rescan(seeds)
         }
 
         Output.result(Self.title(journal))
         let labels = examination.diagnosis.labels
-        if !confirmation.yes {
+        if !confirmation.assumesYes {
             for step in undo.steps {
                 Output.result("  \(Self.nodes(step, labels: labels))   \(StepText.shortened(step.argv))\n")
             }
@@ -74,10 +63,9 @@ struct UndoRun {
         }
         let steps = Self.language.localized("\(undo.steps.count, "step")")
         let name = examination.targets.joined(separator: " ")
-        let actions = undo.steps.flatMap { step in step.nodes.map { (step.action, $0) } }
         examination =
-            try await RepairSession.confirm(Consent(to: actions, in: examination)) {
-                try confirmation.ask(
+            try await RepairSession.confirm(undo.consent(in: examination)) {
+                try confirmation.routineDecision.ask(
                     Self.language.localized(
                         "\(steps) will be undone in the deployment that includes \(labels.applied(to: name))."
                     )
@@ -126,7 +114,7 @@ struct UndoRun {
 
     private func restoreBackup(_ files: FileUndo, journal: Journal) throws {
         Output.result(Self.title(journal))
-        if !confirmation.yes {
+        if !confirmation.assumesYes {
             for (_, restore) in files.restores {
                 Output.result(
                     "  \(restore.file)   \(Self.language.localized("from\(hint: "source")")) \(restore.backup)\n"
@@ -134,7 +122,7 @@ struct UndoRun {
             }
         }
         let count = Self.language.localized("\(files.restores.count, "file")")
-        try confirmation.ask(Self.language.localized("\(count) will be restored."))
+        try confirmation.routineDecision.ask(Self.language.localized("\(count) will be restored."))
         Output.ignoreBrokenPipe()
         let complete = try files.run { restore, problem in
             Output.result(

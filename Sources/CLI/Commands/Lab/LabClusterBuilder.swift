@@ -27,7 +27,7 @@ struct LabClusterBuilder {
         let directory = FileManager.default.temporaryDirectory.appending(path: "rcdoctor-lab-\(UUID().uuidString)")
         let journal = try Journal(in: directory, targets: examination.targets, tool: Version.text)
         let repair = RepairLoop(access: access, journal: journal, options: RepairOptions(), reexamine: examine)
-        let complete = try await repair.run(plan, from: examination, replan: nil) { event in
+        let complete = try await repair.run(plan, from: examination, scope: .exactPlan) { event in
             if case .failed = event { LabConsole.progress(StepText.line(event, unicode: false)) }
         }
         guard complete else {

@@ -84,7 +84,7 @@ struct PasswordCommand: RepairCommand {
     @Flag(inversion: .prefixedNo, help: "Examine the local host if nodes run on it (default). Disable with --no-host.")
     var host = true
 
-    private var confirmation: PlanConfirmation { PlanConfirmation(yes: yes) }
+    private var confirmation: ConfirmationPolicy { ConfirmationPolicy(assumesYes: yes) }
 
     func validate() throws {
         if undo, resume { throw ValidationError("--undo and --resume can't be combined") }
@@ -107,7 +107,7 @@ struct PasswordCommand: RepairCommand {
         // Outside a cluster, no server lists a stopped replica or Sentinel.
         scanner.knownMembers = Set(ScanStore.neighbours(of: seeds))
         let examination = try await scanner.examine(seeds)
-        request.unsavedRuns = JournalFinder.passwordRequests(for: request.user).flatMap(\.unsavedRuns)
+        request.unsavedRuns = RepairHistory().unsavedRuns(for: request.user)
         let plan = try RepairSession.refusing { try Maintenance.password(request).plan(in: examination) }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
         try SnapshotWriter.remember(examination, planned: plan)
@@ -121,8 +121,7 @@ struct PasswordCommand: RepairCommand {
         guard case .password(let recorded)? = try JournalFinder.state(of: journal).plan.maintenance else {
             throw CommandError(.usage, "\(journal.path) does not record a password change. Use rcdoctor fix instead.")
         }
-        // Without that file, a resumed run could identify another password as the old one.
-        if resume, recorded.retires, let file = recorded.oldPasswordFile, oldPasswordFile == nil {
+        if resume, let file = recorded.oldFileNeededToResume, oldPasswordFile == nil {
             throw CommandError(.usage, "add --old-password-file \(ShellWord.quoted(file)) as in the first run.")
         }
         var request = request(for: recorded.user, retires: recorded.retires)
@@ -152,13 +151,7 @@ struct PasswordCommand: RepairCommand {
             throw CommandError(.usage, "--new-password-file and --old-password-file contain the same password.")
         }
         var access = try await access(targets)
-        access.newPasswords[request.user] = new
-        access.oldPasswords[request.user] = old
-        // An earlier run may have changed rcdoctor's own password on some of the servers.
-        if access.username ?? "default" == request.user {
-            access.password = access.password ?? new
-            access.fallbackPasswords.formUnion([new, old].compactMap(\.self))
-        }
+        access.addPasswords(new: new, old: old, of: request.user)
         let book = try RuleBook(ruleFlags, language: flags.languageFlags.language)
         return ExaminationRun(access: access, book: book, examinesHost: host)
     }

@@ -1,10 +1,11 @@
-import ClusterModel
+package import ClusterModel
 package import Examination
 import Foundation
 import Keyspace
 package import Nodes
 import RESP
-import RepairPlanning
+package import RepairPlanning
+import RuleFormat
 
 /// Compares a backup with the masters that serve its keys now, and restores the missing keys.
 package struct BackupRestore: Sendable {
@@ -151,8 +152,30 @@ package struct BackupRestore: Sendable {
         return outcome
     }
 
-    /// Whether the same masters serve the same slots in a later examination.
-    package func hasSameSlotOwners(as examination: Examination) -> Bool { masters == Self.masters(in: examination) }
+    /// What the operator has to confirm for the result of `compare`; nil if there is nothing to write.
+    package func confirmationRequest(for planned: Tally) -> ConfirmationRequest? {
+        let replaces = conflict == .replace && planned.different > 0
+        guard replaces || planned.missing + planned.prefixed + planned.expiringSooner > 0 else { return nil }
+        return ConfirmationRequest(
+            risk: replaces ? .destructive : .disruptive,
+            target: cluster.targets.first,
+            endangeredNodes: planned.differingNodes
+        )
+    }
+
+    /// Throws unless the same masters serve the same slots in a later examination.
+    package func requireSameSlotOwners(in examination: Examination) throws(PreflightError) {
+        guard masters == Self.masters(in: examination) else { throw .slotOwnersChanged }
+    }
+
+    /// Examines the nodes that a backup came from; nil if they are unknown, or if others have their addresses now.
+    package static func origin(of file: BackupFile, scan: ([Endpoint]) async throws -> Examination) async rethrows
+        -> Examination?
+    {
+        guard let cluster = file.origin?.cluster, !cluster.targets.isEmpty else { return nil }
+        let examination = try await scan(cluster.targets.compactMap { Endpoint($0) })
+        return cluster.isReplaced(in: examination) ? nil : examination
+    }
 
     package func close() async { await connections.close() }
 

@@ -1,4 +1,5 @@
 import ClusterModel
+package import Examination
 package import Foundation
 import Platform
 package import RepairPlanning
@@ -64,21 +65,23 @@ package struct SavedPlan: Codable, Sendable {
     /// The commands, guards and checks of a plan contain the nodes, IDs, slots and values that the plan depends on, so
     /// equal steps mean that none of these has changed. An additional finding that the same step repairs does not count
     /// as a change.
-    package func mismatch(with today: RepairPlan) -> String? {
+    package func mismatch(with today: RepairPlan) -> Mismatch? {
         let before = plan.steps.map(Self.normalized)
         let after = today.steps.map(Self.normalized)
         if before == after { return nil }
         for (number, pair) in zip(before, after).enumerated() where pair.0 != pair.1 {
             let (saved, now) = pair
-            if saved.isSameWork(as: now) {
-                return
-                    "the preconditions or checks of step \(number + 1) (\(saved.run.shown) on \(saved.node)) "
-                    + "have changed"
-            }
-            return "step \(number + 1) was \(saved.run.shown) on \(saved.node), but would now be \(now.run.shown) "
-                + "on \(now.node)"
+            if saved.isSameWork(as: now) { return .conditions(number: number + 1, step: saved) }
+            return .action(number: number + 1, saved: saved, now: now)
         }
-        return "the number of steps has changed from \(plan.steps.count) to \(today.steps.count)"
+        return .stepCount(saved: plan.steps.count, now: today.steps.count)
+    }
+
+    /// Throws unless the plan, which was read from `path`, is for the examined nodes and equals their current plan.
+    package func requireMatch(with today: RepairPlan, in examination: Examination, path: String) throws(PreflightError)
+    {
+        try cluster.requireMatch(in: examination, for: path)
+        if let mismatch = mismatch(with: today) { throw .outdatedPlan(mismatch) }
     }
 
     private static func normalized(_ step: RepairStep) -> RepairStep {
@@ -88,5 +91,25 @@ package struct SavedPlan: Codable, Sendable {
         step.copies = nil
         step.saves = nil
         return step
+    }
+}
+
+extension SavedPlan {
+    /// The first difference between a saved plan and the current one; steps are numbered from 1.
+    package enum Mismatch: Sendable, Hashable, CustomStringConvertible {
+        case conditions(number: Int, step: RepairStep)
+        case action(number: Int, saved: RepairStep, now: RepairStep)
+        case stepCount(saved: Int, now: Int)
+
+        package var description: String {
+            switch self {
+            case .conditions(let number, let step):
+                "the preconditions or checks of step \(number) (\(step.run.shown) on \(step.node)) have changed"
+            case .action(let number, let saved, let now):
+                "step \(number) was \(saved.run.shown) on \(saved.node), but would now be \(now.run.shown) "
+                    + "on \(now.node)"
+            case .stepCount(let saved, let now): "the number of steps has changed from \(saved) to \(now)"
+            }
+        }
     }
 }

@@ -32,14 +32,14 @@ package struct RepairLoop: Sendable {
     /// Runs rounds for as long as they have new steps; only the first may have destructive ones.
     ///
     /// - Parameters:
-    ///   - replan: makes the plan of a further round; nil if only `plan` was confirmed.
+    ///   - scope: what was confirmed besides `plan`.
     ///   - announceRound: called before each further round.
     /// - Returns: false if a step failed or the task was cancelled.
     /// - Throws: `JournalError`, and what `reexamine` throws.
     package func run(
         _ plan: RepairPlan,
         from examination: Examination,
-        replan: (@Sendable (Examination) -> RepairPlan)?,
+        scope: RepairScope,
         report: @escaping RepairRun.Report,
         announceRound: () -> Void = {}
     ) async throws -> Bool {
@@ -65,9 +65,9 @@ package struct RepairLoop: Sendable {
             }
             let changesMembers = plan.steps.contains { $0.isMeet || $0.restoresNodes == true }
             let settled = changesMembers ? try await scanWhenSettled() : nil
-            guard let replan, number < Self.maxRounds, !Task.isCancelled else { break }
+            guard scope != .exactPlan, number < Self.maxRounds, !Task.isCancelled else { break }
             view = try await Self.awaitElections(after: settled, clock: access.clock, reexamine: reexamine)
-            guard let further = replan(view).remainder(after: tried, in: view) else { break }
+            guard let further = scope.nextRound(after: tried, in: view) else { break }
             plan = further
             announceRound()
         }
@@ -75,17 +75,17 @@ package struct RepairLoop: Sendable {
     }
 
     /// Finishes the plan of an interrupted repair, without further rounds; the result is that of `run`.
-    ///
-    /// - Parameter replacement: a plan for the current state, which runs instead of the remaining steps.
     package func resume(
-        _ state: JournalState,
-        replacement: RepairPlan? = nil,
+        _ resumption: Resumption,
         from examination: Examination,
         report: @escaping RepairRun.Report
     )
         async throws -> Bool
     {
-        guard let replacement else { return try await round(from: examination).resume(state, report: report) }
+        let state = resumption.state
+        guard let replacement = resumption.replacement else {
+            return try await round(from: examination).resume(state, report: report)
+        }
         return try await round(from: examination).run(replacement, after: state.plan.steps.count, report: report)
     }
 
@@ -108,6 +108,11 @@ package struct RepairLoop: Sendable {
             guard access.clock.now < start + limit, !Task.isCancelled else { return view }
             await access.clock.wait(for: .milliseconds(500))
         }
+    }
+
+    /// Whether planning should wait for an automatic failover; a backup before a pending sync can't wait.
+    package static func shouldAwaitElection(in examination: Examination) -> Bool {
+        examination.awaitsElection && !examination.needsUrgentBackup
     }
 
     /// Rescans while an election can still succeed, because the remaining work depends on who wins.

@@ -48,6 +48,32 @@ package struct RepairUndo: Sendable {
     /// The planned steps that have certainly run, and were not undone.
     package var executedSteps: [RepairStep] { steps.filter(\.isKnownToHaveRun).compactMap(\.planned) }
 
+    /// Throws if the examined nodes are not those of the journal, or if undoing a password change would lock clients out.
+    ///
+    /// - Parameter hasNamedNodes: whether the operator has named the nodes, instead of using the journal's targets.
+    package func requireSafe(in examination: Examination, hasNamedNodes: Bool, passwordRequest: PasswordRequest?)
+        throws(PreflightError)
+    {
+        // Standalone servers get a new ID at each start, so naming them explicitly skips the identity check.
+        // A password change recognizes them by the password that it has set.
+        let isIdentifiedOtherwise = hasNamedNodes || passwordRequest != nil
+        let isCluster = examination.sample.nodes.contains { $0.nodes != nil }
+        if isCluster || !isIdentifiedOtherwise { try cluster.requireMatch(in: examination, for: journal.path) }
+        guard let passwordRequest else { return }
+        do {
+            try passwordRequest.requireSamePassword(asIn: executedSteps, in: examination)
+            try passwordRequest.requireSafeUndo(of: steps.compactMap(\.planned), in: examination)
+        } catch {
+            throw .passwordChange(error)
+        }
+    }
+
+    /// What the operator confirms by undoing the repair.
+    package func consent(in examination: Examination) -> Consent {
+        let actions = steps.flatMap { step in step.nodes.map { (step.action, $0) } }
+        return Consent(to: actions, in: examination)
+    }
+
     /// - Parameter examination: the cluster as it is now, with the passwords that the nodes hold.
     /// - Returns: whether everything was undone.
     package func run(

@@ -36,6 +36,9 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
         fileArguments + (user == "default" ? [] : ["--for", user]) + (retires ? ["--retire"] : [])
     }
 
+    /// The `--old-password-file` that a resumed run needs too, or it could identify another password as the old one.
+    package var oldFileNeededToResume: String? { retires ? oldPasswordFile : nil }
+
     /// The old password: from its file, or else the one requirepass that is still valid.
     package func oldPassword(in examination: Examination) -> Secret? {
         (try? PasswordPlanner(self, in: examination))?.knownOldWord.flatMap { examination.vault[$0] }

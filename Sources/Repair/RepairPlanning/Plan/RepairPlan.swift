@@ -151,6 +151,15 @@ extension RepairPlan {
         return plan
     }
 
+    /// Whether an undo is offered; after a recovery with `--gone`, the previous masters no longer exist.
+    package var canBeUndone: Bool { lost == nil && steps.contains { $0.undo != nil } }
+
+    /// Removes the steps whose findings a later examination no longer has.
+    package mutating func removeResolvedSteps(in examination: Examination) {
+        let open = Set(examination.diagnosis.findings.map(\.id))
+        steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
+    }
+
     /// The plan of a further round, without destructive steps; nil if all of its steps have been tried.
     package func remainder(after tried: [RepairStep], in examination: Examination) -> RepairPlan? {
         var plan = self

@@ -1,0 +1,73 @@
+import Foundation
+import Localization
+import RepairPlanning
+import Reports
+import RuleFormat
+import Rules
+
+extension [RepairStep] {
+    /// The sentence that precedes the prompt for these steps.
+    func question(labels: NodeLabels = NodeLabels()) -> String {
+        let language = Language.current
+        let nodes = Set(map { labels[$0.node] }).sorted()
+        let names = nodes.count > 3 ? language.localized("\(nodes.count, "node")") : language.names(nodes)
+        return language.localized("\(count, "step") will change \(names).")
+    }
+}
+
+extension ConfirmationPolicy.Decision {
+    /// Prompts the user if necessary, and throws unless the change is confirmed.
+    ///
+    /// - Returns: whether there was a prompt.
+    @discardableResult
+    func ask(_ question: String) throws -> Bool {
+        let language = Language.current
+        switch self {
+        case .confirmed: return false
+        case .needsYes:
+            try prompt(question, word: ConfirmationPolicy.plainWord, hint: language.localized("Add --yes."))
+        case .needsAddresses(let word):
+            let hint = language.localized("Review the steps, then add --confirm \(word) to the command.")
+            try prompt(question, word: word, hint: hint)
+        case .destructiveNotAllowed(let word):
+            throw CommandError(
+                .fixFailed,
+                localized:
+                    """
+                    this plan has steps that may lose data. To allow them, add --allow destructive. In a script, also \
+                    add --confirm \(word) to the command. Nothing was changed.
+                    """
+            )
+        case .wrongWord(let given, let required):
+            throw CommandError(
+                .fixFailed,
+                localized:
+                    """
+                    --confirm \(given) does not match this plan, which requires --confirm \(required) instead. \
+                    Nothing was changed.
+                    """
+            )
+        }
+        return true
+    }
+
+    /// Allows three tries, in case of typos.
+    ///
+    /// - Parameter hint: how to confirm without a terminal.
+    private func prompt(_ question: String, word: String, hint: String) throws {
+        guard isatty(STDIN_FILENO) == 1 else {
+            throw CommandError(
+                .fixFailed,
+                localized: "confirmation is required, but there is no terminal. \(hint) Nothing was changed."
+            )
+        }
+        Output.error(question)
+        for _ in 1...3 {
+            Output.error(Language.current.localized("Type \(word) to continue, or no to stop:"))
+            guard let answer = readLine()?.trimmingCharacters(in: .whitespaces) else { break }
+            if answer.lowercased() == word.lowercased() { return }
+            if ["n", "no", "q", "quit"].contains(answer.lowercased()) { break }
+        }
+        throw CommandError(.fixFailed, localized: "not confirmed. Nothing was changed.")
+    }
+}
