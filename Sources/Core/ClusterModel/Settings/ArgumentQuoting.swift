@@ -1,10 +1,10 @@
 /// Writes an argument so that the server reads back exactly the same bytes.
 enum ArgumentQuoting {
     /// The argument as it is where that is safe, else in double quotes (as `sdscatrepr` writes it).
-    static func quoted(_ value: String) -> [UInt8] {
-        let isPlain = !value.isEmpty && value.utf8.allSatisfy { $0 > 0x20 && $0 != 0x7F && !special.contains($0) }
-        if isPlain { return Array(value.utf8) }
-        return [UInt8(ascii: "\"")] + value.utf8.flatMap(escaped) + [UInt8(ascii: "\"")]
+    static func quoted(_ value: [UInt8]) -> [UInt8] {
+        let isPlain = !value.isEmpty && value.allSatisfy { $0 > 0x20 && $0 != 0x7F && !special.contains($0) }
+        if isPlain { return value }
+        return [UInt8(ascii: "\"")] + value.flatMap(escaped) + [UInt8(ascii: "\"")]
     }
 
     // `#` is quoted too: not every reader of such files knows that it begins a comment only at the start of a line.

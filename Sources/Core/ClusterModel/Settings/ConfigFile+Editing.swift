@@ -4,6 +4,21 @@ extension ConfigFile {
     /// The last directive of the setting, under any of its names, gets the new arguments; where there is none, a line is
     /// appended. Several arguments are several words (`save 900 1`), each quoted if it needs to be.
     package func setting(_ name: String, to arguments: [String]) -> ConfigFile {
+        setting(name, toBytes: arguments.map { Array($0.utf8) })
+    }
+
+    /// The file with one setting changed to the value of a setting in `source`, which need not be UTF-8.
+    ///
+    /// Nothing changes if `source` lacks that setting.
+    package func setting(_ name: String, toValueOf sourceName: String, in source: ConfigFile) -> ConfigFile {
+        guard let directive = source.last(sourceName),
+            let arguments = ArgumentSplitter.split(source.bytes[directive.argumentRange])
+        else { return self }
+        let value = arguments.map(\.value).joined(separator: [UInt8(ascii: " ")])
+        return setting(name, toBytes: [Array(value)])
+    }
+
+    private func setting(_ name: String, toBytes arguments: [[UInt8]]) -> ConfigFile {
         let quoted = arguments.map(ArgumentQuoting.quoted)
         let value = Array(quoted.joined(separator: [UInt8(ascii: " ")]))
         guard let directive = last(name) else { return appending(name, value: value) }
@@ -15,9 +30,6 @@ extension ConfigFile {
 
     /// The file with one setting changed to a single argument.
     package func setting(_ name: String, to value: String) -> ConfigFile { setting(name, to: [value]) }
-
-    /// The file with one secret setting changed.
-    package func setting(_ name: String, to secret: Secret) -> ConfigFile { setting(name, to: [secret.reveal()]) }
 
     /// The file without the lines of a setting, under any of its names.
     package func removing(_ name: String) -> ConfigFile {

@@ -39,7 +39,7 @@ package struct BackupFile: Sendable {
     /// Nil for a backup from version 1.0.0, which also has no end marker.
     package private(set) var origin: Origin?
     /// The code of each function library.
-    private(set) var libraries: [String] = []
+    private(set) var libraries: [[UInt8]] = []
 
     /// Reads the whole file once.
     ///
@@ -67,7 +67,7 @@ package struct BackupFile: Sendable {
     struct Reader {
         enum Entry {
             case key(Key)
-            case library(String)
+            case library([UInt8])
             case mark(String)
         }
 
@@ -93,7 +93,7 @@ package struct BackupFile: Sendable {
                 case ("RESTORE", 5):
                     guard let expiry = Int(text(2)) else { throw corruptionError }
                     return .key(Key(database: database, name: arguments[1], expiry: expiry, payload: arguments[3]))
-                case ("FUNCTION", 3): return .library(text(2))
+                case ("FUNCTION", 3): return .library(argv[2])
                 case ("ECHO", 2): return .mark(text(1))
                 case ("SELECT", 2):
                     guard let number = Int(text(1)) else { throw corruptionError }

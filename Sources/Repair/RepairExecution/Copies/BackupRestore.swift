@@ -33,7 +33,7 @@ package struct BackupRestore: Sendable {
         /// The state of each key that needs a write, by its position in the file.
         fileprivate var states: [Int: KeyState] = [:]
         /// The libraries that are missing or different, each with the code that it would replace.
-        fileprivate var libraries: [(node: String, code: String, present: String?)] = []
+        fileprivate var libraries: [(node: String, code: [UInt8], present: [UInt8]?)] = []
     }
 
     /// Counts of keys and libraries.
@@ -265,11 +265,13 @@ package struct BackupRestore: Sendable {
     }
 
     /// The code that a master has under the name of this library.
-    private func library(like code: String, at node: String) async throws -> String? {
+    private func library(like code: [UInt8], at node: String) async throws -> [UInt8]? {
         let list = try await send([RESPCommand("FUNCTION", "LIST", "WITHCODE")], to: Place(node: node, database: 0))[0]
         // The first line names the library: `#!lua name=NAME`.
-        let name = code.prefix { !$0.isNewline }.split(separator: " ").first { $0.hasPrefix("name=") }?.dropFirst(5)
-        return list.array?.first { $0["library_name"]?.string == name.map(String.init) }?["library_code"]?.string
+        let name = String(decoding: code, as: UTF8.self).prefix { !$0.isNewline }.split(separator: " ").first {
+            $0.hasPrefix("name=")
+        }?.dropFirst(5)
+        return list.array?.first { $0["library_name"]?.string == name.map(String.init) }?["library_code"]?.bytes
     }
 
     // MARK: - Writing
@@ -298,7 +300,7 @@ package struct BackupRestore: Sendable {
             let isUnchanged = try await library(like: code, at: node) == present
             let load = RESPCommand(
                 "FUNCTION",
-                arguments: ["LOAD"] + (present == nil ? [] : ["REPLACE"]) + [.text(code)]
+                arguments: ["LOAD"] + (present == nil ? [] : ["REPLACE"]) + [.bytes(code)]
             )
             if isUnchanged { _ = try await send([load], to: Place(node: node, database: 0)) }
             count(isRestored: isUnchanged)

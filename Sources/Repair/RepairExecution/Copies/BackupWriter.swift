@@ -80,8 +80,8 @@ struct BackupWriter {
         if let error = libraries.error, !error.text.contains("unknown command") {
             throw RepairError("cannot read the functions of \(node): \(error.code)")
         }
-        let codes = (libraries.array ?? []).compactMap { $0["library_code"]?.string }
-        try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .text($0)) }))
+        let codes = (libraries.array ?? []).compactMap { $0["library_code"]?.bytes }
+        try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .bytes($0)) }))
         for database in try await connections.databases(of: node, lane: .backup) {
             try file.write(contentsOf: RESPEncoder.encode([RESPCommand("SELECT", .number(database))]))
             // Settings are changed and restored in one write, so that they are restored even if rcdoctor is killed.

@@ -17,7 +17,8 @@ enum FileEditor {
         case .set(let name, let value):
             return Data(ConfigFile(bytes: old).setting(name, to: value).bytes)
         case .copySecret(let name, let from, let place):
-            guard let secret = ConfigFile(bytes: source).value(of: from)?.secret, !secret.isEmpty else {
+            let sourceFile = ConfigFile(bytes: source)
+            guard let secret = sourceFile.value(of: from)?.secret, !secret.isEmpty else {
                 throw JournalError("\(place) no longer has \(from). Nothing was changed in \(step.file).")
             }
             if from == "requirepass", defaultUser(in: source)?.accepts(secret) == false {
@@ -27,7 +28,7 @@ enum FileEditor {
                 )
             }
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
-            return Data(ConfigFile(bytes: base).setting(name, to: secret).bytes)
+            return Data(ConfigFile(bytes: base).setting(name, toValueOf: from, in: sourceFile).bytes)
         case .startAsReplica(let host, let port):
             return settingRole(in: old, master: Endpoint(host: host, port: port))
         case .startAsMaster:
@@ -70,7 +71,9 @@ enum FileEditor {
         // An interrupted repair may have renamed the directive already.
         if name.lowercased() == to.lowercased() { return old }
         guard name.lowercased() == from.lowercased() else { return nil }
-        lines[line - 1] = Array((start + to + text.dropFirst(start.count + name.count)).utf8)
+        // The rest of the line need not be UTF-8.
+        let offset = start.utf8.count
+        lines[line - 1].replaceSubrange(offset..<offset + name.utf8.count, with: to.utf8)
         return Data(lines.joined(separator: [UInt8(ascii: "\n")]))
     }
 }

@@ -372,12 +372,17 @@ actor RepairConnections {
 
     /// Builds a step's command, filling in passwords, ACL rules and library code.
     func command(_ arguments: [CommandWord]) async throws(RepairError) -> RESPCommand {
+        // A scan reads settings as text, in which U+FFFD replaces the bytes that are not UTF-8.
+        let values = arguments.compactMap { $0.argument(vault)?.bytes }
+        if values.contains(where: { $0.contains("\u{FFFD}".utf8) }) {
+            throw RepairError("a value in \(arguments.shown) is not valid UTF-8. Run this command manually")
+        }
         if let command = arguments.command(vault) { return command }
         guard case .text(let name)? = arguments.first else { throw RepairError("not a command: \(arguments.shown)") }
         var resolved: [RESPCommand.Argument] = []
         for word in arguments.dropFirst() {
             switch word {
-            case .libraryCode(let node, let library): resolved.append(.text(try await code(of: library, at: node)))
+            case .libraryCode(let node, let library): resolved.append(.bytes(try await code(of: library, at: node)))
             case .aclRules(let node, let user): resolved += try await aclRules(of: user, at: node)
             case .passwordHashes(let node, let user):
                 resolved += try await aclRules(of: user, at: node).filter { $0.bytes.first == UInt8(ascii: "#") }
@@ -391,10 +396,10 @@ actor RepairConnections {
         return RESPCommand(name, arguments: resolved)
     }
 
-    private func code(of library: String, at node: String) async throws(RepairError) -> String {
+    private func code(of library: String, at node: String) async throws(RepairError) -> [UInt8] {
         let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
         let reply = try await send(query, to: node)
-        guard let code = reply.array?.first?["library_code"]?.string else {
+        guard let code = reply.array?.first?["library_code"]?.bytes else {
             throw RepairError(
                 "cannot read the library \(library) on \(node): \(reply.error?.description ?? "no such library")"
             )
