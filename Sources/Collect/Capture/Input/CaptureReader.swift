@@ -1,3 +1,4 @@
+import ClusterModel
 import Platform
 
 /// Reads the packets of one capture, pcap or pcapng, from anything that can be read once from start to end.
@@ -24,7 +25,8 @@ struct CaptureReader: ~Copyable {
     var interfaces: [CaptureInterface] = []
     var interfaceCount = 0
     /// Packets that the capturing host reported as dropped (pcapng interface statistics).
-    var reportedDrops: Int?
+    var reportedDrops: Int? { dropCounters.isEmpty ? nil : dropCounters.values.reduce(0) { $0.plus($1) } }
+    private var dropCounters: [DropCounter: Int] = [:]
     var unsupportedPackets = 0
 
     /// Reads the file header; throws if the file is empty or not a capture.
@@ -191,6 +193,19 @@ struct CaptureInterface {
     var offset: Int64 = 0
 }
 
+/// Identifies a counter of dropped packets, which is cumulative since the start of the capture.
+private struct DropCounter: Hashable {
+    /// The option codes `isb_ifdrop` and `isb_osdrop`.
+    enum Kind: Int {
+        case interface = 5
+        case operatingSystem = 7
+    }
+
+    /// The number of the interface among those of all sections.
+    let interface: Int
+    let kind: Kind
+}
+
 extension CaptureReader {
     /// The next packet of a pcapng file; other blocks are read or skipped.
     @inline(never)
@@ -256,11 +271,15 @@ extension CaptureReader {
     /// Interface statistics: how many packets the capturing host dropped.
     private mutating func readStatistics(_ length: Int) {
         guard length >= 24 else { return }
-        var drops: UInt64?
+        let index = Int(uint32(at: 8))
+        guard interfaces.indices.contains(index) else { return }
+        let interface = interfaceCount - interfaces.count + index
+        var counters: [DropCounter: Int] = [:]
         forEachOption(from: 20, to: length - 4) { reader, code, offset, size in
-            if code == 5 || code == 7, size >= 8 { drops = (drops ?? 0) &+ reader.uint64(at: offset) }
+            guard let kind = DropCounter.Kind(rawValue: Int(code)), size >= 8 else { return }
+            counters[DropCounter(interface: interface, kind: kind)] = Int(clamping: reader.uint64(at: offset))
         }
-        if let drops { reportedDrops = (reportedDrops ?? 0) + Int(clamping: drops) }
+        dropCounters.merge(counters, uniquingKeysWith: max)
     }
 
     /// Reads an enhanced (6), obsolete (2) or simple (3) packet block; false if it can't be used.
