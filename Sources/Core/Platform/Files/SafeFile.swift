@@ -27,7 +27,10 @@ package enum SafeFile {
 
     /// Creates a file for writing; fails with EEXIST if the name is taken, even by a symbolic link.
     package static func create(_ path: String, mode: mode_t = 0o600) throws -> CInt {
-        try Location(path, followsLast: false).open(flags: O_WRONLY | O_CREAT | O_EXCL, mode: mode)
+        let location = try Location(path, followsLast: false)
+        let descriptor = try location.open(flags: O_WRONLY | O_CREAT | O_EXCL, mode: mode)
+        location.syncDirectory()
+        return descriptor
     }
 
     /// Opens a file with the flags of open(2); with `O_CREAT`, a new file gets mode 0600.
@@ -91,9 +94,7 @@ package enum SafeFile {
             while let next = rest.popFirst() {
                 name = next
                 if rest.isEmpty, !followsLast { return }
-                if let directoryMode, mkdirat(directory.fileDescriptor, name, directoryMode) != 0, errno != EEXIST {
-                    throw SystemError(errno)
-                }
+                if let directoryMode { try createDirectory(mode: directoryMode) }
                 let entry: FileHandle
                 do {
                     entry = try Self.handle(name, in: directory.fileDescriptor)
@@ -141,6 +142,29 @@ package enum SafeFile {
             try file.write(contentsOf: data)
             try file.synchronize()
             try check(renameat(directory.fileDescriptor, temporary.name, directory.fileDescriptor, name))
+            syncDirectory()
+        }
+
+        /// Makes a new name survive a power failure, which syncing the file alone does not guarantee.
+        ///
+        /// A failure is only a warning, because the name has changed already.
+        func syncDirectory() {
+            let descriptor = openat(directory.fileDescriptor, ".", O_RDONLY | O_CLOEXEC)
+            // A directory can be writable without being readable.
+            guard descriptor >= 0 else { return }
+            defer { close(descriptor) }
+            // EINVAL: the file system does not sync directories.
+            guard fsync(descriptor) != 0, errno != EINVAL else { return }
+            let error = SystemError(errno)
+            Warnings.report("the directory that contains \(name) can't be synced to disk", error: error)
+        }
+
+        private func createDirectory(mode: mode_t) throws {
+            if mkdirat(directory.fileDescriptor, name, mode) == 0 {
+                syncDirectory()
+            } else if errno != EEXIST {
+                throw SystemError(errno)
+            }
         }
 
         /// Whoever can write to a directory controls the links in it, unless the directory is sticky.

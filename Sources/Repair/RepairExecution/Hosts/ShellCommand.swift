@@ -76,6 +76,7 @@ struct ShellCommand: ShellCall {
     /// - `r_enter PATH` changes to the directory of a path, and sets `name` to the last component.
     /// - `r_open PATH` opens a regular file as descriptor 3.
     /// - `r_private PREFIX` creates a private directory and changes to it.
+    /// - `r_sync PATH…` writes files and directories to disk, where the host supports that.
     /// - `r_put PATH` replaces a name with standard input, with the attributes of the file on descriptor 3.
     static let functions = """
         r_fail() { echo "$1"; exit "${2:-1}"; }
@@ -119,6 +120,7 @@ struct ShellCommand: ShellCall {
           r_cd "${dir#./}"
           case $(stat -c '%u %a' .)$(ls -A) in "$(id -u) "*700) ;; *) r_fail "$here is not private" ;; esac
         }
+        r_sync() { sync "$@" 2>/dev/null; return 0; }
         r_put() (
           r_enter "${1%/*}/." && r_private .rcdoctor
           trap 'rm -f new; rmdir "../$dir"' EXIT
@@ -127,8 +129,8 @@ struct ShellCommand: ShellCall {
           chmod u+w new && cat >new && chmod "${wanted##* }" new || exit
           [ "$(stat -c '%u %g %a' new)" = "$wanted" ] ||
             r_fail "the owner and group ($(stat -L -c %u:%g /proc/self/fd/3)) can't be kept. Run as root, or add --sudo"
-          sync new 2>/dev/null
-          mv -fT new "../${1##*/}"
+          r_sync new
+          mv -fT new "../${1##*/}" && r_sync ..
         )
         r_read() (
           r_open "$1"
@@ -169,6 +171,7 @@ struct ShellCommand: ShellCall {
             case $file in *.base.*|*.incr.*|*.manifest) into=aof ;; *) into=. ;; esac
             (exec 4>"$into/${file##*/}" && r_open "$file" && cat <&3 >&4) || exit
           done) || { rm -rf ./*; rmdir "../$dir"; exit 1; }
+          r_sync ./* aof/* . ..
           echo "$here"
         )
         r_load() (

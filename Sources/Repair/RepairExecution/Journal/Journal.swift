@@ -11,6 +11,8 @@ package import RepairPlanning
 /// ``JournalError``.
 package struct Journal: Sendable {
     package let path: String
+    /// Where the keys of running nodes are backed up.
+    private let backupDirectory: URL
 
     /// Starts a new journal, readable by its owner alone.
     package init(in directory: URL, targets: [String], members: [String]? = nil, tool: String) throws {
@@ -18,6 +20,7 @@ package struct Journal: Sendable {
         try StateDirectory.create(directory)
         let name = StateDirectory.stem(stamp, after: StateDirectory.stems(in: directory, suffix: ".journal"))
         path = directory.appending(path: "\(name).journal").path
+        backupDirectory = directory.deletingLastPathComponent().appending(path: "copies")
         do {
             close(try SafeFile.create(path))
         } catch {
@@ -37,9 +40,11 @@ package struct Journal: Sendable {
         try append(entry)
     }
 
-    /// Opens an existing journal.
+    /// Opens an existing journal, which may have been copied out of the state directory.
     package init(path: String) {
         self.path = path
+        let state = StateDirectory.url() ?? URL(fileURLWithPath: path).deletingLastPathComponent()
+        backupDirectory = state.appending(path: "copies")
     }
 
     /// Whether any step was begun.
@@ -60,8 +65,7 @@ package struct Journal: Sendable {
 
     /// An unused path for the backup of a running node, so that an earlier backup is never overwritten.
     func copyPath(step: Int, node: String) -> String {
-        let state = URL(fileURLWithPath: path).deletingLastPathComponent().deletingLastPathComponent()
-        let stem = state.appending(path: "copies/\(copyName(step: step, node: node))").path
+        let stem = backupDirectory.appending(path: copyName(step: step, node: node)).path
         let paths = (1...).lazy.map { $0 == 1 ? "\(stem).aof" : "\(stem)-\($0).aof" }
         return paths.first { access($0, F_OK) != 0 } ?? stem
     }
