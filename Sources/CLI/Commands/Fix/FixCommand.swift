@@ -264,7 +264,7 @@ struct FixCommand: RepairCommand {
         )
         if undo {
             let nodes = Array(targets.dropFirst())
-            let run = UndoRun(access: try await access(nodes), confirmation: confirmation)
+            let run = UndoRun(access: try await access(nodes), examinesHost: host, confirmation: confirmation)
             return try await run.run(targets.first, on: try connection.endpoints(nodes))
         }
         if mode == .restore { return try await restoreBackups(confirmation: confirmation) }
@@ -347,6 +347,7 @@ struct FixCommand: RepairCommand {
                 conflict: replace ? .replace : prefix.map { .prefixed(prefix: $0) } ?? .keep,
                 executable: server ?? "redis-server",
                 access: access,
+                examinesHost: host,
                 confirmation: confirmation
             )
             do {

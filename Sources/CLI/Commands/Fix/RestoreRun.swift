@@ -18,9 +18,11 @@ struct RestoreRun {
     /// The server that loads saved data files.
     let executable: String
     let access: ClusterAccess
+    let examinesHost: Bool
     let confirmation: ConfirmationPolicy
 
     private var language: Language { .current }
+    private var examining: ExaminationRun { ExaminationRun(access: access, examinesHost: examinesHost) }
 
     /// - Parameter named: the nodes given on the command line; if empty, the nodes that the backup came from.
     func run(to named: [Endpoint]) async throws {
@@ -47,7 +49,6 @@ struct RestoreRun {
                 )
             )
         }
-        let examining = ExaminationRun(access: access)
         guard named.isEmpty else { return try await examining.rescan(named) }
         if let origin = try await BackupRestore.origin(of: file, scan: examining.rescan) { return origin }
         let command = access.commandLine.command("fix", arguments: ["HOST:PORT", "--restore", ShellWord.quoted(path)])
@@ -86,7 +87,7 @@ struct RestoreRun {
         let later = try await RepairSession.confirm(Consent(in: examination)) {
             try confirmation.decision(on: request).ask(language.localized("Keys will be written to \(name)."))
         } reexamine: {
-            try await ExaminationRun(access: access).rescan(examination.targets.map { try Target($0).endpoint })
+            try await examining.rescan(examination.targets.map { try Target($0).endpoint })
         }
         if let later { try restore.requireSameSlotOwners(in: later) }
         let directory = try RepairSession.stateDirectory().appending(path: "journals")

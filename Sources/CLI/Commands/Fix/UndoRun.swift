@@ -14,6 +14,7 @@ import Rules
 /// Undoes the repair that a journal holds.
 struct UndoRun {
     let access: ClusterAccess
+    let examinesHost: Bool
     let confirmation: ConfirmationPolicy
     /// Set to undo a password change.
     var passwordRequest: PasswordRequest?
@@ -44,7 +45,7 @@ struct UndoRun {
             return
         }
         let seeds = named.isEmpty ? undo.cluster.targets.compactMap { Endpoint($0) } : named
-        var examining = ExaminationRun(access: access)
+        var examining = ExaminationRun(access: access, examinesHost: examinesHost)
         if passwordRequest != nil { examining.knownMembers = Set(ScanStore.neighbours(of: seeds)) }
         var examination = try await examining.rescan(seeds)
         try undo.requireSafe(in: examination, hasNamedNodes: !named.isEmpty, passwordRequest: passwordRequest)

@@ -128,7 +128,12 @@ struct PasswordCommand: RepairCommand {
         request.unsavedRuns = recorded.unsavedRuns
         let scanner = try await scanner([], for: request)
         if undo {
-            let run = UndoRun(access: scanner.access, confirmation: confirmation, passwordRequest: request)
+            let run = UndoRun(
+                access: scanner.access,
+                examinesHost: host,
+                confirmation: confirmation,
+                passwordRequest: request
+            )
             return try await run.run(journal.path, on: [])
         }
         var run = ApplyRun(examining: scanner, flags: flags, confirmation: confirmation)
