@@ -1,5 +1,7 @@
 import Dispatch
 import Foundation
+import Localization
+import Platform
 import Synchronization
 
 /// Cancels the current work on SIGINT, SIGTERM or SIGHUP instead of terminating the process.
@@ -17,14 +19,8 @@ struct InterruptHandler {
         // Respect nohup.
         if number == SIGHUP, before.map({ isIgnored($0) }) == true { return nil }
         let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
-        source.setEventHandler {
-            let cancel = InterruptHandler.cancel.withLock { $0 }
-            // A second Ctrl-C exits at once, as does one with no work to cancel.
-            guard let cancel, !InterruptHandler.seen.exchange(true, ordering: .relaxed) else {
-                _exit(ExitStatus.interrupted.rawValue)
-            }
-            cancel()
-        }
+        let language = Language.current
+        source.setEventHandler { handleSignal(language: language) }
         source.resume()
         return source
     }
@@ -39,6 +35,13 @@ struct InterruptHandler {
 
     func end() {
         Self.cancel.withLock { $0 = nil }
+    }
+
+    /// Cancels the work; exits on a second signal, or if there is no work to cancel.
+    private static func handleSignal(language: Language) {
+        if let cancel = cancel.withLock({ $0 }), !seen.exchange(true, ordering: .relaxed) { return cancel() }
+        guard Uninterruptible.isRunning else { _exit(ExitStatus.interrupted.rawValue) }
+        Output.error(language.localized("The current step can't be interrupted safely. rcdoctor will exit after it."))
     }
 
     private static func isIgnored(_ handler: @convention(c) (Int32) -> Void) -> Bool {

@@ -27,18 +27,28 @@ struct RestoreRun {
     /// - Parameter named: the nodes given on the command line; if empty, the nodes that the backup came from.
     func run(to named: [Endpoint]) async throws {
         do {
-            try await BackupFile.with(location: path, executable: executable, access: access) { file in
-                let examination = try await examine(named, for: file)
-                let restore = BackupRestore(file, conflict: conflict, access: access, examination: examination)
-                let result = await Task { [self] in try await run(restore, on: examination) }.result
-                await restore.close()
-                try result.get()
-            }
+            let file = try await loadBackup()
+            defer { withExtendedLifetime(file) {} }
+            let examination = try await examine(named, for: file)
+            let restore = BackupRestore(file, conflict: conflict, access: access, examination: examination)
+            let result = await Task { [self] in try await run(restore, on: examination) }.result
+            await restore.close()
+            try result.get()
         } catch let error as JournalError {
             throw CommandError(.unreadableInput, "\(error) " + language.localized("Nothing was changed."))
         } catch let error as RepairError {
             throw CommandError(.fixFailed, "\(path): \(error)")
         }
+    }
+
+    /// Handles Ctrl-C while the backup loads, so that no temporary server is left running.
+    private func loadBackup() async throws -> BackupFile {
+        let work = Task { try await BackupFile.load(from: path, executable: executable, access: access) }
+        let interrupt = InterruptHandler { work.cancel() }
+        let result = await work.result
+        interrupt.end()
+        if InterruptHandler.wasInterrupted { throw ExitCode(ExitStatus.interrupted.rawValue) }
+        return try result.get()
     }
 
     private func examine(_ named: [Endpoint], for file: BackupFile) async throws -> Examination {

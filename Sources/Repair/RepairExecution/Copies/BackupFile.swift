@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import RESP
 package import RepairPlanning
 
@@ -38,6 +39,8 @@ package struct BackupFile: Sendable {
     let path: String
     /// Nil for a backup from version 1.0.0, which also has no end marker.
     package private(set) var origin: Origin?
+    /// The directory of a temporary file, which is removed with the last copy of this value.
+    var scratchDirectory: ScratchDirectory?
     /// The code of each function library.
     private(set) var libraries: [[UInt8]] = []
 

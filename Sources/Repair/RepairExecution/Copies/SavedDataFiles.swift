@@ -7,28 +7,25 @@ import RESP
 import RepairPlanning
 
 extension BackupFile {
-    /// Calls `body` with the backup at a location.
+    /// Opens the backup at a location.
     ///
     /// - Parameters:
     ///   - location: a file of keys, a directory with the data files of a stopped node, or `NODE=DIRECTORY` for such a
     ///     directory on the host of a node.
     ///   - executable: the server that loads such a directory on its host, so that the keys can be read.
-    /// - Throws: `JournalError` if the backup can't be read, and what `body` throws.
-    package static func with(
-        location: String,
-        executable: String,
-        access: ClusterAccess,
-        body: (BackupFile) async throws -> Void
-    ) async throws {
+    /// - Throws: `JournalError` if the backup can't be read, and `CancellationError`.
+    package static func load(from location: String, executable: String, access: ClusterAccess) async throws
+        -> BackupFile
+    {
         guard let files = try SavedDataFiles(location: location, executable: executable, access: access) else {
-            return try await body(BackupFile(path: location))
+            return try BackupFile(path: location)
         }
         let scratch = try ScratchDirectory(inMemory: false)
         let path = scratch.path + "/keys"
-        // Unstructured, so that Ctrl-C does not leave the temporary server running.
-        try await Task { try await files.export(to: path) }.value
-        try await body(BackupFile(path: path))
-        withExtendedLifetime(scratch) {}
+        try await files.export(to: path)
+        var file = try BackupFile(path: path)
+        file.scratchDirectory = scratch
+        return file
     }
 }
 
@@ -82,21 +79,31 @@ private struct SavedDataFiles: Sendable {
         directory = "/" + location[separator.upperBound...]
     }
 
-    /// Writes the keys and functions as a ``BackupFile``.
+    /// Writes the keys and functions as a ``BackupFile``; stops the temporary server even if the task is cancelled.
     func export(to path: String) async throws {
         let server: String
         do {
-            server = try await shell.run(.load(directory, with: executable), within: Self.loadTimeout)
+            server = try await Uninterruptible.run {
+                try await shell.run(.load(directory, with: executable), within: Self.loadTimeout)
+            }
         } catch {
             throw JournalError("\(executable) failed to load \(directory): \(error)")
         }
-        let result = await Task { try await write(from: server, to: path) }.result
+        do {
+            try await write(from: server, to: path)
+        } catch {
+            await Uninterruptible.run { await stop(server) }
+            throw error
+        }
+        await Uninterruptible.run { await stop(server) }
+    }
+
+    private func stop(_ server: String) async {
         do {
             try await shell.run(.unload(server))
         } catch {
             Warnings.report("the temporary server in \(server) may still be running", error: error)
         }
-        try result.get()
     }
 
     private func write(from server: String, to path: String) async throws {
@@ -142,7 +149,9 @@ private struct SavedDataFiles: Sendable {
     }
 
     private func ask(_ server: String, _ arguments: String...) async throws -> [UInt8] {
-        let reply = try await shell.call([ShellCommand.ask(server, arguments: arguments, executable: executable)])[0]
+        try Task.checkCancellation()
+        let command = ShellCommand.ask(server, arguments: arguments, executable: executable)
+        let reply = try await Uninterruptible.run { try await shell.call([command])[0] }
         guard reply.status == 0 else {
             throw JournalError("the keys in \(directory) can't be read: \(reply.lastLine).")
         }

@@ -64,8 +64,8 @@ struct PendingEdits: Sendable {
 
     /// Waits for the end of the failover, and puts the files back with the new roles; returns nil on success.
     func putBack() async -> RepairError? {
-        // Unstructured, because an interruption must not lose the edits.
-        let failures = await Task { await putBackAll() }.value
+        // An interruption must not lose the edits.
+        let failures = await Uninterruptible.run { await putBackAll() }
         return failures.isEmpty ? nil : RepairError(failures.joined(separator: "; "), mayHaveSideEffects: true)
     }
 

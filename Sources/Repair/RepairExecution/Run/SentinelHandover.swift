@@ -19,11 +19,8 @@ struct SentinelHandover {
 
     /// Returns the Sentinel's reply; after an error reply, nothing has changed.
     func run() async throws(RepairError) -> RESPValue {
-        // Unstructured, because an interruption must not leave two masters.
-        let work = Task { () -> Result<RESPValue, RepairError> in
-            do throws(RepairError) { return .success(try await handOver()) } catch { return .failure(error) }
-        }
-        return try await work.value.get()
+        // An interruption must not leave two masters.
+        try await Uninterruptible.run { () throws(RepairError) in try await handOver() }
     }
 
     private func handOver() async throws(RepairError) -> RESPValue {
