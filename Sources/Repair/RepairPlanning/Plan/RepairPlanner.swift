@@ -297,9 +297,8 @@ package struct RepairPlanner: Sendable {
                 // Nothing runs where only files were examined.
                 guard examination.kind != .files else { break }
                 var step = step(command, for: finding)
-                // A rule leaves the node empty where its command would not help. Limits are deliberate, so none is
-                // removed.
-                if step.node.isEmpty || step.liftsLimit { return ProcedureResult() }
+                // A rule leaves the node empty where its command would not help.
+                if step.node.isEmpty { return ProcedureResult() }
                 // Rerunning CONFIG REWRITE persists the restored settings; on its own it has no undo.
                 if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
                     step.undo = nil
@@ -313,6 +312,9 @@ package struct RepairPlanner: Sendable {
                     ?? ProcedureResult(advice: ["\(title): this version has no procedure '\(name)'"])
             }
         }
+        // Limits are deliberate, so none is removed. Later options are dropped too, or one would become the default.
+        if result.steps.contains(where: \.liftsLimit) { return ProcedureResult() }
+        result.options = Array(result.options.prefix { !$0.steps.contains(where: \.liftsLimit) })
         // A rule's command that changes who may authenticate is always a choice, whatever its `fix_kind`.
         let changesAccess = finding.rule.fixes.contains {
             if case .command(let command) = $0 {
@@ -321,6 +323,7 @@ package struct RepairPlanner: Sendable {
                 false
             }
         }
+        let needsConsent = result.steps.contains { $0.enablesUser || examination.addsPasswordToMasterFile($0) }
         for step in result.steps {
             guard case .failover = step.action, let setting = examination.copies[step.node].noFailoverSetting else {
                 continue
@@ -330,7 +333,7 @@ package struct RepairPlanner: Sendable {
             result.steps = []
             break
         }
-        if finding.rule.fixKind == .choice || changesAccess, !result.steps.isEmpty {
+        if finding.rule.fixKind == .choice || changesAccess || needsConsent, !result.steps.isEmpty {
             result.options.insert(RepairOption(steps: result.steps), at: 0)
             result.steps = []
         }
@@ -546,7 +549,20 @@ extension ProcedureResult {
     }
 }
 
+extension RepairStep {
+    fileprivate var enablesUser: Bool {
+        guard case .setUser(_, let rules) = action else { return false }
+        return rules.contains { if case .aclRules = $0 { true } else { $0 == .text("on") } }
+    }
+}
+
 extension Examination {
+    /// Whether a step makes a master reject its current clients after the next start.
+    fileprivate func addsPasswordToMasterFile(_ step: RepairStep) -> Bool {
+        guard case .copySecret("requirepass", _, _)? = step.edit?.edit else { return false }
+        return copies[step.node].master == nil
+    }
+
     /// The replication link that a step creates; after a failover, the old master replicates from the new master.
     fileprivate func newLink(after step: RepairStep) -> (replica: NodeSample, master: NodeSample)? {
         guard let node = member(step.node) else { return nil }

@@ -155,18 +155,21 @@ package struct RepairStep: Sendable, Hashable, Codable {
         guard case .set(let name, .text(let value)) = action else { return false }
         let old: String? = if case .set(_, .text(let text))? = undo { text } else { nil }
         switch name {
-        case "maxmemory", "maxmemory-clients":
-            return value == "0" && old != "0"
+        case "maxmemory", "maxmemory-clients", "cluster-link-sendbuf-limit":
+            return Self.isZero(value) && old.map(Self.isZero) != true
         case "client-output-buffer-limit":
             return !Self.unlimited(value).subtracting(old.map(Self.unlimited) ?? []).isEmpty
         default: return false
         }
     }
 
+    /// Whether a size is zero in any unit, such as `0mb` or `0%`.
+    private static func isZero(_ size: some StringProtocol) -> Bool { Int(size.prefix(while: \.isNumber)) == 0 }
+
     /// Classes of clients without a hard limit: `normal 0 0 0 slave 268435456 67108864 60`.
     private static func unlimited(_ limits: String) -> Set<Substring> {
         let fields = limits.split(separator: " ")
-        return Set(stride(from: 0, to: fields.count - 1, by: 4).filter { fields[$0 + 1] == "0" }.map { fields[$0] })
+        return Set(stride(from: 0, to: fields.count - 1, by: 4).filter { isZero(fields[$0 + 1]) }.map { fields[$0] })
     }
 
     package var isForget: Bool { if case .forget = action { true } else { false } }
