@@ -102,16 +102,23 @@ struct ServerFileSearch {
         }.first
     }
 
-    /// The other nodes' binary: its path if it exists here and is owned by root or this user, otherwise its name.
+    /// The other nodes' binary: its path if only root or this user can change that file here, otherwise its name.
     func binary(for user: Int?) -> String? {
         // For a binary that the shell found on its PATH, INFO has its name in the working directory.
         let paths = peers.compactMap { $0.info?["executable"] }.filter {
             ["redis-server", "valkey-server"].contains(FilePath.name(of: $0))
         }
-        let installed = paths.first { path in
-            files.isFile(path) && (try? files.status(path)).map { [0, user].contains($0.user) } == true
-        }
+        let installed = paths.first { files.isFile($0) && isProtected($0, user: user) }
         return installed ?? paths.first.map(FilePath.name)
+    }
+
+    /// Checks the directories too, because whoever can write to one of them can replace the file.
+    private func isProtected(_ path: String, user: Int?) -> Bool {
+        guard path.hasPrefix("/") else { return false }
+        let parts = FilePath.parts(path)
+        // Not lazy, so that a remote host gets all queries in one round.
+        let statuses = parts.indices.map { try? files.status("/" + parts[...$0].joined(separator: "/")) }
+        return statuses.allSatisfy { $0?.isWritableOnlyByRoot(or: user) == true }
     }
 
     /// The user ID to run the server as: the owner of its config file or, if that is root, of its data.

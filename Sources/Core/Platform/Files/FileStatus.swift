@@ -18,6 +18,12 @@ package struct FileStatus: Sendable {
         self.modificationTime = modificationTime
     }
 
+    /// Whether only root and the given user can change the file; a group with the owner's ID counts as private.
+    package func isWritableOnlyByRoot(or trustedUser: Int?) -> Bool {
+        let others = group == user ? S_IWOTH : S_IWOTH | S_IWGRP
+        return (user == 0 || user == trustedUser) && mode & others == 0
+    }
+
     var isDirectory: Bool { mode & S_IFMT == S_IFDIR }
     var isFile: Bool { mode & S_IFMT == S_IFREG }
 }
