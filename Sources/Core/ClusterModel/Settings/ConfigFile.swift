@@ -53,7 +53,8 @@ package struct ConfigFile: Sendable, Hashable {
         guard let nameWord = tokens.first, let lastWord = tokens.last, let name = texts.first?.lowercased() else {
             return
         }
-        let arguments = Array(texts.dropFirst())
+        let written = Array(texts.dropFirst())
+        let arguments = ConfigName.isSecret(name) ? written : Self.hidingPasswords(in: written)
         let argumentStart = tokens.count > 1 ? tokens[1].range.lowerBound : lastWord.range.upperBound
         directives.append(
             ConfigDirective(
@@ -66,6 +67,21 @@ package struct ConfigFile: Sendable, Hashable {
                 argumentRange: (argumentStart..<lastWord.range.upperBound).shifted(range.lowerBound)
             )
         )
+    }
+
+    /// Masks the credentials of a URI, and the value of a password setting that was joined to another directive.
+    private static func hidingPasswords(in arguments: [String]) -> [String] {
+        var followsPasswordSetting = false
+        func masked(_ word: Substring) -> Substring {
+            if followsPasswordSetting { return "…" }
+            let name = word.drop { $0 == "-" }
+            followsPasswordSetting = ["requirepass", "masterauth", "primaryauth"].contains(name)
+            guard let end = word.lastIndex(of: "@"), word[..<end].contains("://") else { return word }
+            return "…" + word[end...]
+        }
+        return arguments.map {
+            $0.split(separator: " ", omittingEmptySubsequences: false).map(masked).joined(separator: " ")
+        }
     }
 
     private mutating func text(of word: ArgumentSplitter.Argument, number: Int) -> String {
