@@ -96,7 +96,7 @@ package struct BackupFile: Sendable {
                 case ("RESTORE", 5):
                     guard let expiry = Int(text(2)) else { throw corruptionError }
                     return .key(Key(database: database, name: arguments[1], expiry: expiry, payload: arguments[3]))
-                case ("FUNCTION", 3): return .library(argv[2])
+                case ("FUNCTION", 3): return .library(arguments[2])
                 case ("ECHO", 2): return .mark(text(1))
                 case ("SELECT", 2):
                     guard let number = Int(text(1)) else { throw corruptionError }

@@ -33,7 +33,7 @@ import Testing
             letters.randomElement(using: &generator)
         }
         let value = String(String.UnicodeScalarView(scalars))
-        let found = ArgumentSplitter.split(ArgumentQuoting.quoted(value))
+        let found = ArgumentSplitter.split(ArgumentQuoting.quoted(Array(value.utf8)))
         #expect(found?.map(\.value) == [Array(value.utf8)])
     }
 }

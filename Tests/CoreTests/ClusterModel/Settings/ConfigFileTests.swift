@@ -48,7 +48,7 @@ import Testing
     @Test func editsSeveralArguments() {
         let file = ConfigFile(text: "bind 127.0.0.1\nx y").setting("bind", to: ["10.0.0.1", "a b"])
         #expect(String(decoding: file.bytes, as: UTF8.self) == "bind 10.0.0.1 \"a b\"\nx y")
-        let secret = ConfigFile(text: "").setting("masterauth", to: Secret("s3\"cret"))
+        let secret = ConfigFile(text: "").setting("masterauth", to: "s3\"cret")
         #expect(secret.value(of: "masterauth")?.secret == Secret("s3\"cret"))
     }
 
