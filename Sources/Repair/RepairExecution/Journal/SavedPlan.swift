@@ -87,6 +87,8 @@ package struct SavedPlan: Codable, Sendable {
     private static func normalized(_ step: RepairStep) -> RepairStep {
         var step = step
         step.findings = []
+        // Another version of rcdoctor may describe the same step in other words.
+        step.title = ""
         // Counts and offsets change with every write.
         step.copies = nil
         step.saves = nil

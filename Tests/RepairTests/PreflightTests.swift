@@ -1,0 +1,83 @@
+import ClusterModel
+import Examination
+import Foundation
+import Nodes
+import RuleFormat
+import SampleCluster
+import TestSupport
+import Testing
+
+@testable import RepairExecution
+@testable import RepairPlanning
+
+@Suite final class PreflightTests {
+    private let directory: TemporaryDirectory
+    private let plan = RepairPlan(steps: [
+        RepairStep(rule: "a/b", findings: [], title: "a title", node: "127.0.0.1:9001", action: .unpause, risk: .safe)
+    ])
+
+    init() throws { directory = try TemporaryDirectory("preflight", inMemory: true) }
+    deinit { directory.remove() }
+
+    private func journal(with events: [JournalEntry.Event]) throws -> Journal {
+        let journal = try Journal(
+            in: URL(filePath: directory.file("journals")),
+            targets: ["127.0.0.1:9001"],
+            members: ["another node"],
+            tool: ""
+        )
+        try journal.write(plan)
+        for event in events {
+            var entry = journal.entry(event)
+            entry.step = 1
+            try journal.append(entry)
+        }
+        return journal
+    }
+
+    @Test(arguments: [JournalEntry.Event.harmful, .undone, .finished])
+    func `a repair that has ended is not resumed`(end: JournalEntry.Event) throws {
+        let journal = try journal(with: [.begin, end])
+        #expect(throws: PreflightError.self) {
+            try JournalState(journal).requireUnfinished(journal, connection: ConnectionArguments())
+        }
+    }
+
+    @Test func `the journal of another cluster is neither resumed nor undone, even on named nodes`() throws {
+        let journal = try journal(with: [.begin])
+        let examination = try Examining(SampleCluster()).examination
+        #expect(throws: PreflightError.self) {
+            try Resumption(of: journal, state: JournalState(journal), passwordRequest: nil, in: examination)
+        }
+        #expect(throws: PreflightError.self) {
+            try RepairUndo(journal).requireSafe(in: examination, hasNamedNodes: true, passwordRequest: nil)
+        }
+    }
+
+    @Test func `a refused repair does not hide the earlier journals`() throws {
+        let interrupted = try journal(with: [.begin])
+        let finished = try journal(with: [.begin, .finished])
+        _ = try journal(with: [])
+        let history = RepairHistory(in: URL(filePath: directory.path))
+        #expect(history.latest?.path == finished.path)
+        #expect(history.latestResumable?.path == interrupted.path)
+    }
+
+    @Test func `a saved plan is outdated by a higher risk, but not by another title`() {
+        let saved = SavedPlan(plan: plan, cluster: ClusterIdentity(targets: [], members: []), tool: "")
+        var today = plan
+        today.steps[0].title = "other words"
+        #expect(saved.mismatch(with: today) == nil)
+        today.steps[0].risk = .disruptive
+        #expect(saved.mismatch(with: today) != nil)
+    }
+
+    @Test func `rcdoctor does not authenticate with the passwords of another user`() {
+        var access = ClusterAccess()
+        access.addPasswords(new: Secret("new"), old: Secret("old"), of: "app")
+        #expect(access.password == nil)
+        #expect(access.fallbackPasswords.isEmpty)
+        access.addPasswords(new: Secret("new"), old: Secret("old"), of: "default")
+        #expect(access.fallbackPasswords == [Secret("new"), Secret("old")])
+    }
+}
