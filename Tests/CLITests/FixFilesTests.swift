@@ -73,6 +73,20 @@ import Testing
         }
     }
 
+    @Test("the file of a master gets a requirepass only on request")
+    func masterPassword() async throws {
+        try await FileClusterDirectory.with { cluster in
+            try cluster.form()
+            for port in 9001...9006 { try cluster.append(port, line: "masterauth s3cr3t-file") }
+            let apply = ["fix", cluster.path, "--apply", "--yes"]
+            let required = try await cluster.directory.run(apply)
+            #expect(try !String(contentsOfFile: cluster.file(9001), encoding: .utf8).contains("requirepass"))
+            let choice = try #require(required.choices.first, "\(required.text)")
+            _ = try await cluster.directory.run(apply + ["--only", choice])
+            #expect(try String(contentsOfFile: cluster.file(9001), encoding: .utf8).contains("requirepass"))
+        }
+    }
+
     @Test("a file that was changed after the repair is not overwritten by undo")
     func changedSince() async throws {
         try await FileClusterDirectory.with { cluster in

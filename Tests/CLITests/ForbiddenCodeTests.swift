@@ -35,6 +35,30 @@ import Testing
         try await expectMatches(of: forbidden, onlyIn: Self.shellPlaces)
     }
 
+    @Test("only the lab refers to a rule by its id")
+    func noRuleIDs() async throws {
+        let files = try FileManager.default.subpathsOfDirectory(atPath: ProjectDirectory.url().path + "/rules")
+        let ids = files.filter { $0.contains("/") && $0.hasSuffix(".yaml") }.map { $0.dropLast(".yaml".count) }
+        try await expectMatches(of: "\"(\(ids.joined(separator: "|")))\"", onlyIn: ["Lab/", "CLI/Commands/Lab/"])
+    }
+
+    @Test("files outside private directories are created only by SafeFile")
+    func noUnsafeFiles() async throws {
+        let calls = #"O_CREAT|\b(fopen|creat|createFile|copyItem|moveItem)\(|forWriting|write\((toFile|to: URL)"#
+        let places = [
+            "Core/Platform/Files/SafeFile.swift", "Core/Platform/Files/ScratchDirectory.swift",
+            "Core/Facts/FactStore.swift",
+        ]
+        try await expectMatches(of: #"^(?!.*(SafeFile\.|shm_open)).*(\#(calls))"#, onlyIn: places)
+    }
+
+    @Test("only the connections to servers and the HTTP client connect to other hosts")
+    func noOtherConnections() async throws {
+        let calls = #"ClientBootstrap|DatagramBootstrap|URLSession|FoundationNetworking"#
+        try await expectMatches(of: calls, onlyIn: ["Protocols/ServerConnection/", "Present/HTTP/"])
+        try await expectMatches(of: #"\bHTTPClient\b"#, onlyIn: ["Present/HTTP/", "Present/Watch/Alertmanager.swift"])
+    }
+
     @Test("code that waits or measures uses the clock that it is given")
     func noRealTime() async throws {
         let readings = #"ContinuousClock(\(\))?\.now|(deadline|until|to): \.now\b(?!\()|[ (]\.now [+-] \."#
@@ -53,6 +77,31 @@ import Testing
         for line in search.output.split(separator: "\n") {
             #expect(places.contains { line.hasPrefix(sources + $0) }, "\(line)")
         }
+    }
+
+    @Test(
+        "a password in the wrong place of a config file is neither shown nor saved",
+        arguments: [
+            "bind 127.0.0.1 requirepass hunter2", "bind \"0.0.0.0 --masterauth hunter2\"",
+            "replicaof redis://user:hunter2@db1 6379", "requirepas hunter2", "requirepass=hunter2",
+        ]
+    )
+    func misplacedPassword(line: String) async throws {
+        let directory = try TemporaryDirectory("misplaced")
+        defer { directory.remove() }
+        try directory.write("port 9001\n\(line)\n", to: "redis.conf")
+        let snapshot = directory.file("scan.rcd")
+        let run = try await directory.run(["scan", directory.file("redis.conf"), "--verbose", "--save", snapshot])
+        #expect(!run.text.contains("hunter2"))
+        #expect(try Data(contentsOf: URL(fileURLWithPath: snapshot)).range(of: Data("hunter2".utf8)) == nil)
+    }
+
+    @Test("a watch needs a token unless it listens on loopback", arguments: ["192.0.2.1:9188", "127.invalid:9188"])
+    func listenAddress(address: String) async throws {
+        let directory = try TemporaryDirectory("listen")
+        defer { directory.remove() }
+        let run = try await directory.run(["watch", "127.0.0.1:1", "--listen", address])
+        #expect(run.errors.contains("requires an access token"), "\(run.text)")
     }
 
     @Test("a password among the arguments is warned about, and shown nowhere")

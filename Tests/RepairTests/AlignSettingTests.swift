@@ -18,6 +18,27 @@ import Testing
         ]
     }
 
+    @Test(
+        "no alternative removes a limit",
+        arguments: [
+            ("maxmemory", "1000000", "0"), ("maxmemory-clients", "5%", "0%"), ("cluster-link-sendbuf-limit", "9", "0"),
+            ("client-output-buffer-limit", "pubsub 9 9 60", "pubsub 0 0 0"),
+        ]
+    )
+    func limits(name: String, limited: String, unlimited: String) throws {
+        func steps(value: String, usual: String, choosing chosen: String?) throws -> [RepairStep] {
+            let row = row(name, value: value, usual: usual, kind: "capacity")
+            let made = try Examining(SampleCluster(), row: row, fixes: [fix])
+            var sample = made.examination.sample
+            sample.nodes[0].config = ConfigReply(pairs: [(name, usual)])
+            let selection = Selection(rule: "a/b", value: chosen.map { "\(name):\($0)" })
+            return RepairPlanner.plan(made.with(sample), only: selection).steps
+        }
+        #expect(try steps(value: limited, usual: unlimited, choosing: nil).isEmpty)
+        #expect(try steps(value: unlimited, usual: limited, choosing: unlimited).isEmpty)
+        #expect(try steps(value: unlimited, usual: limited, choosing: nil).first?.action == .set(name, .text(limited)))
+    }
+
     @Test("either value can be chosen, and neither is chosen automatically")
     func options() throws {
         let made = try Examining(

@@ -96,6 +96,36 @@ import Testing
         #expect(try names(in: "private") == ["redis.conf"])
     }
 
+    @Test("an edit keeps and copies a password that is not UTF-8")
+    func binaryPassword() throws {
+        func line(_ name: String) -> Data { Data("\(name) p".utf8) + [0xE9] + Data("w\n".utf8) }
+        func edited(_ old: Data, by edit: FileStep.Edit) throws -> Data {
+            let step = FileStep(rule: "", finding: "", title: "", file: "", edit: edit, risk: .safe)
+            return try FileEditor.edited(old, step: step, source: line("requirepass"))
+        }
+        let renamed = try edited(line(" requirepas"), by: .rename(line: 1, from: "requirepas", to: "requirepass"))
+        #expect(renamed == line(" requirepass"))
+        let copied = try edited(Data(), by: .copySecret(name: "masterauth", from: "requirepass", ofFile: ""))
+        #expect(copied == line("masterauth"))
+    }
+
+    @Test("the shell syncs a backup of data files and an edited file, with their directories")
+    func shellSyncs() async throws {
+        func syncedPaths(by command: ShellCommand) async throws -> [String] {
+            let script = ShellCommand.functions + #"sync() { realpath "$@"; }; "$@""#
+            let run = try await ProcessRun.start("/bin/sh", arguments: ["-c", script, "sh"] + command.argv).end()
+            return run.output.components(separatedBy: "\n")
+        }
+        let parent = directory.file("private")
+        let file = parent + "/dump.rdb"
+        try directory.write("", to: "private/dump.rdb")
+        let saved = try await syncedPaths(by: .save([file], bytes: 1, prefix: parent + "/copy", config: ""))
+        #expect(saved.contains { $0.hasSuffix("/dump.rdb") })
+        #expect(saved.contains(parent))
+        let edited = try await syncedPaths(by: .replace(file, from: Data(), to: Data([1]), backup: file + ".old"))
+        #expect(edited.contains(parent))
+    }
+
     @Test("data files are saved in a new directory, and loaded only from one that others can't change")
     func savedCopy() async throws {
         link("shared/copy", to: "private")

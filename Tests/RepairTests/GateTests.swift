@@ -1,10 +1,11 @@
 import ClusterModel
-import Derivations
 import Diagnosis
+import Facts
 import RuleFormat
 import SampleCluster
 import Testing
 
+@testable import Derivations
 @testable import RepairPlanning
 
 @Suite struct GateTests {
@@ -123,6 +124,42 @@ import Testing
         let verdict = gate(masterAnswers: false).evaluateStart(of: "h:1")
         #expect(verdict.mayLoseData && verdict.warning.contains("h:2 (190 keys"))
         #expect(!gate(masterAnswers: false).evaluateStart(of: "h:3").mayLoseData)
+    }
+
+    @Test(
+        "persistence is not turned on over a data file that the server has not loaded",
+        arguments: [("aof", "appendonly", "yes"), ("rdb", "save", "60 1")]
+    )
+    func unloadedFile(kind: String, setting: String, value: String) {
+        var files = DataFiles()
+        files.facts = [DataFileFact(node: "h:1", kind: kind, path: "/data", ageSeconds: 60, state: "ok", hasKeys: true)]
+        let info = InfoText("role:master\nuptime_in_seconds:9\nrdb_last_load_keys_loaded:0\naof_enabled:0\n")
+        let gate = Gate(copies: Copies([DataCopy(node: "h:1", info: info, files: files)]))
+        #expect(gate.evaluate(.set(setting, .text(value)), on: "h:1").refusal != nil)
+    }
+
+    @Test(
+        "a replica whose master has no slots is not overwritten, because it can't be backed up",
+        arguments: ["", "0-9"]
+    )
+    func replicaWithoutSlots(slots: String) {
+        var gate = gate()
+        let master = String(repeating: "a", count: 40)
+        let replica = String(repeating: "b", count: 40)
+        let view = ClusterNodes.parse(
+            "\(master) h:1@9 master - 0 0 1 connected \(slots)\n\(replica) h:2@9 myself,slave \(master) 0 0 1 connected\n"
+        )
+        gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view: view)
+        let isRefused = gate.evaluate(.set("masterauth", .text("x")), on: "h:2").refusal != nil
+        #expect(isRefused == slots.isEmpty)
+    }
+
+    @Test("no server gets a master whose data format it can't read", arguments: [("6.2.6", true), ("7.2.11", false)])
+    func dataFormat(version: String, isRefused: Bool) {
+        var gate = gate()
+        gate.nodes["h:1"] = NodeLimits(InfoText("redis_version:7.2.11\n"), view: nil)
+        gate.nodes["h:2"] = NodeLimits(InfoText("redis_version:\(version)\n"), view: nil)
+        #expect(plan([("h:2", "REPLICAOF h 1")], through: gate).steps.isEmpty == isRefused)
     }
 
     @Test("no slot leaves a shard whose replica has keys that its master lacks")

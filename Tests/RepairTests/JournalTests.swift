@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import TestSupport
 import Testing
 
@@ -93,6 +94,13 @@ import Testing
         #expect(
             try #require(error).description == "\(journal.path) line 2 is not a journal entry. Nothing was changed."
         )
+    }
+
+    @Test("a journal that was copied elsewhere keeps its backups in the state directory")
+    func copiedJournal() {
+        defer { directory.remove() }
+        let copied = Environment.$variables.withValue(["XDG_STATE_HOME": "/state"]) { Journal(path: "/a/b/c.journal") }
+        #expect(copied.copyPath(step: 1, node: "h:1") == "/state/rcdoctor/copies/c-1-h-1.aof")
     }
 
     @Test("a journal that is not there is an error")

@@ -211,6 +211,16 @@ import Testing
         }
     }
 
+    @Test("a value that lost its bytes when it was read as UTF-8 is not sent")
+    func undecodableValue() async throws {
+        let value = String(decoding: [0x70, 0xE9], as: UTF8.self)
+        let plan = RepairPlan(steps: [step(.set("masteruser", .text(value)), on: 9004)])
+        try await SimulatedRepair.with(SampleCluster(), plan: plan) { repair throws in
+            #expect(try await repair.apply().failures[1]?.contains("not valid UTF-8") == true)
+            #expect(repair.servers.writes == [])
+        }
+    }
+
     @Test("after an idle timeout, the repair reconnects with the new password and sends each command once")
     func idleTimeout() async throws {
         var (cluster, plan) = try Scenario.missingMasterauth.make()

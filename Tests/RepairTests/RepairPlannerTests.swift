@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Examination
 import Facts
@@ -5,6 +6,7 @@ import RuleFormat
 import SampleCluster
 import Testing
 
+@testable import Nodes
 @testable import RepairPlanning
 
 @Suite struct RepairPlannerTests {
@@ -64,6 +66,23 @@ import Testing
         let chosen = RepairPlanner.plan(made.examination, only: Selection(rule: "a/b"))
         #expect(chosen.steps.lines == ["9001: CONFIG SET \(setting) 1"] && chosen.advice.isEmpty)
         #expect(RepairPlanner.plan(made.examination, only: Selection(rule: "a/c")).isEmpty)
+    }
+
+    @Test("no command of a rule removes a limit", arguments: ["0", "0mb"])
+    func limit(value: String) throws {
+        let (plan, _) = try plan([command(["CONFIG", "SET", "maxmemory", value])])
+        #expect(plan.steps.isEmpty)
+    }
+
+    @Test("a procedure enables a user only on request, even if its rule calls the repair required")
+    func disabledUser() throws {
+        let fix = RuleFix.procedure(name: "grant-replication", title: "t", risk: .safe)
+        let made = try Examining(SampleCluster(), row: [("user", .text("sync"))], fixes: [fix], kind: .repair)
+        var sample = made.examination.sample
+        sample.nodes[0].details = DetailFacts()
+        sample.nodes[0].details?.users = [try #require(ACLRules("user sync off nopass +@all"))]
+        #expect(RepairPlanner.plan(made.with(sample)).steps.isEmpty)
+        #expect(!RepairPlanner.plan(made.with(sample), only: Selection(rule: "a/b")).steps.isEmpty)
     }
 
     @Test("one command that two fixes ask for is one step")

@@ -63,11 +63,20 @@ import Testing
             frame.interface = 1
             return frame
         }
-        let summary = try Reading.summary(all.pcapng(links: [.ethernet, .raw], drops: 12))
+        let summary = try Reading.summary(all.pcapng(links: [.ethernet, .raw], drops: [(0, 12)]))
         #expect(summary.counts("SET") == [1, 1, 0])
         #expect(summary.counts("INCR") == [1, 1, 0])
         #expect(summary.files.first?.interfaces == 2)
         #expect(summary.files.first?.reportedDrops == 12)
+    }
+
+    @Test("drop counters are cumulative for each interface and section, and their sum can't overflow")
+    func dropCounters() throws {
+        let file = capture(.ethernet).pcapng(links: [.ethernet, .raw], drops: [(0, 5), (1, 3), (0, 12)])
+        #expect(try Reading.summary(file).files.first?.reportedDrops == 15)
+        #expect(try Reading.summary(file + file).files.first?.reportedDrops == 30)
+        let extreme = capture(.ethernet).pcapng(links: [.ethernet, .raw], drops: [(0, .max), (1, .max)])
+        #expect(try Reading.summary(extreme).files.first?.reportedDrops == .max)
     }
 
     @Test("IPv4 options and IPv6")

@@ -44,6 +44,26 @@ import Testing
         #expect(server.startDirectory == "/")
     }
 
+    @Test(
+        "the binary that a node reports is used only if it is a server that no other user can replace",
+        arguments: [
+            ("redis-server", 0o755, 0o755, "/bin/redis-server"), ("redis-server", 0o1777, 0o755, "redis-server"),
+            ("redis-server", 0o755, 0o757, "redis-server"), ("other", 0o755, 0o755, nil),
+        ] as [(String, mode_t, mode_t, String?)]
+    )
+    func reportedBinary(name: String, directoryMode: mode_t, fileMode: mode_t, expected: String?) throws {
+        let root = try TemporaryDirectory("search")
+        defer { root.remove() }
+        mkdir(root.file("bin"), 0o700)
+        try root.write("", to: "bin/\(name)")
+        chmod(root.file("bin"), directoryMode)
+        chmod(root.file("bin/\(name)"), fileMode)
+        var cluster = try SampleCluster()
+        cluster[9002].infoLines = ["executable:/bin/\(name)"]
+        let search = ServerFileSearch(for: cluster.samples[0], in: FileTree(root.path), peers: [cluster.samples[1]])
+        #expect(search.binary(for: Int(geteuid())) == expected)
+    }
+
     @Test("outside a cluster, the config file with a log wins against that of an unused package")
     func unusedPackage() throws {
         let root = try TemporaryDirectory("search")

@@ -90,6 +90,31 @@ extension RealClusters {
             }
         }
 
+        @Test("a second signal does not end a Sentinel handover while there could be two masters")
+        func repeatedSignal() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                // The Sentinels' promotion has no effect, so the handover waits until the test promotes the replica.
+                for sentinel in group.sentinels {
+                    for command in ["SLAVEOF", "REPLICAOF"] {
+                        try sentinel.execute("SENTINEL", "SET", "main", "rename-command", command, "EXISTS")
+                    }
+                }
+                let drain = try group.startDoctor([
+                    "fix", group[0].name, "--drain", group[0].name, "--wait", "1m", "--apply", "--yes", "--no-host",
+                ])
+                try await wait(for: "the Sentinel's promotion") { try group[1].calls(of: "exists") > 0 }
+                drain.process.signal(SIGINT)
+                drain.process.signal(SIGTERM)
+                try await wait(for: "a reaction to the second signal") {
+                    drain.errors.contains("can't be interrupted safely") || !drain.process.isRunning
+                }
+                try group[1].execute("REPLICAOF", "NO", "ONE")
+                let run = try await drain.end()
+                #expect(run.exit == 130, "\(run.text)")
+                #expect(try group[0].info("role") == "slave", "\(run.text)")
+            }
+        }
+
         @Test("a replica that has evicted a few keys on its own is not promoted")
         func evictedKeys() async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

@@ -102,6 +102,47 @@ extension RealClusters {
             }
         }
 
+        @Test("undo with --no-host does not read the config file, and so does not rewrite it")
+        func undoWithoutHost() async throws {
+            try await withServer { group, server in
+                try #require(try await group.apply(choice[0], choice[1]).exit == 0)
+                let repaired = server.directory.read("redis.conf")
+                let undo = try await group.doctor("fix", "--undo", "--yes", "--no-host")
+                #expect(undo.output.contains("can't be checked for pending edits"), "\(undo.text)")
+                #expect(server.directory.read("redis.conf") == repaired)
+            }
+        }
+
+        @Test("the directories of a new journal and of an edited file are synced", .requires(.compiler))
+        func syncedDirectories() async throws {
+            let directory = try TemporaryDirectory("sync")
+            defer { directory.remove() }
+            let source = #"""
+                #include <stdio.h>
+                #include <unistd.h>
+                int fsync(int descriptor) {
+                    char link[64], path[4096] = "";
+                    snprintf(link, sizeof link, "/proc/self/fd/%d", descriptor);
+                    if (readlink(link, path, sizeof path - 1) > 0) fprintf(stderr, "%s synced\n", path);
+                    return 0;
+                }
+                """#
+            try directory.write(source, to: "fsync.c")
+            let library = directory.file("fsync.so")
+            let arguments = ["-shared", "-fPIC", "-o", library, directory.file("fsync.c")]
+            try await SpawnedProcess.run(Requirement.compiler.path, arguments: arguments, in: directory)
+            let node = directory.file("node")
+            mkdir(node, 0o700)
+            try directory.write("port 9001\nappendonyl yes\n", to: "node/redis.conf")
+            let fix = try await directory.doctor(
+                ["fix", node, "--apply", "--yes"],
+                environment: ["LD_PRELOAD": library]
+            )
+            for path in ["/rcdoctor", "/rcdoctor/journals", node] {
+                #expect(fix.errors.contains("\(path) synced"), "\(fix.text)")
+            }
+        }
+
         @Test("undo keeps a later edit of the repaired setting itself, however often it is run")
         func undoSameSetting() async throws {
             try await withServer { group, server in

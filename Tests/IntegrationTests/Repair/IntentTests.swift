@@ -78,6 +78,30 @@ extension RealClusters {
             }
         }
 
+        @Test("a backup keeps a function that is not UTF-8, and outlasts a restore and an undo")
+        func binaryFunction() async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let code = #"#!lua name=raw\nredis.register_function("raw", function() return "\351" end)"#
+                _ = try await group.shell("printf '\(code)' | redis-cli -p \(group[0].port) -x FUNCTION LOAD")
+                try group[0].writeKeys(count: 10, prefix: "key", replicas: 1)
+                try await group[1].lockOut()
+                try group[0].askAll([["FLUSHALL"], ["FUNCTION", "FLUSH"]])
+                let fix = try await group.doctorOnAll(
+                    "fix",
+                    "--apply",
+                    "--allow",
+                    "destructive",
+                    "--confirm",
+                    group.names[1]
+                )
+                let file = String(try #require(fix.output.firstMatch(of: /--restore (\S+)/), "\(fix.text)").1)
+                let restore = try await group.doctorOnAll("fix", "--restore", file, "--yes")
+                #expect(try group[0].ask("FCALL", "raw", "0").bytes == [0xE9], "\(restore.text)")
+                _ = try await group.doctor("fix", "--undo", "--yes")
+                #expect(FileManager.default.fileExists(atPath: file))
+            }
+        }
+
         @Test(
             "a replica keeps the keys that were written to it, and the functions that only it has",
             arguments: [true, false]

@@ -148,9 +148,12 @@ extension RealClusters {
                     try await wait(for: "the refused login to be the first finding") {
                         try await scan(sentinel, targets).report.problems.first?.rule == "sentinel/login-refused"
                     }
-                    // The master has no client name for a Sentinel that fails to authenticate.
+                    // The master has no client name for a Sentinel that fails to authenticate. A scan recognizes it
+                    // by a rejected PUBLISH, which the Sentinel first sends two seconds after its start.
                     let byMaster = ["\(master.endpoint)"] + targets.dropFirst()
-                    #expect(try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused")
+                    try await wait(for: "the same finding in a scan of the master") {
+                        try await scan(master, byMaster).report.problems.first?.rule == "sentinel/login-refused"
+                    }
                     let run = try await sentinel.directory.doctor(["fix"] + targets + ["--apply", "--yes"])
                     #expect(run.exit == 0 && run.text.contains("auth-pass <password>"), "\(run.text)")
                     #expect(!run.text.contains("secret"))

@@ -41,6 +41,8 @@ package struct ProcessRun: Sendable {
 
         /// The output so far.
         package var output: String { directory.read("output") ?? "" }
+        /// What the process has written to standard error so far.
+        package var errors: String { directory.read("errors") ?? "" }
 
         /// As ``end(within:)``, and how much memory it had at most, in megabytes.
         package func endMeasured(within limit: Duration = .seconds(300)) async throws -> (

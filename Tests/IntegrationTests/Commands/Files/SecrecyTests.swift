@@ -11,6 +11,31 @@ extension RealClusters {
 
         private let password = "Zk7-never-written-anywhere"
 
+        @Test("no command shows or saves the value of a key, even with --include-user-data")
+        func values() async throws {
+            let value = "value-of-a-key"
+            try await TestServer.with(settings: ["slowlog-log-slower-than 0"]) { server in
+                try server.askAll([
+                    ["SET", "text", value], ["RPUSH", "jobs"] + Array(repeating: value, count: 2000),
+                    ["XADD", "events", "*", value, value], ["XGROUP", "CREATE", "events", "workers", "0"],
+                    ["CONFIG", "SET", "maxmemory", "1"],
+                ])
+                let questions = ["jobs are stuck", "OOM command not allowed", "slow"].map {
+                    ["why", $0, server.name, "--for", "1s", "--include-user-data"]
+                }
+                for command in [["scan", server.name, "--include-user-data"], ["keys", server.name]] + questions {
+                    let run = try await server.directory.doctor(command + ["--format", "json"])
+                    #expect(run.output.hasPrefix("{"), "\(run.text)")
+                    #expect(!run.text.contains(value), "\(command)")
+                }
+                let snapshots = try files(below: server.directory.path).filter { $0.hasSuffix(".rcd") }
+                try #require(!snapshots.isEmpty)
+                for file in snapshots {
+                    #expect(try Data(contentsOf: URL(fileURLWithPath: file)).range(of: Data(value.utf8)) == nil)
+                }
+            }
+        }
+
         @Test(
             "after scans, a failed repair, a repair and an undo, given the password in every way, no file holds it",
             .tags(.long)

@@ -62,6 +62,33 @@ import Testing
         }
     }
 
+    @Test("an interrupted restore stops its temporary server, and removes that server's copy of the data")
+    func restore() async throws {
+        try await with { directory in
+            let backup = directory.file("backup")
+            mkdir(backup, 0o700)
+            try directory.write("", to: "backup/redis.conf")
+            let script = """
+                #!/bin/sh
+                pwd >\(directory.file("started"))
+                while [ -e \(directory.file("started")) ]; do sleep 0.05; done
+                exec redis-server "$@"
+                """
+            try directory.write(script, to: "server")
+            chmod(directory.file("server"), 0o700)
+            let restore = try directory.startDoctor([
+                "fix", "127.0.0.1:1", "--restore", backup, "--server", directory.file("server"),
+            ])
+            try await wait(for: "the server's start") { directory.read("started")?.hasSuffix("\n") == true }
+            let copy = String(try #require(directory.read("started")).dropLast())
+            restore.process.signal(SIGINT)
+            unlink(directory.file("started"))
+            let run = try await restore.end()
+            #expect(run.exit == 130, "\(run.text)")
+            #expect(access(copy, F_OK) != 0)
+        }
+    }
+
     @Test("under nohup, SIGHUP is ignored")
     func nohup() async throws {
         try await ScriptedNode.with(.neverAnswer) { silent in

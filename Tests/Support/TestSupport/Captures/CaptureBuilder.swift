@@ -78,7 +78,7 @@ package struct CaptureBuilder {
         links: [Link]? = nil,
         bigEndian: Bool = false,
         nanoseconds: Bool = false,
-        drops: Int? = nil
+        drops: [(interface: Int, total: Int)] = []
     ) -> [UInt8] {
         func word(_ value: Int) -> [UInt8] { Self.word(value, bigEndian: bigEndian) }
         func half(_ value: Int) -> [UInt8] {
@@ -101,11 +101,12 @@ package struct CaptureBuilder {
                     + word(frame.length) + frame.bytes
             )
         }
-        if let drops {
+        for (interface, total) in drops {
             file += block(
                 5,
-                body: word(0) + word(0) + word(0) + half(5) + half(8)
-                    + (bigEndian ? word(0) + word(drops) : word(drops) + word(0)) + half(0) + half(0)
+                body: word(interface) + word(0) + word(0) + half(5) + half(8)
+                    + (bigEndian ? word(total >> 32) + word(total) : word(total) + word(total >> 32)) + half(0)
+                    + half(0)
             )
         }
         return file
