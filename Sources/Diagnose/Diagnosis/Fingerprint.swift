@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 package import RuleFormat
 package import Rules
@@ -9,10 +10,7 @@ package enum Fingerprint {
     /// - Parameter name: an id to use instead of the rule's own.
     package static func of(_ rule: Rule, row: ResultRow, as name: String? = nil) -> String {
         let parts = [name ?? rule.id] + rule.applying(row).key.flatMap { [$0, (row[$0] ?? .null).description] }
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in parts.joined(separator: "\u{1F}").utf8 {
-            hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
-        }
+        let hash = FNV1a.hash(parts.joined(separator: "\u{1F}"))
         let hex = String(hash, radix: 16)
         return String(repeating: "0", count: 16 - hex.count) + hex
     }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 
 /// Request counts per key; kept only if the user asks for key names.
@@ -85,10 +86,9 @@ struct KeyTable {
         entries = Dictionary(uniqueKeysWithValues: kept.map { ($0.key, $0.value) })
     }
 
-    /// FNV-1a.
+    /// A 32-bit hash that is never 0.
     static func hash(_ name: UnsafeRawBufferPointer) -> UInt32 {
-        var hash: UInt64 = 0xCBF2_9CE4_8422_2325
-        for byte in name { hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3 }
+        let hash = FNV1a.hash(name)
         return max(1, UInt32(truncatingIfNeeded: hash ^ hash >> 32))
     }
 }
