@@ -200,12 +200,9 @@ package struct Container: Sendable {
 
     /// Takes `512m` or `1.5gb` of Docker, where units are powers of 1024, or `512Mi` and `1G` of Kubernetes.
     mutating func limitMemory(to size: SourceText) {
-        let digits = size.text.prefix { $0.isNumber || $0 == "." }
-        let unit = size.text.dropFirst(digits.count).trimmingPrefix(" ")
-        let letters = isPod ? ["k", "M", "G", "T"] : ["k", "m", "g", "t"]
-        let power = letters.firstIndex(of: isPod ? String(unit.prefix(1)) : unit.prefix(1).lowercased()).map { $0 + 1 }
-        guard var bytes = Double(digits), power != nil || unit.isEmpty || unit == "b" else { return }
-        for _ in 0..<(power ?? 0) { bytes *= isPod && !unit.hasSuffix("i") ? 1000 : 1024 }
+        guard let bytes = isPod ? ResourceQuantity.value(size.text) : ResourceQuantity.dockerBytes(size.text) else {
+            return
+        }
         if bytes >= 1, bytes < 1e18 { memoryLimit = (Int(bytes), size.place) }
     }
 }

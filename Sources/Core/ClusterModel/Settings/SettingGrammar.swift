@@ -21,10 +21,7 @@ enum SettingGrammar: String, CustomStringConvertible {
             arguments.count == 2 && (UInt16(arguments[1]) != nil || arguments.joined().lowercased() == "noone")
         case .save: arguments.isEmpty || Self.groups(arguments, of: 2) { Int($0[0]) ?? 0 > 0 && Int($0[1]) ?? -1 >= 0 }
         case .outputLimits:
-            Self.groups(arguments, of: 4) { limit in
-                ["normal", "slave", "replica", "pubsub"].contains(limit[0].lowercased())
-                    && limit.dropFirst().allSatisfy { SettingText.bytes($0.lowercased()) != nil }
-            }
+            Self.groups(arguments, of: 4) { OutputBufferLimit($0) != nil }
         case .oomScores: arguments.count == 3 && arguments.allSatisfy { Int($0).map((-2000...2000).contains) ?? false }
         case .percentiles: arguments.allSatisfy { Double($0).map((0...100).contains) ?? false }
         }

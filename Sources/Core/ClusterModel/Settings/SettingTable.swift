@@ -71,7 +71,7 @@ package enum SettingTable {
 
         /// An empty value is zero.
         private static func size(_ text: String) -> Int? {
-            text.isEmpty ? 0 : SettingText.bytes(text.lowercased())
+            text.isEmpty ? 0 : SettingText.bytes(text)
         }
 
         /// Digits alone: no sign `+`, no unit.

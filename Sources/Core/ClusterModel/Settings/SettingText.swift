@@ -41,9 +41,11 @@ package enum SettingText {
     }
 
     /// A number with a unit, as `memtoull` in `util.c` reads it; also one without.
-    static func bytes(_ text: String) -> Int? {
+    package static func bytes(_ text: String) -> Int? {
         let digits = text.prefix { $0.isASCII && $0.isNumber || $0 == "-" }
-        guard let number = Int(digits), let factor = units[String(text.dropFirst(digits.count))] else { return nil }
+        guard let number = Int(digits), let factor = units[text.dropFirst(digits.count).lowercased()] else {
+            return nil
+        }
         let (product, overflow) = number.multipliedReportingOverflow(by: factor)
         return overflow ? nil : product
     }
@@ -64,17 +66,11 @@ package enum SettingText {
 
     /// Each class with its three limits; classes that are not named keep their defaults.
     private static func outputLimits(_ values: [String]) -> String {
-        var limits = ["normal": "0 0 0", "replica": "268435456 67108864 60", "pubsub": "33554432 8388608 60"]
-        for value in values {
-            var rest = tokens(value)[...]
-            while rest.count >= 4 {
-                let name = rest.removeFirst().lowercased()
-                let numbers = rest.prefix(3).map(word).joined(separator: " ")
-                limits[name == "slave" ? "replica" : name] = numbers
-                rest = rest.dropFirst(3)
-            }
+        let configured = values.flatMap(OutputBufferLimit.list)
+        let limits = OutputBufferLimit.defaults.map { limit in
+            configured.last { $0.clientClass == limit.clientClass } ?? limit
         }
-        return limits.keys.sorted().map { "\($0) \(limits[$0] ?? "")" }.joined(separator: " ")
+        return limits.map(\.text).joined(separator: " ")
     }
 
     /// Sorts the letters; `A` stands for the event classes that it includes in every version.

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 package import GRDB
 
@@ -9,17 +10,13 @@ package enum OutputLimitDerivation: Derivation {
     }
 
     private static func limits(_ node: String, text: String) -> [OutputLimitFact] {
-        let fields = text.split(separator: " ").map(String.init)
-        return stride(from: 0, to: fields.count - fields.count % 4, by: 4).compactMap { start in
-            guard let hard = Int(fields[start + 1]), let soft = Int(fields[start + 2]),
-                let seconds = Int(fields[start + 3])
-            else { return nil }
-            return OutputLimitFact(
+        OutputBufferLimit.list(in: text).map { limit in
+            OutputLimitFact(
                 node: node,
-                kind: fields[start] == "slave" ? "replica" : fields[start],
-                hardBytes: hard,
-                softBytes: soft,
-                softSeconds: seconds
+                kind: limit.clientClass.rawValue,
+                hardBytes: limit.hardBytes,
+                softBytes: limit.softBytes,
+                softSeconds: limit.softSeconds
             )
         }
     }

@@ -62,7 +62,7 @@ package struct NodeLimits: Sendable {
     }
 
     mutating func set(_ name: String, to value: String) {
-        if name == "maxmemory" { limit = Self.bytes(value) ?? limit }
+        if name == "maxmemory" { limit = SettingText.bytes(value) ?? limit }
         if name == "maxmemory-policy" { evicts = value != "noeviction" }
     }
 
@@ -115,7 +115,8 @@ package struct NodeLimits: Sendable {
     /// Why a new value would make the node evict keys or reject writes; nil if the value is harmless.
     func memoryShortage(bySetting setting: String, to value: String, name: String) -> String? {
         if setting == "repl-backlog-size" {
-            return evicts && isMaster ? memoryShortage(for: (Self.bytes(value) ?? 0).minus(backlog), name: name) : nil
+            return evicts && isMaster
+                ? memoryShortage(for: (SettingText.bytes(value) ?? 0).minus(backlog), name: name) : nil
         }
         var changed = self
         changed.set(setting, to: value)
@@ -140,15 +141,6 @@ package struct NodeLimits: Sendable {
         guard evicts, limit > 0, keys > 0, used > mark else { return nil }
         return "\(name) uses \(Self.size(used)), and would evict keys to stay below \(Self.size(limit)). Use a "
             + "higher maxmemory."
-    }
-
-    /// A size as CONFIG SET takes it: `100mb`, `1g`.
-    private static func bytes(_ value: String) -> Int? {
-        let digits = value.prefix(while: \.isNumber)
-        let units = [
-            "": 1, "b": 1, "k": 1000, "kb": 1 << 10, "m": 1_000_000, "mb": 1 << 20, "g": 1_000_000_000, "gb": 1 << 30,
-        ]
-        return Int(digits).flatMap { units[value.dropFirst(digits.count).lowercased()]?.times($0) }
     }
 
     private static func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }

@@ -167,9 +167,8 @@ package struct RepairStep: Sendable, Hashable, Codable {
     private static func isZero(_ size: some StringProtocol) -> Bool { Int(size.prefix(while: \.isNumber)) == 0 }
 
     /// Classes of clients without a hard limit: `normal 0 0 0 slave 268435456 67108864 60`.
-    private static func unlimited(_ limits: String) -> Set<Substring> {
-        let fields = limits.split(separator: " ")
-        return Set(stride(from: 0, to: fields.count - 1, by: 4).filter { isZero(fields[$0 + 1]) }.map { fields[$0] })
+    private static func unlimited(_ limits: String) -> Set<OutputBufferLimit.ClientClass> {
+        Set(OutputBufferLimit.list(in: limits).filter { $0.hardBytes == 0 }.map(\.clientClass))
     }
 
     package var isForget: Bool { if case .forget = action { true } else { false } }
