@@ -32,7 +32,7 @@ extension Lab {
 
     /// The processes that run `lab helper` in this lab's directory.
     package var helpers: [Int32] {
-        let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        let entries = FileTree().names(in: "/proc")
         return entries.compactMap { Int32($0) }.filter { pid in
             let directory = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/\(pid)/cwd")
             guard directory == self.directory.helpers else { return false }

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// A running server of the lab, identified through `/proc` and never by a stored pid alone.
 package struct ServerProcess: Sendable, Hashable {
@@ -9,7 +10,7 @@ package struct ServerProcess: Sendable, Hashable {
 
     /// Every process that runs this binary from within this directory, forked children last.
     static func find(in directory: String, executable: String) -> [ServerProcess] {
-        let entries = (try? FileManager.default.contentsOfDirectory(atPath: "/proc")) ?? []
+        let entries = FileTree().names(in: "/proc")
         let found = entries.compactMap { Int32($0) }.filter {
             isServer($0, directory: directory, executable: executable)
         }

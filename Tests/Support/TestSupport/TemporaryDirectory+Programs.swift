@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// Processes that use the directory as their home.
 extension TemporaryDirectory {
@@ -15,7 +16,7 @@ extension TemporaryDirectory {
     var processIDs: [Int32] {
         let files = FileManager.default
         let prefix = URL(filePath: path).resolvingSymlinksInPath().path + "/"
-        return ((try? files.contentsOfDirectory(atPath: "/proc")) ?? []).compactMap { Int32($0) }.filter {
+        return FileTree().names(in: "/proc").compactMap { Int32($0) }.filter {
             (try? files.destinationOfSymbolicLink(atPath: "/proc/\($0)/cwd") + "/")?.hasPrefix(prefix) == true
         }
     }
