@@ -228,7 +228,7 @@ extension NodeSample {
     }
 
     /// The host that it announces: reaching a node at another address doesn't put it on another host.
-    package var host: String {
+    package var announcedHost: String {
         guard let host = nodes?.myself?.host, !host.isEmpty else { return endpoint.host }
         return host
     }
@@ -285,7 +285,7 @@ extension NodeSample {
         guard let own = nodes?.myself else { return nil }
         let ports = ports
         let announced = ports.hasPlainAndTLS && config != nil ? ports.announcedBus : own.busPort
-        return Endpoint(host: host, port: announced ?? own.port + NodePorts.busOffset)
+        return Endpoint(host: announcedHost, port: announced ?? own.port + NodePorts.busOffset)
     }
 
     /// The port on which its cluster bus listens; nil if its settings are unknown.

@@ -351,8 +351,3 @@ struct HandoverPlanner {
         )
     }
 }
-
-extension Examination {
-    /// The Kubernetes node of a pod, or else the host in the node's address.
-    func host(of node: NodeSample) -> String { hosts.containers[node.name]?.host ?? node.host }
-}

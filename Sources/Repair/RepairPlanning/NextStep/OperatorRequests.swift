@@ -206,7 +206,9 @@ struct OperatorRequests {
         var sentences: [String] = []
         let unreachable = members.filter { $0.absence == .hostUnreachable }
         let hosts =
-            examination.hosts.allContainers.isEmpty ? Set(unreachable.map(\.host)).sorted() : unreachable.map(\.name)
+            examination.hosts.allContainers.isEmpty
+            ? Set(unreachable.compactMap(\.address).compactMap { Endpoint($0)?.host }).sorted()
+            : unreachable.map(\.name)
         if !hosts.isEmpty { sentences.append(language.localized("Bring \(language.names(hosts)) back online.")) }
         for member in members {
             switch member.absence {

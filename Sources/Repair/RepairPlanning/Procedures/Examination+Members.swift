@@ -4,6 +4,7 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
+import HostAccess
 import Hosts
 package import Nodes
 import RuleFormat
@@ -276,4 +277,9 @@ extension Examination {
     func liveReplicas(of master: NodeID) -> [NodeSample] {
         clusterMembers.filter { $0.nodes?.myself?.masterID == master }
     }
+}
+
+extension Examination {
+    /// The host that a node runs on: the Kubernetes node of a pod, or else the host that the node announces.
+    func host(of node: NodeSample) -> String { hosts.containers[node.name]?.host ?? node.announcedHost }
 }

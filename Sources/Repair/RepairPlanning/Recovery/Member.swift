@@ -20,7 +20,6 @@ struct Member: Equatable {
 
     /// Its address, or its ID if that address is lost or belongs to another server.
     var name: String { (absence == .replaced ? nil : address) ?? line?.id.short ?? "" }
-    var host: String { address.flatMap { Endpoint($0)?.host } ?? "" }
     /// Whether only its ID is left.
     var isGhost: Bool { absence == .replaced || absence == .addressLost }
 

@@ -36,9 +36,9 @@ struct AddReplica: Procedure {
             return replicas.count >= max(2, own + 2) ? (donor, replicas) : nil
         }
         let best = donors.max { ($0.replicas.count, $1.donor.name) < ($1.replicas.count, $0.donor.name) }
-        guard let best, let spare = Self.spare(best.replicas, for: master) else {
+        guard let best, let spare = Self.spare(best.replicas, for: master, in: examination) else {
             // A master without slots may have been added for a reshard.
-            guard own == 0, let node = Self.spare(empty, for: master) else {
+            guard own == 0, let node = Self.spare(empty, for: master, in: examination) else {
                 return ProcedureResult(instructions: own == 0 ? Self.advice(for: master, in: examination) : [])
             }
             let title = examination.language.localized(
@@ -67,8 +67,10 @@ struct AddReplica: Procedure {
     }
 
     /// Prefers a replica on a different host than the master.
-    private static func spare(_ replicas: [NodeSample], for master: NodeSample) -> NodeSample? {
+    private static func spare(_ replicas: [NodeSample], for master: NodeSample, in examination: Examination)
+        -> NodeSample?
+    {
         let ordered = replicas.sorted { $0.name < $1.name }
-        return ordered.last { $0.host != master.host } ?? ordered.last
+        return ordered.last { examination.host(of: $0) != examination.host(of: master) } ?? ordered.last
     }
 }

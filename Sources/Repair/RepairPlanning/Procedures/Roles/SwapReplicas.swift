@@ -16,15 +16,17 @@ struct SwapReplicas: Procedure {
         guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {
             return ProcedureResult()
         }
-        let host = master.host
+        let host = examination.host(of: master)
         let own = examination.liveReplicas(of: id).sorted { $0.name < $1.name }
-        guard let near = own.first, !own.contains(where: { $0.host != host }) else { return ProcedureResult() }
+        guard let near = own.first, !own.contains(where: { examination.host(of: $0) != host }) else {
+            return ProcedureResult()
+        }
         var best: (gain: Int, master: NodeSample, replica: NodeSample)?
-        for other in examination.masters where other.name != master.name && other.host != host {
+        for other in examination.masters where other.name != master.name && examination.host(of: other) != host {
             guard let otherID = other.id else { continue }
-            for replica in examination.liveReplicas(of: otherID) where replica.host != host {
+            for replica in examination.liveReplicas(of: otherID) where examination.host(of: replica) != host {
                 // Prefer a shard that has the same problem, since the swap repairs both.
-                let gain = replica.host == other.host ? 1 : 0
+                let gain = examination.host(of: replica) == examination.host(of: other) ? 1 : 0
                 if best.map({ gain > $0.gain }) ?? true { best = (gain, other, replica) }
             }
         }
