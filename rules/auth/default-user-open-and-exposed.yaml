@@ -61,8 +61,7 @@ cases:
       WHERE n.state = 'answered' AND n.auth_required = 0
         AND n.node NOT IN (SELECT p.node FROM acl_password AS p WHERE p.user = 'default' AND p.origin = 'live')
         -- What listens on loopback only can't be reached from elsewhere.
-        AND b.value NOT IN ('127.0.0.1 ::1', '127.0.0.1 -::1', '::1', 'localhost')
-        AND NOT (b.value LIKE '127.%' AND b.value NOT LIKE '% %')
+        AND NOT binds_only_loopback(b.value)
     message: >-
       {node:node} accepts network connections (bind is "{bind}") with no password and with protected mode disabled
     evidence:

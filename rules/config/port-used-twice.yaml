@@ -25,7 +25,7 @@ sql: |
       AND m.origin IS NOT 'predicted', 0)
     -- Each listens on one address, and not on the same.
     AND NOT COALESCE(d.value <> e.value AND d.value || e.value NOT GLOB '*[* ]*'
-      AND '0.0.0.0' NOT IN (d.value, e.value) AND '::' NOT IN (d.value, e.value), 0)
+      AND NOT is_unspecified(d.value) AND NOT is_unspecified(e.value), 0)
   GROUP BY a.deployment, a.port, a.host
 message: "{file} and {other_file} both use port {port}{how}"
 impact: "The server that starts second exits, and the cluster has fewer nodes than planned."

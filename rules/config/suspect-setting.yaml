@@ -224,7 +224,7 @@ cases:
         a.node AS settable, host_of(a.node) AS wanted
       FROM address_claim AS a
       JOIN node AS n ON n.node = a.node
-      WHERE a.address GLOB '127.0.0.1:*' AND a.node NOT GLOB '127.*' AND a.own = 0
+      WHERE is_localhost(a.address) AND NOT is_loopback(a.node) AND a.own = 0
     breaks: []
     explains: [auth/tls-refused, topology/node-unresponsive, network/stale-ip-after-restart]
   connections:

@@ -18,7 +18,7 @@ sql: |
   LEFT JOIN (
     SELECT DISTINCT n.node AS node FROM listener AS l
     JOIN node AS n ON n.port = l.port AND l.address <> n.host AND l.node IS NULL
-    WHERE l.address NOT IN ('0.0.0.0', '::', '*') AND (n.host = l.machine OR n.host LIKE '127.%'
+    WHERE NOT is_unspecified(l.address) AND (n.host = l.machine OR is_loopback(n.host)
       OR l.machine IN (SELECT x.machine FROM host AS x WHERE ' ' || x.addresses || ' ' LIKE '% ' || n.host || ' %'))
   ) AS e ON e.node = m.node
   WHERE m.elsewhere = 1
@@ -85,7 +85,7 @@ cases:
       SELECT m.id AS id, m.node AS node, m.role AS role, m.slot_count AS slot_count, m.observers AS observers,
         COALESCE(t.host || ':' || t.port, 'unknown_address') AS address, h.machine AS twin, t.host AS twin_address,
         t.port AS twin_port,
-        CASE WHEN t.host LIKE '127.%' OR t.host IN ('::1', 'localhost') THEN 'loopback'
+        CASE WHEN is_loopback(t.host) THEN 'loopback'
           WHEN h.machine IS NOT NULL THEN 'duplicate' ELSE 'other_node' END AS how,
         IIF(h.machine IS NULL, NULL, 'duplicate_address') AS "case"
       FROM ghost_member AS g
@@ -96,7 +96,7 @@ cases:
         FROM host AS o
         JOIN host_process AS p ON p.machine = o.machine
         JOIN node AS n ON n.node = p.node
-      ) AS h ON h.addresses LIKE '% ' || t.host || ' %' AND t.host NOT LIKE '127.%' AND h.host <> t.host
+      ) AS h ON h.addresses LIKE '% ' || t.host || ' %' AND NOT is_loopback(t.host) AND h.host <> t.host
       LEFT JOIN cluster_info AS i ON i.slots_fail >= g.slot_count
       WHERE g.slot_count > 0
         AND (g.new_id IS NULL OR g.new_id IN (SELECT o.id FROM member AS o WHERE o.observers > 0))

@@ -18,8 +18,7 @@ sql: |
       WHERE s.node = c.node AND s.in_container = 0 AND s.cluster_enabled IS NOT 1) AS assumption
   FROM config AS c
   JOIN elsewhere AS e ON e.node IS NOT NULL
-  -- 127.0.0.1 -::1 is what the shipped file has.
-  WHERE c.name = 'bind' AND c.value IN ('127.0.0.1', '127.0.0.1 -::1', '127.0.0.1 ::1', '::1', 'localhost')
+  WHERE c.name = 'bind' AND binds_only_loopback(c.value)
     AND NOT EXISTS (SELECT 1 FROM config_file AS f JOIN config_file AS g ON g.node = e.node
       WHERE f.node = c.node AND f.deployment <> g.deployment)
   GROUP BY c.node
@@ -31,8 +30,8 @@ sql: |
   JOIN node AS o ON o.host = n.host
   JOIN host_process AS p ON p.node = o.node
   JOIN listener AS l ON l.machine = p.machine AND l.port = n.port AND COALESCE(l.node, n.node) = n.node
-    AND l.address IN ('127.0.0.1', '::1')
-  WHERE n.state = 'refused' AND n.host NOT IN ('127.0.0.1', '::1', 'localhost')
+    AND is_localhost(l.address)
+  WHERE n.state = 'refused' AND NOT is_localhost(n.host)
     AND NOT EXISTS (SELECT 1 FROM listener AS x WHERE x.machine = l.machine AND x.port = n.port AND x.address = n.host)
   GROUP BY n.node
 message: "{node:node} listens only on {value}, so it is unreachable from nodes on other hosts, such as {other:node}"
@@ -79,7 +78,7 @@ cases:
       FROM alone AS a
       JOIN alone AS o ON o.deployment = a.deployment AND o.node <> a.node
       JOIN config AS c ON c.node = a.node AND c.name = 'bind'
-      WHERE a.complete = 1 AND c.value IN ('127.0.0.1', '127.0.0.1 -::1', '127.0.0.1 ::1', '::1', 'localhost')
+      WHERE a.complete = 1 AND binds_only_loopback(c.value)
       GROUP BY a.node
     message: >-
       {node:node} listens only on {value}, so {other:node} can't reach it unless a proxy in its container or pod

@@ -28,7 +28,7 @@ sql: |
   FROM node AS n
   -- Loopback loses nothing: there the server is frozen, and accepts no more connections.
   LEFT JOIN probe AS p ON p.node = n.node AND p.kind = 'path' AND p.result = 'lossy'
-    AND n.host NOT LIKE '127.%' AND n.host NOT IN ('::1', 'localhost')
+    AND NOT is_loopback(n.host)
   LEFT JOIN measured AS m ON m.node = n.node
   LEFT JOIN network_card AS k ON k.node = n.node
   -- The counters of a connection include what it lost long ago.

@@ -17,8 +17,8 @@ sql: |
   WHERE c.own = 0
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
     -- One that listens on loopback only has no other address to be introduced at.
-    AND NOT (c.address NOT LIKE '127.%' AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
-      AND b.name = 'bind' AND b.origin = 'live' AND b.value IN ('127.0.0.1', '127.0.0.1 -::1', '127.0.0.1 ::1')))
+    AND NOT (NOT is_loopback(c.address) AND EXISTS (SELECT 1 FROM config AS b WHERE b.node = n.node
+      AND b.name = 'bind' AND b.origin = 'live' AND binds_only_loopback(b.value)))
     -- An address that it announces for clients is not one that the others remember.
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'

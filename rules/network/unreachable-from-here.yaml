@@ -129,7 +129,7 @@ cases:
         AND NOT EXISTS (
           SELECT 1 FROM traffic_command AS o
           WHERE o.node = c.server AND o.client <> c.client AND o.writes = 1 AND o.replies > o.errors
-            AND o.first_frame < c.last_frame AND o.last_frame > c.last_frame AND c.server NOT GLOB '127.*'
+            AND o.first_frame < c.last_frame AND o.last_frame > c.last_frame AND NOT is_loopback(c.server)
         )
         -- A restart: refused once or twice, and then it was back.
         AND NOT (c.count < :minimum AND EXISTS (
@@ -158,7 +158,7 @@ cases:
       SELECT m.node AS node, m.client AS client, m.target AS target, MIN(m.first_frame) AS first_frame
       FROM traffic_slot_map AS m
       -- The client then connects to itself, which a capture of the network does not show.
-      WHERE (m.target_host GLOB '127.*' OR m.target_host = '::1') AND m.client NOT GLOB '127.*'
+      WHERE is_loopback(m.target_host) AND NOT is_loopback(m.client)
         AND host_of(m.node) <> m.client
         -- A client that maps addresses works.
         AND m.client NOT IN (SELECT f.client_host FROM flow AS f WHERE f.served > 0)

@@ -9,9 +9,8 @@ sql: |
     COALESCE(m.quorum, 2) AS quorum
   FROM sentinel_master AS m
   -- An address that nobody answers at may be as wrong.
-  JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND o.host NOT LIKE '127.%'
-    AND o.host NOT IN ('::1', 'localhost')
-  WHERE m.host LIKE '127.%' OR m.host IN ('::1', 'localhost')
+  JOIN node AS o ON o.state IN ('answered', 'no_password', 'wrong_password', 'protected') AND NOT is_loopback(o.host)
+  WHERE is_loopback(m.host)
   GROUP BY m.node, m.name
 message: >-
   The Sentinel {node:node} reports the loopback address {host}:{port} for the master "{name}", so clients connect to

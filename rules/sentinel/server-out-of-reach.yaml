@@ -18,7 +18,7 @@ sql: |
     CASE WHEN n.state <> 'tls' THEN n.node END AS plain,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN MIN(c.origin) END AS blocked,
     CASE WHEN c.result = 'silent' AND n.state <> 'tls' THEN n.host END AS host, n.port AS port,
-    CASE WHEN c.result = 'silent' AND n.host LIKE '127.%' THEN n.host END AS loopback,
+    CASE WHEN c.result = 'silent' AND is_loopback(n.host) THEN n.host END AS loopback,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN c.target END AS deposed,
     CASE WHEN n.role = 'master' AND MAX(m.master = c.target) = 0 THEN 'replaced' ELSE '' END AS split
   FROM broken_connection AS c

@@ -13,7 +13,7 @@ sql: |
   JOIN node AS n ON n.id = a.id AND n.state = 'answered'
   JOIN node AS o ON o.id = b.id AND o.state = 'answered'
   -- Whoever looks for a node at a loopback address finds itself there, and takes it for its own.
-  WHERE (a.address NOT LIKE '127.%' OR n.host LIKE '127.%')
+  WHERE (NOT is_loopback(a.address) OR is_loopback(n.host))
     -- An address for clients alone does not confuse the nodes; network/announce-ip-wrong names its setting.
     AND NOT EXISTS (SELECT 1 FROM config AS c WHERE c.node IN (n.node, o.node) AND c.origin = 'live'
       AND c.name IN ('cluster-announce-client-ipv4', 'cluster-announce-client-ipv6', 'cluster-announce-client-port',

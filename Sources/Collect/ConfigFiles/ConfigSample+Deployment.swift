@@ -249,7 +249,7 @@ extension ConfigSample {
             return text(names[1]) == nil && !mayUseLoopback ? "nothing" : nil
         }
         let hasPeerElsewhere = servers.contains { $0.clusterEnabled == true && $0.hasOwnLoopback && $0.host != host }
-        if Endpoint(host: address, port: 1).isOnlyLocal, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
+        if HostKind(address) != .network, hasOwnLoopback, hasPeerElsewhere { return "loopback" }
         let inside = servers.flatMap { [$0.host] + ($0.container?.aliases ?? []) }
         let short = String(address.prefix { $0 != "." })
         return inside.contains(address) || inside.contains(short) || address.hasPrefix("172.") ? "inside" : "outside"

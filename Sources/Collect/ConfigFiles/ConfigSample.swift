@@ -148,12 +148,12 @@ package struct ConfigSample: Sendable {
     /// The announced address may have been copied, so it is the last resort.
     var host: String {
         if let container, !container.usesHostNetwork { return container.sharesNetworkOf ?? container.name }
-        return boundHost ?? assignedHost ?? text("cluster-announce-ip") ?? boundAddresses.first { $0.hasPrefix("127.") }
-            ?? "127.0.0.1"
+        let ipv4Loopback = boundAddresses.first { HostKind($0) == .loopback && AddressRange($0) != nil }
+        return boundHost ?? assignedHost ?? text("cluster-announce-ip") ?? ipv4Loopback ?? "127.0.0.1"
     }
 
     /// The bind address that identifies its host.
-    var boundHost: String? { boundAddresses.first { !Self.wildcardAddresses.contains($0) && !Self.isLoopback($0) } }
+    var boundHost: String? { boundAddresses.first { HostKind($0) == .network } }
 
     /// The address that it would announce, if set.
     var announced: Endpoint? {
@@ -166,7 +166,7 @@ package struct ConfigSample: Sendable {
     }
 
     /// Whether the server is reachable only from its own host.
-    package var isOnlyLocal: Bool { !boundAddresses.isEmpty && boundAddresses.allSatisfy(Self.isLoopback) }
+    package var isOnlyLocal: Bool { bind.isOnlyLoopback }
 
     /// A TLS file that is in use, if it is on this host: private keys are never fetched from another.
     func tlsFile(_ directive: String) -> [UInt8]? {
@@ -180,20 +180,13 @@ package struct ConfigSample: Sendable {
         if text("cluster-announce-ip") == address.host || hasOwnNetwork { return true }
         let isBound =
             boundAddresses.isEmpty
-            || boundAddresses.contains { Self.wildcardAddresses.contains($0) || $0 == address.host }
+            || boundAddresses.contains { HostKind($0) == .unspecified || $0 == address.host }
         return isBound && listens(on: address.port)
     }
 
-    var boundAddresses: [String] {
-        (last("bind")?.directive.values ?? []).map { $0.hasPrefix("-") ? String($0.dropFirst()) : $0 }
-            .filter { !$0.isEmpty }
-    }
+    var boundAddresses: [String] { bind.addresses }
 
-    private static let wildcardAddresses: Set<String> = ["*", "0.0.0.0", "::", "::*"]
-
-    private static func isLoopback(_ address: String) -> Bool {
-        address.hasPrefix("127.") || ["::1", "localhost"].contains(address)
-    }
+    private var bind: BindSetting { BindSetting(last("bind")?.directive.values ?? []) }
 
     /// Falls back to the file path if no port is set.
     package var node: String { runningNode ?? describedNode }

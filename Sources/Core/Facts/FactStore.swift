@@ -20,6 +20,7 @@ package struct FactStore: Sendable {
         configuration.prepareDatabase { db in
             // GRDB checks every column of every statement for its observers, and we have none.
             sqlite3_set_authorizer(db.sqliteConnection, nil, nil)
+            SQLFunctions.register(on: db.sqliteConnection)
             if SharedMemory.isAvailable { SharedMemory.raiseSizeLimit(of: db.sqliteConnection) }
         }
         // A unique name, so that rules can open read-only connections.

@@ -77,7 +77,6 @@ package struct RuleEngine: Sendable {
     package func query(_ sql: String) throws -> (columns: [String], rows: [ResultRow]) {
         // Unlike `store.read`, this refuses writes.
         try store.database.read { db in
-            if let connection = db.sqliteConnection { RuleFunctions.register(on: connection) }
             let statement = try db.makeStatement(sql: sql)
             let columns = statement.columnNames
             let rows = try Row.fetchAll(statement).map { row in

@@ -98,7 +98,7 @@ package struct Inquiry {
 
     /// The address, and for loopback the other ways to write it; no name is looked up.
     private static func spellings(of address: Endpoint) -> [String] {
-        let loopback = ["127.0.0.1", "::1", "localhost"]
+        let loopback = HostKind.localhostSpellings
         let others: [String] = loopback.contains(address.host) ? loopback : []
         return [address.description] + others.map { Endpoint(host: $0, port: address.port).description }
     }

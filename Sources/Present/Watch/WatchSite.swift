@@ -215,9 +215,8 @@ extension WatchSite {
 
     /// Whether the host of a request, with or without a port, is a loopback address.
     private static func isLoopback(_ host: String) -> Bool {
-        if host.hasPrefix("[::1]") { return true }
-        let name = String(host.prefix(while: { $0 != ":" }))
-        return name == "localhost" || name.hasPrefix("127.") && name.allSatisfy { $0.isNumber || $0 == "." }
+        let endpoint = Endpoint(host) ?? Endpoint("\(host):80")
+        return endpoint?.isLoopback == true
     }
 
     /// Turns the token of a header into a cookie, so that it never appears in a URL.

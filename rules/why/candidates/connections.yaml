@@ -181,9 +181,8 @@ announced-address:
     - sql: |
         SELECT r.observer AS observer, r.endpoint AS endpoint, r.port AS port
         FROM client_route AS r
-        WHERE r.source = 'CLUSTER SLOTS' AND (r.endpoint LIKE '127.%' OR r.endpoint = '::1') AND EXISTS (SELECT 1 FROM
-          client_route AS s WHERE s.source = 'seed' AND s.endpoint NOT LIKE '127.%' AND s.endpoint NOT LIKE '/%'
-          AND s.endpoint NOT IN ('::1', 'localhost'))
+        WHERE r.source = 'CLUSTER SLOTS' AND is_loopback(r.endpoint) AND EXISTS (SELECT 1 FROM
+          client_route AS s WHERE s.source = 'seed' AND NOT is_loopback(s.endpoint) AND NOT is_unix_socket(s.endpoint))
       source: "{observer} CLUSTER SLOTS"
       text: host "{endpoint}", port {port} is a loopback address, which remote clients can't use
   ruled_out_by:

@@ -75,7 +75,7 @@ struct TrafficFlags: ParsableArguments {
 
     /// The interface that carries these nodes' traffic.
     static func interface(to seeds: [Endpoint]) -> String {
-        let isHere = seeds.allSatisfy { $0.host == "localhost" || $0.host == "::1" || $0.host.hasPrefix("127.") }
+        let isHere = seeds.allSatisfy(\.isLoopback)
         return isHere && !seeds.isEmpty ? "lo" : "any"
     }
 }

@@ -41,8 +41,7 @@ struct ServingFlags: ParsableArguments {
             throw CommandError(.usage, "--listen '\(listen)': expected HOST:PORT, for example 127.0.0.1:9188")
         }
         let token = try tokenFile.map(Self.token)
-        let isLoopback = endpoint.host == "localhost" || endpoint.host == "::1" || endpoint.host.hasPrefix("127.")
-        guard isLoopback || token != nil else {
+        guard endpoint.isLoopback || token != nil else {
             throw CommandError(
                 .usage,
                 "--listen \(listen) is reachable from other hosts and requires an access token. Add --token-file FILE."

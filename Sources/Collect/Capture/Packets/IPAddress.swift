@@ -11,7 +11,7 @@ struct IPAddress: Hashable, Sendable {
     static let mapped: UInt64 = 0xFFFF << 32
 
     var isIPv4: Bool { high == 0 && low >> 32 == 0xFFFF }
-    var isLoopback: Bool { isIPv4 ? low >> 24 & 255 == 127 : high == 0 && low == 1 }
+    var isLoopback: Bool { HostKind(plainText) == .loopback }
 
     /// In the usual notation, with a zone as in `10.0.0.1%200`.
     var text: String { zone == 0 ? plainText : "\(plainText)%\(zone)" }

@@ -28,7 +28,7 @@ struct ConnectionReader {
             else {
                 return nil
             }
-            return (host.hasPrefix("::ffff:") ? String(host.dropFirst(7)) : host, port)
+            return (Endpoint.unmapped(host), port)
         }
     }
 

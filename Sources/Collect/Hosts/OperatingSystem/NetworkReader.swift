@@ -192,7 +192,7 @@ struct NetworkReader {
                 guard columns.count > 4, columns[0] == "ESTAB" else { continue }
                 let ends = [columns[3], columns[4]].compactMap { Endpoint(String($0)) }
                 guard ends.count == 2, ends.contains(where: { view.ports.contains($0.port) }) else { continue }
-                host = ends[1].host.hasPrefix("::ffff:") ? String(ends[1].host.dropFirst(7)) : ends[1].host
+                host = Endpoint.unmapped(ends[1].host)
                 continue
             }
             guard let host else { continue }

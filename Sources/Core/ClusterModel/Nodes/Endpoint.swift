@@ -33,10 +33,13 @@ package struct Endpoint: Sendable, Hashable {
         self.init(host: host.text, port: port)
     }
 
-    /// Whether the host is loopback or unspecified: another host given this address would reach itself.
-    package var isOnlyLocal: Bool {
-        host.hasPrefix("127.") || ["", "localhost", "0.0.0.0", "::", "::1"].contains(host) || host.hasPrefix("/")
-    }
+    package var isLoopback: Bool { HostKind(host) == .loopback }
+
+    /// Whether the host is loopback, unspecified or a Unix socket: another host given this address would reach itself.
+    package var isOnlyLocal: Bool { HostKind(host) != .network }
+
+    /// Returns an IPv4-mapped address such as `::ffff:10.0.0.1` as IPv4, and any other host unchanged.
+    package static func unmapped(_ host: String) -> String { String(host.trimmingPrefix("::ffff:")) }
 
     /// Whether the host is an IP address and not a name.
     package var hostIsAddress: Bool {

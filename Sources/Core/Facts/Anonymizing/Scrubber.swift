@@ -138,8 +138,8 @@ struct Scrubber {
     ]
 
     private static func isNonIdentifying(_ host: String) -> Bool {
-        ["", "?", "*", "-", "localhost", "0.0.0.0", "::", "::1", "live", "::*", "-::*", "-::1"].contains(host)
-            || host == Endpoint.misreadHost || host.hasPrefix("127.") && isIPv4(host)
+        ["?", "-", "live", "-::*", "-::1", Endpoint.misreadHost].contains(host)
+            || [.loopback, .unspecified].contains(HostKind(host))
     }
 
     private static func isWordCharacter(_ character: Character) -> Bool {

@@ -23,7 +23,7 @@ extension ConnectionAttemptSource {
                         WHEN a.failing AND a.result IN ('wrong_password', 'unknown_user', 'user_off') THEN a.result
                         WHEN a.failing THEN 'no_password'
                         WHEN n.state = 'busy' THEN 'busy'
-                        WHEN p.value = 'yes' AND w.origin NOT LIKE '127.%' THEN 'protected'
+                        WHEN p.value = 'yes' AND NOT is_loopback(w.origin) THEN 'protected'
                         ELSE 'refused_step' END AS result,
                     max(coalesce(w.down_ms, w.ok_reply_age_ms)) / 1000 AS since_seconds,
                     w.origin || ' SENTINEL MASTERS, REPLICAS and SENTINELS' AS source,

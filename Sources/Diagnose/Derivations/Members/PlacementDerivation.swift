@@ -42,17 +42,18 @@ package enum PlacementDerivation: Derivation {
             // A host name may resolve to loopback, too.
             let advertised: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
             let announced = advertised.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
-            let address = isLoopback(reached) ? announced : reached
+            let address = HostKind(reached) == .loopback ? announced : reached
             let host = hosts[node]
             let zone: String? = row["zone"]
             return PlacementFact(
                 node: node,
-                host: host ?? (isLoopback(address) ? examined ?? "loopback" : hostsByAddress[address] ?? address),
+                host: host
+                    ?? (HostKind(address) == .loopback ? examined ?? "loopback" : hostsByAddress[address] ?? address),
                 certain: host != nil,
                 zone: zone == "" ? nil : zone,
                 role: row.role ?? .master,
                 owner: row.role == .master && (row.number("slot_count") ?? 0) > 0,
-                loopback: Endpoint.isPlaceholder(announced) ? nil : isLoopback(announced)
+                loopback: Endpoint.isPlaceholder(announced) ? nil : HostKind(announced) == .loopback
             )
         }
     }
@@ -62,7 +63,4 @@ package enum PlacementDerivation: Derivation {
         try db.rows(sql).reduce(into: [:]) { $0[$1[0] as String] = $1[1] as String? }
     }
 
-    private static func isLoopback(_ address: String) -> Bool {
-        address.hasPrefix("127.") || address == "::1" || address == "localhost"
-    }
 }

@@ -34,7 +34,7 @@ package final class RuleConnection {
         for pragma in ["query_only = ON", "trusted_schema = OFF", "temp_store = MEMORY"] {
             guard sqlite3_exec(handle, "PRAGMA \(pragma)", nil, nil, nil) == SQLITE_OK else { throw lastError() }
         }
-        RuleFunctions.register(on: handle)
+        SQLFunctions.register(on: handle)
         for (limit, value) in Self.limits { sqlite3_limit(handle, limit, value) }
         if let maxText {
             // Load the schema first: its rows would exceed the limit.

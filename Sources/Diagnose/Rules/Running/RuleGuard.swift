@@ -18,14 +18,14 @@ final class RuleGuard {
     private var memoryBefore: Int64 = 0
 
     /// Functions that aggregate, compare or select; none that load, write, or inflate small inputs.
-    private static let functions: Set<String> = [
+    private static let functions = SQLFunctions.names.union([
         "abs", "avg", "ceil", "ceiling", "char", "coalesce", "count", "cume_dist", "dense_rank", "first_value", "floor",
         "format", "glob", "group_concat", "hex", "ifnull", "iif", "instr", "julianday", "lag", "last_value", "lead",
         "length",
         "like", "likelihood", "likely", "lower", "ltrim", "max", "min", "nth_value", "ntile", "nullif", "percent_rank",
         "printf", "quote", "rank", "replace", "round", "row_number", "rtrim", "sign", "substr", "substring", "sum",
-        "host_of", "is_dangerous", "port_of", "total", "trim", "typeof", "unicode", "unlikely", "upper",
-    ]
+        "total", "trim", "typeof", "unicode", "unlikely", "upper",
+    ])
     private static let tables = Set(FactCatalogue.tables.map(\.name))
 
     func beginPreparing() {

@@ -1,0 +1,12 @@
+/// The value of `bind`.
+package struct BindSetting: Sendable {
+    /// The addresses, without the `-` that marks an address as optional since Redis 6.2.
+    package let addresses: [String]
+
+    package init(_ arguments: [some StringProtocol]) {
+        addresses = arguments.map { String($0.hasPrefix("-") ? $0.dropFirst() : $0[...]) }.filter { !$0.isEmpty }
+    }
+
+    /// Whether there is an address, and each one is a loopback address.
+    package var isOnlyLoopback: Bool { !addresses.isEmpty && addresses.allSatisfy { HostKind($0) == .loopback } }
+}
