@@ -133,8 +133,9 @@ extension ConfigSample {
     /// Up to 6.0 a server rewrites its file in place; later versions rename a new file over it.
     var isFileMountedAlone: Bool {
         guard let start, let path = start.config, let mount = start.files.mount(of: path) else { return false }
+        let versionNumber = release?.version.number ?? .max
         return mount.target == FilePath.normalized(path) && !mount.isReadOnly
-            && release?.version.number ?? .max >= 60_200
+            && versionNumber >= 60_200
     }
 
     /// Where the port of this Sentinel is published, if it gives clients an address of the containers' network.
@@ -152,7 +153,7 @@ extension ConfigSample {
 
     /// The address that results from the announce settings of a replica or Sentinel; nil without a known host.
     func announcedAddress(host: String?, port announcedPort: String?) -> Endpoint? {
-        let port = announcedPort ?? "0" == "0" ? port : announcedPort.flatMap { Int($0) }
+        let port = announcedPort == nil || announcedPort == "0" ? port : announcedPort.flatMap { Int($0) }
         guard isComplete, let host = host.flatMap(Endpoint.plainHost), let port else { return nil }
         return Endpoint(host: host, port: port)
     }

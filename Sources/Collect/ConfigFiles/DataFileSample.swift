@@ -45,7 +45,7 @@ package struct DataFileSample: Sendable {
         node = file
         self.files = files
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
-        guard !isAOF, facts[0].bytes ?? .max <= Self.maxFullReadBytes else { return }
+        guard !isAOF, let fileBytes = facts[0].bytes, fileBytes <= Self.maxFullReadBytes else { return }
         if facts[0].state == "ok", let damage = DumpCollector.damage(of: file) {
             facts[0].state = "corrupt"
             facts[0].problem = damage
@@ -223,8 +223,9 @@ package struct DataFileSample: Sendable {
             fact.state = isLast ? "truncated" : "corrupt"
             fact.problem = "its last command is truncated"
         case .junk:
+            let fileBytes = fact.bytes ?? 0
             // Bytes of an RDB may look like the beginning of a command.
-            guard !hasRDB || tail.count < fact.bytes ?? 0 else { return }
+            guard !hasRDB || tail.count < fileBytes else { return }
             fact.state = "corrupt"
             fact.problem = "the file contains data that is not a valid command"
         }

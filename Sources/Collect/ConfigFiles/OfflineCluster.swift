@@ -41,7 +41,10 @@ package struct OfflineCluster {
     package init(_ files: FileSample) {
         // The rules for running servers assume that all servers form one cluster.
         let main = Deployments.main(of: files.configs)
-        let configs = files.configs.filter { $0.deployment ?? "" == main }
+        let configs = files.configs.filter {
+            let deployment = $0.deployment ?? ""
+            return deployment == main
+        }
         let isCluster = configs.contains { $0.clusterEnabled == true }
         let users = Dictionary(files.aclFiles.map { ($0.node, $0.rules) }) { first, _ in first }
         let data = Dictionary(files.dataFiles.map { ($0.node, $0.aofBytes) }) { first, _ in first }

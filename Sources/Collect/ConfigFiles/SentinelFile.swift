@@ -160,7 +160,7 @@ struct SentinelFile: Sendable {
         let quorum = arguments[4].known.map(Self.number)
         let place = "\(line.file):\(line.number)"
         monitors.append(Monitor(name: arguments[1], host: arguments[2], port: port, quorum: quorum, place: place))
-        if quorum ?? 1 < 1 { return "the quorum of sentinel monitor must be 1 or more" }
+        if let quorum, quorum < 1 { return "the quorum of sentinel monitor must be 1 or more" }
         if !(0...65535).contains(port ?? 0) { return "the port of sentinel monitor must not exceed 65535" }
         return refusal(ofHost: arguments[2])
     }

@@ -154,9 +154,11 @@ package struct Container: Sendable {
     mutating func publish(_ port: SourceText) {
         let parts = port.text.prefix { $0 != "/" }.split(separator: ":", omittingEmptySubsequences: false)
         func range(_ text: Substring?) -> ClosedRange<Int>? {
-            let ends = (text ?? "").split(separator: "-").map { UInt16($0).map(Int.init) }
-            guard let first = ends.first ?? nil, let last = ends.last ?? nil, first <= last else { return nil }
-            return first...last
+            let ends = (text ?? "").split(separator: "-")
+            guard let first = ends.first.flatMap({ UInt16($0) }), let last = ends.last.flatMap({ UInt16($0) }),
+                first <= last
+            else { return nil }
+            return Int(first)...Int(last)
         }
         let outside = range(parts.dropLast().last)
         guard let inside = range(parts.last), ports.count + inside.count < 2000 else { return arePortsKnown = false }

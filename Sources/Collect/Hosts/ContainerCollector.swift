@@ -81,7 +81,10 @@ struct ContainerCollector {
         // The Secret may belong to another user, such as a probe's.
         let accepted =
             node.hasUser(withPassword: stored.value) ?? (node.state != .wrongPassword && login.password == stored.value)
-        let change = stored.place.changed.flatMap { $0 >= container.podStart ?? .distantFuture ? $0 : nil }
+        let change = stored.place.changed.flatMap {
+            let podStart = container.podStart ?? .distantFuture
+            return $0 >= podStart ? $0 : nil
+        }
         return PodSecretFact(
             node: node.name,
             secretName: stored.place.secret,

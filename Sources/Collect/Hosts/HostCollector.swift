@@ -226,7 +226,8 @@ package struct HostSample: Sendable {
     /// Whether a log shows that a replica was disconnected within the last hour.
     var hasLostReplica: Bool {
         (files.logs + cachedFiles.logs).flatMap(\.events).contains {
-            $0.kind == LogEventKind.replicaLinkLost.rawValue && $0.ageSeconds ?? .max < 3600
+            let ageSeconds = $0.ageSeconds ?? .max
+            return $0.kind == LogEventKind.replicaLinkLost.rawValue && ageSeconds < 3600
         }
     }
 

@@ -71,7 +71,7 @@ actor ConnectionPool {
     nonisolated func withConnection<Result: Sendable>(
         to node: Endpoint,
         until deadline: ContinuousClock.Instant,
-        body: (ServerConnection) async -> Result
+        body: (ServerConnection) async -> Result?
     ) async -> Result? {
         let kept = await removeIdle(node)
         let queued = clock.now
@@ -91,7 +91,7 @@ actor ConnectionPool {
     nonisolated func send(_ commands: [RESPCommand], to node: Endpoint, until deadline: ContinuousClock.Instant) async
         -> [RESPValue]?
     {
-        await withConnection(to: node, until: deadline) { try? await $0.send(commands, deadline: deadline) } ?? nil
+        await withConnection(to: node, until: deadline) { try? await $0.send(commands, deadline: deadline) }
     }
 
     /// The idle connection to a node; its permit goes to the caller.

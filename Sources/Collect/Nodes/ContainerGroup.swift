@@ -50,7 +50,7 @@ struct ContainerGroup {
         // A server does not list its Sentinels, but they subscribe to one of its channels.
         let mayBeWatched =
             !containers.contains(where: \.isSentinel)
-            && samples.contains { $0.nodes == nil && $0.info?.integer("pubsub_channels") ?? 0 > 0 }
+            && samples.contains { $0.nodes == nil && $0.info?.isPositive("pubsub_channels") == true }
         return !addresses(of: other).isEmpty || isRelated(to: other)
             || mayBeWatched && other.containers.allSatisfy(\.isSentinel)
     }

@@ -278,7 +278,10 @@ struct Discovery {
     /// Looks for Sentinels that are connected to a server but not listed; runs after all listed ones were queried.
     private mutating func listenForUnlistedSentinels() -> [Step] {
         for node in firstSamples where node.nodes == nil && subset?.isEmpty != true {
-            let unknownSentinels = (node.details?.sentinels ?? [:]).filter { $0.value > sentinels[$0.key]?.count ?? 0 }
+            let unknownSentinels = (node.details?.sentinels ?? [:]).filter {
+                let knownCount = sentinels[$0.key]?.count ?? 0
+                return $0.value > knownCount
+            }
             guard !unknownSentinels.isEmpty else { continue }
             pendingOtherTasks += 1
             return [
@@ -347,7 +350,8 @@ struct Discovery {
     ///
     /// Nodes drop an address when another ID replies to their ping there. Nobody has pinged a node that is merely new.
     private func mayBeSuccessor(_ sample: NodeSample) -> Bool {
-        guard let cluster = sample.clusterInfo, cluster.messagesReceived > 0, cluster.currentEpoch ?? 0 == 0,
+        guard let cluster = sample.clusterInfo, cluster.messagesReceived > 0,
+            cluster.currentEpoch == nil || cluster.currentEpoch == 0,
             sample.nodes?.myself?.slots.isEmpty == true, let now = sample.clockMilliseconds,
             let uptime = sample.info?.integer("uptime_in_seconds")
         else { return false }

@@ -242,7 +242,7 @@ package struct LiveCollector: Sendable {
             await SentinelCollector().run(&sample, over: connection, until: deadline)
             let details = DetailCollector(access: access, quotas: visit.quotas, lines: visit.lines)
             // Only the client list of a server reveals its Sentinels, which remember the replicas that are down.
-            let mayHaveSentinels = seed && sample.nodes == nil && sample.info?.integer("pubsub_channels") ?? 0 > 0
+            let mayHaveSentinels = seed && sample.nodes == nil && sample.info?.isPositive("pubsub_channels") == true
             if asksForDetails || !isThorough && mayHaveSentinels {
                 await details.run(&sample, over: connection, until: deadline)
             }

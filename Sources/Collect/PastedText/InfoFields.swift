@@ -40,9 +40,8 @@ struct InfoFields {
 
     /// The fields among the words of a line: its first word, or all if lines were joined.
     static func all(in tokens: [Substring]) -> [InfoText.Entry] {
-        let entries = tokens.map(entry)
-        let found = entries.compactMap(\.self)
-        let isListed = entries.first.flatMap(\.self) != nil || tokens.first == "#" || tokens.first == "-"
+        let found = tokens.compactMap(entry)
+        let isListed = tokens.first.flatMap(entry) != nil || tokens.first == "#" || tokens.first == "-"
         return isListed || found.count >= 3 ? found : []
     }
 

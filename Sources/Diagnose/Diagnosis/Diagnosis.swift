@@ -52,7 +52,11 @@ package struct Diagnosis: Sendable {
                     let own = try outcome.rows.map {
                         try Finding(outcome.rule, row: $0, quoter: quoter, assumptions: assumptions, topology: topology)
                     }
-                    findings += own.sorted { $0.nodes.first ?? "" < $1.nodes.first ?? "" }
+                    findings += own.sorted {
+                        let leftNode = $0.nodes.first ?? ""
+                        let rightNode = $1.nodes.first ?? ""
+                        return leftNode < rightNode
+                    }
                 } catch {
                     // A template that can't be filled breaks only its own rule.
                     outcomes[index].status = .broken("\(outcome.rule.id): \(error)")

@@ -72,7 +72,8 @@ package struct Sources: Sendable {
 
     /// Whether a container has less than one CPU, so that a shell in it slows its server down.
     private var hasSmallCPULimit: Bool {
-        access.containers?.members.contains { $0.cpuLimit ?? .max < 100 } ?? false
+        let limits = access.containers?.members.compactMap(\.cpuLimit) ?? []
+        return limits.contains { $0 < 100 }
     }
 
     /// Returns a copy that reflects the current list of containers.

@@ -5,7 +5,9 @@ import Rules
 /// Checks that every column that a rule refers to exists, and that each formatter suits its column's type.
 struct TemplateCheck {
     private let file: RuleFile
-    private let types: [String: FactType?]
+    private let columns: Set<String>
+    /// The columns whose type is known.
+    private let types: [String: FactType]
     private var problems: [RuleFileError] = []
 
     static func problems(_ file: RuleFile, statement: RuleStatement) -> [RuleFileError] {
@@ -27,7 +29,9 @@ struct TemplateCheck {
     private init(file: RuleFile, statements: [RuleStatement]) {
         self.file = file
         let own: [(String, FactType?)] = file.rule.cases.isEmpty ? [] : [(Rule.caseColumn, .text)]
-        types = Dictionary(statements.flatMap { zip($0.columns, $0.types) } + own) { first, _ in first }
+        let declared = Dictionary(statements.flatMap { zip($0.columns, $0.types) } + own) { first, _ in first }
+        columns = Set(declared.keys)
+        types = declared.compactMapValues(\.self)
     }
 
     private mutating func run() {
@@ -79,8 +83,8 @@ struct TemplateCheck {
     }
 
     private mutating func checkColumn(_ column: String, path: String, offset: Int = 0, in text: String = "") {
-        guard types[column] == nil else { return }
-        let hint = didYouMean(column, among: types.keys).map { ", did you mean '\($0)'?" } ?? ""
+        guard !columns.contains(column) else { return }
+        let hint = didYouMean(column, among: columns).map { ", did you mean '\($0)'?" } ?? ""
         let message = "'\(column)' is not a column of the result\(hint)"
         problems.append(file.source.problem(path, offset: offset, in: text, message: message))
     }
@@ -98,7 +102,7 @@ struct TemplateCheck {
             if reference?.needsColumn == false { continue }
             checkColumn(reference?.column ?? placeholder.column, path: path, offset: placeholder.offset, in: text)
             guard let formatter = placeholder.formatter, let wanted = formatter.type,
-                let known = types[placeholder.column] ?? nil, known != wanted
+                let known = types[placeholder.column], known != wanted
             else { continue }
             let typeName = wanted == .text ? "a string" : "an integer"
             let message =

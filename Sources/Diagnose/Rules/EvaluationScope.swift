@@ -140,7 +140,7 @@ struct EvaluationScope {
         let reasons = (rule.tableUsage ?? TableUsage(rule)).rowSources.map { tables in
             tables.lazy.compactMap { inapplicable[$0] }.first
         }
-        return reasons.contains(nil) ? nil : reasons.first ?? nil
+        return reasons.contains(nil) ? nil : reasons.compactMap(\.self).first
     }
 
     /// - Parameter tables: the tables that the query needs to return a row.

@@ -64,3 +64,12 @@ package struct Answer: Sendable {
 
     package func causes(_ status: Status) -> [Cause] { causes.filter { $0.status == status } }
 }
+
+extension Answer.Event {
+    /// Orders events by time; an event without a time is the oldest.
+    package func isOlder(than other: Self) -> Bool {
+        let age = secondsAgo ?? .max
+        let otherAge = other.secondsAgo ?? .max
+        return age > otherAge
+    }
+}

@@ -112,7 +112,10 @@ package struct Inquiry {
         let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
             candidate -> Answer.Cause? in
             let cause = evaluate(candidate)
-            if let own = candidate.topology, own != complaint.topology ?? own, cause.evidence.isEmpty { return nil }
+            if let own = candidate.topology, let reported = complaint.topology, own != reported, cause.evidence.isEmpty
+            {
+                return nil
+            }
             // One measurement settles all candidates with the same check, so list only the first of them.
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
             return isUnmeasured && !checks.insert(candidate.check).inserted ? nil : cause
@@ -283,7 +286,7 @@ package struct Inquiry {
         let events = notes(.events, rowsEach: Self.maxEvents).map {
             Answer.Event(secondsAgo: $0.row["ago"]?.integer.map { Int($0) }, text: $0.text)
         }
-        return Array(events.sorted { $0.secondsAgo ?? .max > $1.secondsAgo ?? .max }.suffix(Self.maxEvents))
+        return Array(events.sorted { $0.isOlder(than: $1) }.suffix(Self.maxEvents))
     }
 
     private func settings() throws -> [String] {

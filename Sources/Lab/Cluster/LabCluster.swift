@@ -86,7 +86,8 @@ extension LabCluster {
     }
 
     private func has(_ name: String, password: Secret, on member: LabMember) async throws -> Bool {
-        guard lab.directory.secret(name, port: member.port) ?? Secret("") == password else { return false }
+        let savedPassword = lab.directory.secret(name, port: member.port) ?? Secret("")
+        guard savedPassword == password else { return false }
         let reply = try await lab.send([RESPCommand("CONFIG", "GET", .text(name))], to: member.port).first
         return reply?[name]?.string == password.reveal()
     }

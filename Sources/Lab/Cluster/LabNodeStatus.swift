@@ -26,6 +26,9 @@ extension [LabNodeStatus] {
 
     /// All nodes respond, the cluster (if any) is serving, and every replica replicates from its master.
     package var isHealthy: Bool {
-        allSatisfy { $0.condition == .answers && $0.clusterState ?? "ok" == "ok" && $0.linkIsUp != false }
+        allSatisfy {
+            let clusterState = $0.clusterState ?? "ok"
+            return $0.condition == .answers && clusterState == "ok" && $0.linkIsUp != false
+        }
     }
 }

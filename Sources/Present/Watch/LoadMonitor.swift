@@ -130,7 +130,10 @@ struct LoadMonitor {
             let known = backoffs[node.name] ?? (until: now, failures: 0)
             backoffs[node.name] = (max(known.until, now + Self.interval), known.failures)
         }
-        let allowed = triggers.filter { backoffs[$0.node]?.until ?? now <= now }
+        let allowed = triggers.filter {
+            let allowedFrom = backoffs[$0.node]?.until ?? now
+            return allowedFrom <= now
+        }
         if job == nil, now >= nextStart, !allowed.isEmpty { start(for: allowed, in: examination, access: access) }
         return update
     }

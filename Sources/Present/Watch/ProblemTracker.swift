@@ -104,7 +104,8 @@ package struct ProblemTracker: Sendable {
         ended = []
         // A problem keeps its worst severity, and ends once its finding drops to a notice.
         let sightings = sightings.filter {
-            $0.episode.severity > .notice || tracked[$0.episode.finding]?.episode.severity ?? .notice == .notice
+            let worstSeverity = tracked[$0.episode.finding]?.episode.severity ?? .notice
+            return $0.episode.severity > .notice || worstSeverity == .notice
         }
         for sighting in sightings { events += consume(sighting, at: now) }
         let seen = Set(sightings.map(\.episode.finding))

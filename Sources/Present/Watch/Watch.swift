@@ -89,7 +89,10 @@ package struct Watch {
         }
 
         /// Whether any node responded; logs and hosts may produce a report even if no node did.
-        package var hasAnswer: Bool { report?.diagnosis.cluster.reachable ?? 0 > 0 }
+        package var hasAnswer: Bool {
+            let reachable = report?.diagnosis.cluster.reachable ?? 0
+            return reachable > 0
+        }
     }
 
     /// The problem raised when no node responds.

@@ -104,7 +104,8 @@ package struct KeyPage: Sendable {
 
     /// Ranks the lists, sets and other collections by their memory.
     package func addCollections(to ranking: inout TopKeys, source: Int) {
-        for index in names.indices where weights[index] > 0 && records[index].type.index ?? 0 > 0 {
+        for index in names.indices where weights[index] > 0 {
+            guard let typeIndex = records[index].type.index, typeIndex > 0 else { continue }
             // If MEMORY USAGE is denied, the first keys are used.
             let score = max(1, records[index].bytes)
             guard score > ranking.threshold else { continue }

@@ -69,7 +69,7 @@ struct KeysCommand: ResultCommand {
     func validate() throws {
         guard (1...10_000).contains(top) else { throw ValidationError("--top must be between 1 and 10000") }
         guard (1...100).contains(maxLoad) else { throw ValidationError("--max-load must be between 1 and 100") }
-        guard sample ?? 1 > 0 else { throw ValidationError("--sample must be at least 1") }
+        if let sample, sample < 1 { throw ValidationError("--sample must be at least 1") }
     }
 
     func run() async throws {

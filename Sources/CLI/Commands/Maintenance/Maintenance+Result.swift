@@ -48,7 +48,7 @@ extension PasswordRequest {
         var retirement = self
         retirement.retires = true
         var advice = [style.localized("Switch all applications to the new password, then remove the old one:")]
-        if others ?? 0 > 1, oldPassword(in: examination) == nil {
+        if let others, others > 1, oldPassword(in: examination) == nil {
             retirement.oldPasswordFile = "FILE"
             advice.insert(style.localized("Replace FILE with a file that holds the old password."), at: 0)
         }

@@ -31,12 +31,14 @@ extension ConnectionFlags {
             return try access(uri: Target.parse(targets).lazy.compactMap(\.uri).first, typed: typedPassword())
         }
         var flags = addingTLS(of: cluster)
+        let clusterUser = cluster.user ?? "default"
         // The password in the list belongs to the user in the list.
-        if user == nil || user == cluster.user ?? "default" {
+        if user == nil || user == clusterUser {
             flags.user = cluster.user
             flags.passwordFile = passwordFile ?? cluster.passwordFile
         }
-        if sentinelUser == nil || sentinelUser == cluster.sentinelUser ?? "default" {
+        let clusterSentinelUser = cluster.sentinelUser ?? "default"
+        if sentinelUser == nil || sentinelUser == clusterSentinelUser {
             flags.sentinelUser = cluster.sentinelUser
             flags.sentinelPasswordFile = sentinelPasswordFile ?? cluster.sentinelPasswordFile
         }
@@ -73,7 +75,7 @@ extension ConnectionFlags {
         let parsed = try uri.map(ServerURI.init) ?? target
         var options = ConnectionOptions(addressFamily: ipv4 ? .ipv4 : ipv6 ? .ipv6 : .any)
         if tls || parsed?.isTLS == true { options.tls = try tlsContext() }
-        if options.tls == nil, cacert ?? cacertdir ?? cert != nil {
+        if options.tls == nil, cacert != nil || cacertdir != nil || cert != nil {
             Output.error(
                 "rcdoctor: " + Language.current.localized("the certificate options are ignored without --tls.")
             )

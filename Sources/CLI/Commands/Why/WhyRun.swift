@@ -130,7 +130,7 @@ struct WhyRun {
         answer.events += events.filter { $0.kind == .changed }.suffix(5).map {
             Answer.Event(secondsAgo: Int(-$0.time.timeIntervalSinceNow), text: $0.text)
         }
-        answer.events.sort { $0.secondsAgo ?? .max > $1.secondsAgo ?? .max }
+        answer.events.sort { $0.isOlder(than: $1) }
         return answer
     }
 }

@@ -13,7 +13,7 @@ struct CaptureMerge: ~Copyable {
         mutating func advance() -> Bool {
             while input.reader.frame < track.frames.upperBound, input.reader.next(&packet) {
                 guard packet.frame >= track.frames.lowerBound,
-                    track.interface ?? packet.capturePoint == packet.capturePoint
+                    track.interface == nil || track.interface == packet.capturePoint
                 else { continue }
                 packet.time &+= UInt64(bitPattern: track.shift)
                 packet.capturePoint &+= number &* 0x85EB_CA6B

@@ -109,7 +109,8 @@ package final class PacketRing: Sendable {
         let second = header.ts.tv_sec
         let recordHeader = [UInt32(truncatingIfNeeded: second), UInt32(header.ts.tv_usec), header.caplen, header.len]
         state.withLock { state in
-            if state.pieces.last?.second != second || state.pieces.last?.bytes.count ?? 0 >= Self.pieceBytes {
+            let lastPieceBytes = state.pieces.last?.bytes.count ?? 0
+            if state.pieces.last?.second != second || lastPieceBytes >= Self.pieceBytes {
                 state.pieces.append(Piece(second: second))
                 state.drop(before: second - seconds)
             }

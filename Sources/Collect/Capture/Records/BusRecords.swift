@@ -202,7 +202,8 @@ struct BusRecords {
     private mutating func noteDuplicateNode(_ header: BusHeader, of node: inout BusNode, place: BusMessageContext) {
         let old = node.listener
         let end = place.moment.end
-        let isListening = place.end.port == header.busPort ?? Self.busPort(header.port)
+        let busPort = header.busPort ?? Self.busPort(header.port)
+        let isListening = place.end.port == busPort
         if isListening { node.listener = (place.from, end) }
         let hasOtherPort = node.hasHeader && node.port != header.port
         // The same bytes from two addresses are one message, seen on both sides of a NAT.

@@ -81,8 +81,9 @@ struct FlowRecords {
             kind = text.baseAddress.map { StreamStart.isHTTP($0, count: text.count) } == true ? .http : .text
         case .other: kind = .other
         }
+        let proxyHeaderBytes = flow.pointee.proxy?.length ?? 0
         guard let key = key(flow, kind: kind),
-            flow.directions[Int(flow.pointee.clientDirection)].bytes > flow.pointee.proxy?.length ?? 0
+            flow.directions[Int(flow.pointee.clientDirection)].bytes > proxyHeaderBytes
         else { return }
         guard unknownProtocols.count < Self.limit || unknownProtocols[key] != nil else { return isIncomplete = true }
         unknownProtocols[key, default: Occurrences()].add(flow.pointee.start)

@@ -21,7 +21,9 @@ struct LoggedServers: Sendable {
                 text != earlier.text,
                 (end.clock, end.millisecond) <= (start.clock, start.millisecond)
             else { return false }
-            if let port = summary.identity.port, port != earlier.summary.identity.port ?? port { return false }
+            if let port = summary.identity.port, let earlierPort = earlier.summary.identity.port, port != earlierPort {
+                return false
+            }
             if let id = summary.identity.id, earlier.summary.identity.id == id { return true }
             // In containers, all servers have the same few process IDs.
             if let id = summary.processID, id > 100, id == earlier.summary.processID { return true }
@@ -66,7 +68,8 @@ struct LoggedServers: Sendable {
 
     private static func joined(_ parts: [Log]) -> [Log] {
         var groups: [[Log]] = []
-        for part in parts.sorted(by: { $0.summary.start?.clock ?? 0 < $1.summary.start?.clock ?? 0 }) {
+        func start(of summary: LogSummary) -> Int { summary.start?.clock ?? 0 }
+        for part in parts.sorted(by: { start(of: $0.summary) < start(of: $1.summary) }) {
             if let place = groups.firstIndex(where: { $0.last.map(part.continues) == true }) {
                 groups[place].append(part)
             } else {
@@ -97,7 +100,7 @@ struct LoggedServers: Sendable {
     private func addressByPort(of log: Log) -> Endpoint? {
         let identity = log.summary.identity
         let mentioned = Set(logs.flatMap(\.summary.identity.peers)).subtracting(identity.peers)
-            .subtracting(logs.compactMap(\.name)).filter { $0.port == identity.port ?? $0.port }
+            .subtracting(logs.compactMap(\.name)).filter { identity.port == nil || $0.port == identity.port }
         let own = mentioned.filter { $0.host == identity.host || $0.host.prefix { $0 != "." } == log.label?[...] }
         if own.count == 1 { return own.first }
         let rivals = logs.count { $0.name == nil && $0.summary.identity.port == identity.port }

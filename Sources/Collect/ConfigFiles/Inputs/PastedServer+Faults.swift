@@ -87,7 +87,7 @@ extension PastedServer {
         else { return [] }
         let masters = all.filter { other in
             other.speaker.label?.filter { !$0.isNumber } == label.filter { !$0.isNumber }
-                && other.info.role == .master && other.info.integer("connected_slaves") ?? 0 > 0
+                && other.info.role == .master && other.info.isPositive("connected_slaves")
         }
         guard masters.count == 1 else { return [] }
         return [("ROLE", StatedFault(.loneMaster, peer: masters[0].name.description, text: "master, without replicas"))]

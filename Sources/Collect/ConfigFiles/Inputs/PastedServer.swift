@@ -41,7 +41,8 @@ struct PastedServer: Sendable {
     func isSource(of reply: PastedServer) -> Bool {
         if let ownEntry, let other = reply.ownEntry { return ownEntry.id == other.id }
         if let id = info["run_id"], let other = reply.info["run_id"] { return id == other && NodeID(id) != nil }
-        return reply.speaker.endpoint != nil && reply.speaker.endpoint == speaker.endpoint ?? ownEntry?.endpoint
+        let ownEndpoint = speaker.endpoint ?? ownEntry?.endpoint
+        return reply.speaker.endpoint != nil && reply.speaker.endpoint == ownEndpoint
     }
 
     /// Whether the other is this server at an earlier time, when it had another node ID.

@@ -105,7 +105,7 @@ extension ShellSimulation {
         state.arguments = arguments
         state.shadowed = [:]
         let status = rejoining([.returned]) { $0.run(body) }
-        for (name, value) in state.shadowed { state.variables.values[name] = value }
+        for (name, variable) in state.shadowed { state.variables.values[name] = variable.value }
         (state.arguments, state.shadowed) = outer
         if state.flow == .returned { state.flow = .running }
         return status

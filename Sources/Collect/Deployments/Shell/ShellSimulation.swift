@@ -17,7 +17,7 @@ struct ShellSimulation {
         var lists: [String: [String]] = [:]
         var functions: [String: ScriptNode] = [:]
         /// The outer values of the variables that the current function declared `local`.
-        var shadowed: [String: SourceText?] = [:]
+        var shadowed: [String: OuterVariable] = [:]
         /// `$0`, `$1` and so on.
         var arguments: [String] = [""]
         var directory: String
@@ -98,7 +98,9 @@ struct ShellSimulation {
             for word in rest.dropFirst() where rest.first?.literal == "local" {
                 guard case .text(let text, false)? = word.parts.first else { continue }
                 let name = text.halves(at: "=")?.head ?? text
-                if !state.shadowed.keys.contains(name) { state.shadowed[name] = .some(state.variables.values[name]) }
+                if !state.shadowed.keys.contains(name) {
+                    state.shadowed[name] = OuterVariable(value: state.variables.values[name])
+                }
             }
             for word in rest { _ = assign(word) }
             return true
@@ -134,7 +136,7 @@ struct ShellSimulation {
             // Commands are assumed to succeed; only a test can have either result.
             if status == nil, isTest {
                 _ = runAlternatives([command, .sequence([])])
-            } else if status ?? true == runsOn {
+            } else if status == runsOn || (status == nil && runsOn) {
                 status = run(command)
                 isTest = Self.isTest(command)
             }
@@ -434,5 +436,13 @@ struct ShellSimulation {
         let isPrefix = operation.hasPrefix("#")
         let length = lengths.first { String(isPrefix ? value.prefix($0) : value.suffix($0)).matchesGlob(pattern) } ?? 0
         return String(isPrefix ? value.dropFirst(length) : value.dropLast(length))
+    }
+}
+
+extension ShellSimulation {
+    /// A variable that a `local` declaration hides.
+    struct OuterVariable {
+        /// Nil if the variable was unset.
+        let value: SourceText?
     }
 }

@@ -245,7 +245,9 @@ struct Docker: Sendable {
         container.addresses = (networks.map(\.ipAddress) + networks.map(\.globalIPv6Address)).compactMap(\.self).filter
         { !$0.isEmpty }
         container.hasRoute = isLocal && networks.first?.gateway.map { own.contains($0[...]) } == true
-        let binding = object.networkSettings?.ports?["\(container.port)/tcp"]??.first
+        // Docker lists an exposed port that is not published with null.
+        let published = object.networkSettings?.ports?.compactMapValues(\.self) ?? [:]
+        let binding = published["\(container.port)/tcp"]?.first
         container.publishedPort = binding?.hostPort.flatMap { Int($0) }
         if isLocal, let port = container.publishedPort, ["0.0.0.0", "127.0.0.1"].contains(binding?.hostIp) {
             container.localPublishedEndpoint = Endpoint(host: "127.0.0.1", port: port)

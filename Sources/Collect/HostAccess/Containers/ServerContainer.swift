@@ -105,7 +105,11 @@ package struct ServerContainer: Sendable, Equatable {
     /// Whether it runs, is ready, and has never been restarted.
     package var isRunningWithoutRestarts: Bool { state == .running && isReady != false && restarts == 0 }
     /// Whether the workload is known to have fewer ready pods than desired.
-    package var hasUnreadyPods: Bool { workload?.ready ?? 0 < workload?.wanted ?? 0 }
+    package var hasUnreadyPods: Bool {
+        let ready = workload?.ready ?? 0
+        let wanted = workload?.wanted ?? 0
+        return ready < wanted
+    }
     package var hasRun: Bool { state == .running || state == .paused || exit != nil }
 
     /// Whether other containers reach this one at the given address.

@@ -76,7 +76,8 @@ struct ConnectionReader {
                     count += inodes.contains(inode) ? 1 : 0
                 }
             }
-            guard count > best?.count ?? 0 else { continue }
+            let highestCount = best?.count ?? 0
+            guard count > highestCount else { continue }
             best = (files.line("/proc/\(pid)/comm") ?? "process \(pid)", count)
             if count * 2 > inodes.count { break }
         }

@@ -13,7 +13,8 @@ struct LargestFile {
         let least = max(1 << 20, total / 20)
         var found: LargestFile?
         func consider(_ path: String, bytes: Int, holder: String?) {
-            guard bytes >= least, bytes > found?.bytes ?? 0 else { return }
+            let largestBytes = found?.bytes ?? 0
+            guard bytes >= least, bytes > largestBytes else { return }
             found = LargestFile(path: path, bytes: bytes, holder: holder)
         }
         // Search for one second only: a disk may hold millions of files.

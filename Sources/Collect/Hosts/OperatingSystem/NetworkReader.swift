@@ -101,7 +101,10 @@ struct NetworkReader {
             let sent = value(after: "bytes", in: fields)
             let dropped = value(after: "dropped", in: fields)
             let waiting = fields.first { $0.hasSuffix("p") && Int($0.dropLast()) != nil }.flatMap { Int($0.dropLast()) }
-            return waiting ?? 0 >= 5 || Int(dropped ?? "") ?? 0 > (Int(sent ?? "") ?? 0) / 100
+            if let waiting, waiting >= 5 { return true }
+            let droppedPackets = Int(dropped ?? "") ?? 0
+            let sentPackets = Int(sent ?? "") ?? 0
+            return droppedPackets > sentPackets / 100
         }.map { String($0.prefix { !$0.isNewline }.prefix(200)) }
     }
 
@@ -203,7 +206,7 @@ struct NetworkReader {
                 }
             ) { first, _ in first }
             // A connection that gets no more replies indicates a blocked path, not a lossy one.
-            if fields["backoff"].flatMap({ Int($0) }) ?? 0 > 1 { continue }
+            if let backoff = fields["backoff"].flatMap({ Int($0) }), backoff > 1 { continue }
             var statistics = statisticsByHost[host] ?? TCPStatistics()
             if let time = fields["rtt"].flatMap({ Double($0.prefix { $0 != "/" }) }) {
                 statistics.roundTrip = min(statistics.roundTrip ?? time, time)

@@ -71,7 +71,10 @@ struct ProcessReader {
                 Int($0)
             }
             let others = pids.filter { $0 != server }.prefix(16).map { stat("/proc/\($0)") }
-                .filter { $0.started.flatMap(seconds) ?? 0 >= 60 }
+                .filter {
+                    let ageSeconds = $0.started.flatMap(seconds) ?? 0
+                    return ageSeconds >= 60
+                }
             let lasting = others.compactMap(\.cpuSeconds).reduce(own, +)
             // Probes throttle a busy period by using its spare quota, an idle one by using all; take the mean.
             let spare = max(quota.seconds - lasting / Double(quota.periods) / 2, quota.seconds / 2)

@@ -62,7 +62,8 @@ struct ServerFileSearch {
             fallback = fallback ?? configs.first
             let fitting = configs.filter(fits)
             if !entries.isEmpty, let first = fitting.first { return Match(config: first, isGuess: fitting.count > 1) }
-            guard let latest = fitting.map(lastUse).max(), latest > best?.lastUse ?? -1 else { continue }
+            let bestLastUse = best?.lastUse ?? -1
+            guard let latest = fitting.map(lastUse).max(), latest > bestLastUse else { continue }
             let newest = fitting.filter { lastUse(of: $0) == latest }
             best = (Match(config: newest[0], isGuess: newest.count > 1), latest)
         }
@@ -98,7 +99,7 @@ struct ServerFileSearch {
             var locations = NodeLocations()
             locations.directory = ownPath(like: directory, of: peer)
             locations.log = ownPath(like: log.map { FilePath.absolute($0, in: directory ?? "") }, of: peer)
-            return locations.directory ?? locations.log == nil ? nil : locations
+            return locations.directory == nil && locations.log == nil ? nil : locations
         }.first
     }
 

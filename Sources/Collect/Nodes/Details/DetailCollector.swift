@@ -93,7 +93,7 @@ struct DetailCollector {
         }
         guard query.isSupported(by: version), sample.nodes != nil || !query.isAboutCluster else { return false }
         switch query {
-        case .clientList: return sample.info?.integer("connected_clients") ?? 0 <= DetailQuery.clientLimit
+        case .clientList: return !sample.hasTooManyClientsToList
         case .busySlots: return sample.countsSlotTime
         default: return true
         }

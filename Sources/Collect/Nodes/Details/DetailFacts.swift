@@ -59,7 +59,11 @@ package struct DetailFacts: Sendable {
     /// The hosts of Sentinels that fail to authenticate, recognized by rejections of four commands typical of them.
     var refusedSentinels: Set<String> {
         let isRefused = ["publish", "subscribe", "ping", "info"].map { "cmdstat_\($0)" }.allSatisfy { field in
-            commandStats.contains { $0.field == field && InfoPairs($0.value).integer("rejected_calls") ?? 0 > 0 }
+            commandStats.contains {
+                guard $0.field == field else { return false }
+                let rejectedCalls = InfoPairs($0.value).integer("rejected_calls") ?? 0
+                return rejectedCalls > 0
+            }
         }
         guard isRefused else { return [] }
         // An authenticated Sentinel has a client name.

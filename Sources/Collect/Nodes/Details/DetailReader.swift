@@ -148,8 +148,9 @@ struct DetailReader {
             slowEntry(item, kind: "large-reply").map { (entry: $0, client: item.array?.dropFirst(4).first?.string) }
         }
         let loggedBytes = log.reduce(0) { $0.plus($1.entry.bytes ?? 0) }
+        let knownSentBytes = sentBytes ?? 0
         // The log outlasts CONFIG RESETSTAT, so the statistics alone do not rule out a transaction.
-        guard commandStats.contains(where: { $0.field == "cmdstat_exec" }) || loggedBytes > sentBytes ?? 0 else {
+        guard commandStats.contains(where: { $0.field == "cmdstat_exec" }) || loggedBytes > knownSentBytes else {
             return log.map(\.entry)
         }
         var entries = zip(log, log.dropFirst()).map { current, previous in

@@ -28,7 +28,8 @@ struct GroupProgress {
         let hasOwnCounters =
             server.integer("rdb_last_load_keys_loaded") == 0
             && server["master_replid2"]?.allSatisfy { $0 == "0" } == true
-        let isCounterValid = hasOwnCounters || ServerVersion(info: server)?.number ?? 0 >= 80_000
+        let versionNumber = ServerVersion(info: server)?.number ?? 0
+        let isCounterValid = hasOwnCounters || versionNumber >= 80_000
         let excess = reported.map { max(0, $0.minus(length)) }
         lag = isCounterValid || excess == 0 ? reported.map { min($0, length) } : nil
         guard let position = Self.id(group["last-delivered-id"]), let last = Self.id(stream?["last-generated-id"])
@@ -38,7 +39,8 @@ struct GroupProgress {
         }
         let deleted = Self.id(stream?["max-deleted-entry-id"]) ?? (0, 0)
         let first = Self.id(stream?["first-entry"]?.array?.first)
-        if position < first ?? last {
+        let oldest = first ?? last
+        if position < oldest {
             lag = length
             isBeforeStart = position > (0, 0)
             // What XDEL has removed was not meant to be read.

@@ -34,7 +34,11 @@ struct KeyShard: Sendable {
         let read = Set(servers.flatMap(\.clientEndpoints))
         for group in replicasByShard.sorted(by: { $0.key < $1.key }).map(\.value) {
             let orphans = group.filter { $0.masterAddress.map(read.contains) != true }
-            let newest = orphans.max { $0.replication?.replicaOffset ?? 0 < $1.replication?.replicaOffset ?? 0 }
+            let newest = orphans.max {
+                let leftOffset = $0.replication?.replicaOffset ?? 0
+                let rightOffset = $1.replication?.replicaOffset ?? 0
+                return leftOffset < rightOffset
+            }
             if let newest { shards.append(KeyShard(node: newest)) }
         }
         return (shards, missing(nodes, servers: servers, shards: shards))

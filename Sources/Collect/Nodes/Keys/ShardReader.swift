@@ -104,7 +104,7 @@ struct ShardReader: Sendable {
         master: inout KeyReader?
     ) async throws(ReadError) {
         var usesNoTouch = false
-        if node.version?.number ?? 0 >= 70_200 {
+        if node.versionNumber >= 70_200 {
             usesNoTouch = try await reader.send(RESPCommand("CLIENT", "NO-TOUCH", "ON")).isOK
         }
         // Pipeline pages when unthrottled. Throttling has to time each batch separately.
@@ -146,7 +146,7 @@ struct ShardReader: Sendable {
         guard let sample = options.sample, sample < shared.expected else { return nil }
         let wanted = (Double(keys) / Double(shared.expected) * Double(sample)).rounded(.up)
         // These versions keep a hash table per slot, so SCAN returns the keys in slot order.
-        let isBySlot = node.nodes != nil && node.version?.number ?? 0 >= 70_400
+        let isBySlot = node.nodes != nil && node.versionNumber >= 70_400
         return KeySampler(wanted: Int(min(wanted, 1e15)), of: keys, isOrderRandom: !isBySlot)
     }
 
@@ -195,6 +195,5 @@ struct ShardReader: Sendable {
 }
 
 extension NodeSample {
-    fileprivate var version: ServerVersion? { info.flatMap { ServerVersion(info: $0) } }
     fileprivate var evictionPolicy: String { info?["maxmemory_policy"] ?? "" }
 }

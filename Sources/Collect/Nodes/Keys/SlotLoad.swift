@@ -57,7 +57,8 @@ struct SlotLoad: Sendable {
             switch name {
             case _ where CommandTimes.scripts.contains(name): scripts = scripts.plus(time)
             case "exec": transactions = time
-            default: if ServerCommand.find(words)?.firstKey == .some(.none) { keyless = keyless.plus(time) }
+            default:
+                if let command = ServerCommand.find(words), command.firstKey == .none { keyless = keyless.plus(time) }
             }
         }
         guard scripts > 0 else { return 0 }

@@ -73,7 +73,8 @@ extension CommandLog {
 extension CommandLog.Entry {
     /// From `[id, time, amount, [word…], address, name]`; nil for an entry from before the measurement.
     fileprivate init?(_ parts: [RESPValue], after last: Int64?) {
-        guard parts.count >= 4, let id = parts[0].integer, id > last ?? -1, let amount = parts[2].integer else {
+        let lastID = last ?? -1
+        guard parts.count >= 4, let id = parts[0].integer, id > lastID, let amount = parts[2].integer else {
             return nil
         }
         let arguments = (parts[3].array ?? []).map { $0.string ?? "" }

@@ -21,7 +21,11 @@ struct CommandCounters: Sendable {
 
     /// Whether any counter fell; a busy command may already have passed its earlier value again.
     func wasReset(since earlier: CommandCounters) -> Bool {
-        earlier.commands.contains { $0.value.calls > commands[$0.key]?.calls ?? 0 }
+        let hasFewerCalls = earlier.commands.contains {
+            let calls = commands[$0.key]?.calls ?? 0
+            return $0.value.calls > calls
+        }
+        return hasFewerCalls
             || commands["config|resetstat"]?.microseconds != earlier.commands["config|resetstat"]?.microseconds
     }
 

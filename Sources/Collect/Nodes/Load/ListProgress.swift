@@ -33,7 +33,9 @@ struct ListProgress: Sendable {
         let entries = await reader.ask(all: indices.map { RESPCommand("LINDEX", .bytes(key), .number($0)) })
         for (index, entry) in zip(indices, entries) {
             let hash = entry.map(\.bytes.hashValue)
-            if let hash, hash != hashes[index] ?? hash { fixedEnds.remove(index < 0 ? .tail : .head) }
+            if let hash, let earlierHash = hashes[index], hash != earlierHash {
+                fixedEnds.remove(index < 0 ? .tail : .head)
+            }
             hashes[index] = outermost.contains(index) ? hash : nil
         }
         return true

@@ -227,7 +227,8 @@ struct LoadBreakdown {
             fact.keys = includesUserData ? group.pattern : nil
             // Nothing links a client to keys, so a writer is named only if the other keys can't hold the growth.
             let others = Double(keys.all.bytes.minus(group.totals.bytes)) * weight
-            if window.increase(in: "used_memory") ?? 0 > max(used / 200, others * 2), let writer {
+            let growth = window.increase(in: "used_memory") ?? 0
+            if growth > max(used / 200, others * 2), let writer {
                 attribute(to: writer, basis: "sampled", in: &fact)
             }
             shares.append(fact)

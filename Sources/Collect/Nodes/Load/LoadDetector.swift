@@ -134,7 +134,11 @@ package struct LoadDetector: Sendable {
         )
         guard let earlier = statistics.updateValue(now, forKey: node.name) else { return ([], []) }
         let window = (time - earlier.time) / .seconds(1)
-        let stalls = log.filter { $0.entryID ?? -1 > earlier.lastSlowEntry && $0.durationMicroseconds ?? 0 >= 20_000 }
+        let stalls = log.filter {
+            let entryID = $0.entryID ?? -1
+            let microseconds = $0.durationMicroseconds ?? 0
+            return entryID > earlier.lastSlowEntry && microseconds >= 20_000
+        }
         let commands = CommandTimes(from: earlier.counters, to: now.counters).commands.filter { command in
             guard !OwnCommands.isMonitoring(command.name) else { return false }
             let seconds = command.milliseconds / 1000
@@ -153,7 +157,10 @@ package struct LoadDetector: Sendable {
 
 extension GrowthFact {
     /// Whether the growth is in the range that the rule about approaching limits reports.
-    package var isNearLimit: Bool { seconds >= 60 && secondsLeft ?? .max < 1800 }
+    package var isNearLimit: Bool {
+        let remainingSeconds = secondsLeft ?? .max
+        return seconds >= 60 && remainingSeconds < 1800
+    }
 }
 
 extension NodeSample {

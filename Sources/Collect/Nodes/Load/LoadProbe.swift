@@ -168,7 +168,7 @@ package struct LoadProbe: Sendable {
         let id = try? await pinging.send([RESPCommand("CLIENT", "ID")], deadline: access.clock.now + access.timeout)
             .first?.integer
         if subject == .memory || subject == .queues,
-            node.info.flatMap({ ServerVersion(info: $0) })?.number ?? 0 >= 70_200
+            node.versionNumber >= 70_200
         {
             // Preserves the keys' LRU and LFU data, if the user is permitted to send it.
             _ = try? await asking.send(

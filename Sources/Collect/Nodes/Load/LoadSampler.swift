@@ -78,7 +78,7 @@ struct LoadSampler {
     private mutating func info() async -> InfoText? {
         // INFO all omits the debug section, which has the time spent on the AOF.
         let command =
-            version?.number ?? 0 >= 70_200
+            node.versionNumber >= 70_200
             ? RESPCommand("INFO", "default", "commandstats", "debug") : RESPCommand("INFO", "all")
         return await ask(command)?.string.map { InfoText($0) }
     }

@@ -24,7 +24,9 @@ struct LoadWindow: Sendable {
     func countersDecreased(in info: InfoText) -> Bool {
         info["run_id"] != last["run_id"] || CommandCounters(info).wasReset(since: CommandCounters(last))
             || ["total_connections_received", "total_commands_processed"].contains {
-                info.integer($0) ?? 0 < last.integer($0) ?? 0
+                let current = info.integer($0) ?? 0
+                let previous = last.integer($0) ?? 0
+                return current < previous
             }
     }
 

@@ -33,8 +33,9 @@ extension LiveSample {
             }
             sample.nodes[index].details?.clients = clients.map { client in
                 var client = client
+                let ageSeconds = client.ageSeconds ?? 0
                 if client.kind == "normal", client.host == scan.host, client.user == scan.user,
-                    client.ageSeconds ?? 0 < 30, OwnCommands.contains(client.command ?? "null")
+                    ageSeconds < 30, OwnCommands.contains(client.command ?? "null")
                 {
                     client.own = true
                 }

@@ -30,7 +30,9 @@ struct QueueActivity: Sendable {
     /// Adds a reply to CLIENT LIST, from `seconds` after the first sample.
     mutating func add(_ clients: [ClientLine], after seconds: Int) {
         oldestConnection = clients.filter { $0.kind != .replica }.compactMap { $0.integer("age") }.max()
-        for client in clients where client.integer("idle") ?? 0 <= seconds {
+        for client in clients {
+            let idleSeconds = client.integer("idle") ?? 0
+            guard idleSeconds <= seconds else { continue }
             guard let id = client.integer("id"), let command = client["cmd"] else { continue }
             senders[command, default: []].insert(id)
             if client["flags"]?.contains("b") == true { blocked[command, default: []].insert(id) }
@@ -38,7 +40,7 @@ struct QueueActivity: Sendable {
     }
 
     /// Whether the counters were read twice, and none fell, as they do with CONFIG RESETSTAT.
-    var isCounted: Bool { !first.isEmpty && first.allSatisfy { last[$0.key] ?? 0 >= $0.value } }
+    var isCounted: Bool { !first.isEmpty && first.allSatisfy { last[$0.key, default: 0] >= $0.value } }
 
     /// Whether the counters go back to the creation of a group, and show no acknowledgement.
     var lacksAcknowledgements: Bool {

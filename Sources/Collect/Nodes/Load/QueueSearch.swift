@@ -44,7 +44,11 @@ struct QueueSearch: Sendable {
         let signs = ["push", "cmdstat_x", "restore", "resetstat"]
         return node.info?.integer("rdb_last_load_keys_loaded") != 0
             || details.commandStats.contains { entry in signs.contains { entry.field.contains($0) } }
-            || details.clients.contains { $0.outputBytes ?? 0 > 0 && $0.subscriptions ?? 0 > 0 }
+            || details.clients.contains {
+                let outputBytes = $0.outputBytes ?? 0
+                let subscriptions = $0.subscriptions ?? 0
+                return outputBytes > 0 && subscriptions > 0
+            }
     }
 
     /// Finds the longest lists and streams, and takes their first sample.

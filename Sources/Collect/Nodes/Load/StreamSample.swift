@@ -45,7 +45,8 @@ struct StreamSample: Sendable {
                 entriesRead: Self.number(reply["entries-read"]),
                 hasBacklog: stream.map { $0["last-generated-id"]?.string != position } ?? (reply["lag"]?.integer != 0)
             )
-            if group.pending > 0, Self.number(reply["consumers"]) ?? 0 <= Self.maxConsumers {
+            let consumerCount = Self.number(reply["consumers"]) ?? 0
+            if group.pending > 0, consumerCount <= Self.maxConsumers {
                 let replies = await reader.ask(all: [
                     RESPCommand("XPENDING", key, .bytes(group.name), "-", "+", "10"),
                     RESPCommand("XINFO", "CONSUMERS", key, .bytes(group.name)),

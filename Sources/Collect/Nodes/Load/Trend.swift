@@ -66,7 +66,11 @@ package struct NodeTrends: Sendable {
         if let info = node.info { add(info, config: node.config, at: seconds) }
         // A poll lists no clients.
         if node.state == .answered, node.details == nil { return }
-        let largest = node.details?.clients.max { $0.outputBytes ?? 0 < $1.outputBytes ?? 0 }
+        let largest = node.details?.clients.max {
+            let leftBytes = $0.outputBytes ?? 0
+            let rightBytes = $1.outputBytes ?? 0
+            return leftBytes < rightBytes
+        }
         buffer = largest.map { ($0, buffer?.client.clientID == $0.clientID ? buffer?.trend ?? Trend() : Trend()) }
         buffer?.trend.add(largest?.outputBytes ?? 0, at: seconds)
     }

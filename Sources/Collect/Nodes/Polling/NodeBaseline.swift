@@ -165,7 +165,8 @@ struct NodeBaseline: Sendable {
         let old = sample.replyMilliseconds ?? 0
         let new = poll.sample.replyMilliseconds ?? 0
         if new >= max(Self.slowMilliseconds, old * 2) { return .load }
-        if let entry = poll.slowEntry, entry.entryID ?? -1 > lastSlowEntry ?? -1,
+        let lastEntryID = lastSlowEntry ?? -1
+        if let entry = poll.slowEntry, let entryID = entry.entryID, entryID > lastEntryID,
             !OwnCommands.isMonitoring(entry.command)
         {
             return Double(entry.durationMicroseconds ?? 0) / 1000 >= Self.slowMilliseconds ? .load : .minor
@@ -178,13 +179,17 @@ struct NodeBaseline: Sendable {
         // Before 7.0 a subcommand that only reads is counted with ACL SETUSER or CLIENT PAUSE.
         func wasCalled(_ field: String) -> Bool { poll.commandStats?[field] != commandStats?[field] }
         if wasCalled("cmdstat_client") {
-            return info.integer("blocked_clients") ?? 0 > sample.info?.integer("blocked_clients") ?? 0 ? .load : .minor
+            let blocked = info.integer("blocked_clients") ?? 0
+            let blockedBefore = sample.info?.integer("blocked_clients") ?? 0
+            return blocked > blockedBefore ? .load : .minor
         }
+        let saveSeconds = info.integer("rdb_current_bgsave_time_sec") ?? 0
+        let rewriteSeconds = info.integer("aof_current_rewrite_time_sec") ?? 0
         // Rules report these once they have lasted too long.
         let isWaiting =
             info["loading"] == "1" || info["master_link_status"] == "down"
-            || info.integer("rdb_current_bgsave_time_sec") ?? 0 >= 20
-            || info.integer("aof_current_rewrite_time_sec") ?? 0 >= 20
+            || saveSeconds >= 20
+            || rewriteSeconds >= 20
         return isWaiting || wasCalled("cmdstat_acl") || commandStats == nil && !sample.isSentinel ? .minor : .unchanged
     }
 }
@@ -193,8 +198,9 @@ extension ReplicationInfo {
     /// Replicas acknowledge once a second, so some lag is normal.
     fileprivate var hasLaggingReplica: Bool {
         replicas.contains { replica in
-            replica.state == "online"
-                && (replica.lag ?? 0 >= 3 || (masterReplOffset ?? 0).minus(replica.offset ?? 0) >= 16 << 20)
+            let lagSeconds = replica.lag ?? 0
+            let lagBytes = (masterReplOffset ?? 0).minus(replica.offset ?? 0)
+            return replica.state == "online" && (lagSeconds >= 3 || lagBytes >= 16 << 20)
         }
     }
 }

@@ -70,7 +70,7 @@ package struct Counters: Sendable {
         // After CONFIG RESETSTAT a small counter may already exceed its earlier value, so if any counter decreased, the
         // window is invalid for all resettable counters.
         func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
-        let isReset = values.contains { name, now in isResettable(name) && now < earlier.values[name] ?? 0 }
+        let isReset = values.contains { name, now in isResettable(name) && now < earlier.values[name, default: 0] }
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
             if isReset, isResettable(name) { return nil }
             guard let before = earlier.value(of: name), now >= before else { return nil }
@@ -120,7 +120,10 @@ extension NodeSample {
         guard let now = counters(), var share = now.largestShare(since: earlier, node: name) else { return nil }
         let command = share.command?.lowercased().replacing(" ", with: "|")
         let seconds = Int((now.time - earlier.time).milliseconds / 1000) + 1
-        let logged = (details?.slowEntries ?? []).filter { $0.command == command && $0.ageSeconds ?? .max <= seconds }
+        let logged = (details?.slowEntries ?? []).filter {
+            let ageSeconds = $0.ageSeconds ?? .max
+            return $0.command == command && ageSeconds <= seconds
+        }
         var amounts = ClientTally.Amounts()
         for entry in logged {
             if let host = entry.clientHost { amounts.add(entry.durationMicroseconds ?? 0, for: .init(host: host)) }
@@ -129,7 +132,8 @@ extension NodeSample {
         // A few entries may be ordinary calls that were interrupted.
         guard let top = amounts.topClient(minPercent: 60), top.amount / 1000 >= share.amount / 2 else { return share }
         let client = details?.clients.first { $0.host == top.client.host && $0.command == command }
-        if client?.kind ?? "master" == "master", top.client.host == info?["master_host"] { return share }
+        let mayBeMaster = client.map { Role(reported: $0.kind) == .master } ?? true
+        if mayBeMaster, top.client.host == info?["master_host"] { return share }
         share.clientHost = top.client.host
         share.basis = "counted"
         share.clientName = client?.name

@@ -89,10 +89,12 @@ package struct LiveSample: Sendable {
         nodes.contains { node in
             // A rejected replica is listed nowhere, and is connected only for a moment each second.
             if !newPasswords.isEmpty, node.hasRejectedReplica { return true }
+            let inputRate = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0
             // The acknowledgements of two replicas stay below this.
-            let hasInput = node.info?["instantaneous_input_kbps"].flatMap(Double.init) ?? 0 > 0.1
+            let hasInput = inputRate > 0.1
             let hasClient = node.details?.clients.contains {
-                $0.kind == "normal" && $0.own != true && $0.idleSeconds ?? 0 < 3
+                let idleSeconds = $0.idleSeconds ?? 0
+                return $0.kind == "normal" && $0.own != true && idleSeconds < 3
             }
             return (hasInput || hasClient == true) && node.counters()?.showsClientErrors == true
         }

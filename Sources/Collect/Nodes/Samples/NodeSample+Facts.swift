@@ -378,13 +378,14 @@ extension NodeSample {
     private func detailStatus(_ query: DetailQuery) -> (CollectionStatus, String?) {
         guard let details, query.applies(toSentinel: isSentinel) else { return (.notAsked, nil) }
         guard details.sentQueries.contains(query) else {
+            let nodeCount = nodes?.nodes.count ?? 0
             switch query {
             case _ where nodes == nil && query.isAboutCluster:
                 return (.unsupported, "the server is not in cluster mode")
-            case .clientList where info?.integer("connected_clients") ?? 0 > DetailQuery.clientLimit:
+            case .clientList where hasTooManyClientsToList:
                 return (.notAsked, "the node has more than \(DetailQuery.clientLimit) clients")
             case .clusterSlots, .clusterShards: return (.notAsked, nil)
-            case .busLinks where nodes?.nodes.count ?? 0 > LargeReplyQuotas.smallCluster: return (.notAsked, nil)
+            case .busLinks where nodeCount > LargeReplyQuotas.smallCluster: return (.notAsked, nil)
             default: return (.unsupported, "this server version does not support the command")
             }
         }

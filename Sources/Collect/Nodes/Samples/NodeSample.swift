@@ -123,9 +123,17 @@ package struct NodeSample: Sendable {
     /// Whether it is known which passwords its users accept; an older snapshot has only the names of the users.
     package var hasPasswordHashes: Bool { details?.users.contains { $0.nopass || $0.passwordCount > 0 } ?? false }
 
+    var hasTooManyClientsToList: Bool {
+        guard let clients = info?.integer("connected_clients") else { return false }
+        return clients > DetailQuery.clientLimit
+    }
+
+    /// The version as a number, such as 70211 for 7.2.11; 0 if unknown.
+    package var versionNumber: Int { info.flatMap { ServerVersion(info: $0) }?.number ?? 0 }
+
     /// Whether the server has ACLs (6.0 and later), but rejected ACL LIST.
     package var hidesUsers: Bool {
-        details?.refusals[.aclList] != nil && info.flatMap { ServerVersion(info: $0) }?.number ?? 0 >= 60_000
+        details?.refusals[.aclList] != nil && versionNumber >= 60_000
     }
 
     /// Whether an ACL user of this node has a password; nil if the users could not be listed.
@@ -344,7 +352,8 @@ extension NodeSample {
     /// Whether the server has rejected the handshake of a replica since its start (6.2 and later).
     var hasRejectedReplica: Bool {
         let stats = details?.commandStats.first { $0.field == "cmdstat_replconf" }
-        return stats.flatMap { InfoPairs($0.value).integer("rejected_calls") } ?? 0 > 0
+        let rejectedCalls = stats.flatMap { InfoPairs($0.value).integer("rejected_calls") } ?? 0
+        return rejectedCalls > 0
     }
 
     /// Whether a Sentinel is connected to this server, even one that fails to authenticate.

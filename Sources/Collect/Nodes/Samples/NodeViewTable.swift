@@ -92,9 +92,11 @@ struct NodeViewTable {
         let groups = Dictionary(grouping: entries) { $0.nodeView.subject }
         for subject in groups.keys.sorted() {
             let held = (groups[subject] ?? []).sorted { left, right in
+                let leftHolder = left.holders.first ?? 0
+                let rightHolder = right.holders.first ?? 0
                 // The first holder is the one whose name sorts first.
-                left.holders.count == right.holders.count
-                    ? left.holders.first ?? 0 < right.holders.first ?? 0 : left.holders.count > right.holders.count
+                return left.holders.count == right.holders.count
+                    ? leftHolder < rightHolder : left.holders.count > right.holders.count
             }
             let consensus = held.first { !$0.nodeView.own }?.nodeView
             for entry in held {

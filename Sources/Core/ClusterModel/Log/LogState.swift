@@ -66,7 +66,9 @@ struct LogState: Sendable {
             isRunning = false
             master = nil
             // Since Redis 7.0 some warnings are logged just before the start.
-            for warning in LogActivity.startWarnings where open[warning]?.last.line ?? 0 < record.line - 4 {
+            for warning in LogActivity.startWarnings {
+                let warningLine = open[warning]?.last.line ?? 0
+                guard warningLine < record.line - 4 else { continue }
                 open[warning] = nil
                 ended[warning] = record.line
             }
@@ -75,7 +77,7 @@ struct LogState: Sendable {
             isRunning = true
             ended[.other] = record.line
         // A new AOF takes precedence over the RDB file, which matters only if the RDB file had keys.
-        case .aofCreated where open[.keysLoaded]?.message.number ?? 0 == 0 && open[.saveStarted] == nil: return
+        case .aofCreated where !hasLoadedKeys && open[.saveStarted] == nil: return
         case .keysLoaded where message.number != 0: open[.aofCreated] = nil
         case .connecting:
             if master != nil, message.peer != master { end(.sync, at: record.line) }
@@ -84,7 +86,7 @@ struct LogState: Sendable {
         // The replica has reached its master. A retry after a failed full sync does not prove recovery yet.
         case .fullSync where open[.fullSync] == nil: end(.sync, at: record.line)
         // While servers are stopped one after the other, each replica loses its master.
-        case .stopped where open[.masterLinkLost]?.last.age(at: record.time) ?? .max < 60: end(.sync, at: record.line)
+        case .stopped where lostMaster(shortlyBefore: record): end(.sync, at: record.line)
         case .nodeFailing, .nodeReplaced:
             guard let id = message.subject, members.count < 1000, members[id]?.kind != .nodeReplaced else { break }
             members[id] = record
@@ -120,7 +122,8 @@ struct LogState: Sendable {
         attempts[record.kind] = Attempts(count: (earlier?.count ?? 0) + 1, last: record)
         guard let earlier else { return }
         let isExplained = (activity.failures + LogActivity.crashParts + [.stopped, .shutdownRequested]).contains {
-            open[$0]?.last.line ?? -1 > earlier.last.line
+            let lastLine = open[$0]?.last.line ?? -1
+            return lastLine > earlier.last.line
         }
         guard !isExplained, let failure = activity.failures.first else { return }
         if let unknownError, unknownError.line > earlier.last.line {
@@ -137,7 +140,7 @@ struct LogState: Sendable {
         case .nodeFailing, .nodeReplaced: record.message.subject.flatMap { members[$0] } == nil
         case .markedDown, .sentinelFailoverAborted: !sentinel.isOpen(record)
         case .addressChanged, .sentinelMoved, .noInboundLink: true
-        default: ended[record.kind] ?? -1 > record.line
+        default: ended[record.kind, default: -1] > record.line
         }
     }
 
@@ -208,7 +211,10 @@ struct LogState: Sendable {
         let kinds = LogActivity.syncErrors.filter { $0 != .rdbVersionTooNew || isRunning || open[.syncFailed] != nil }
         guard let last = kinds.compactMap({ open[$0]?.last.line }).max() else { return [] }
         let peer = master?.description ?? StatedFault.unnamedMaster
-        let current = kinds.filter { open[$0]?.last.line ?? .min > last - 8 }
+        let current = kinds.filter {
+            let lastLine = open[$0]?.last.line ?? .min
+            return lastLine > last - 8
+        }
         var faults = current.compactMap { fault($0, peer: peer) }
         for place in faults.indices { faults[place].count = attempts[.connecting]?.count ?? 1 }
         guard current.contains(.syncFailed), let failure = open[.syncFailed]?.message else { return faults }
@@ -252,5 +258,17 @@ struct LogState: Sendable {
             let part = LogActivity.crashParts.lazy.compactMap({ open[$0] }).first
         else { return nil }
         return StatedFault(.crash, count: open[.crash]?.count ?? 1, text: part.message.sanitized)
+    }
+}
+
+extension LogState {
+    private var hasLoadedKeys: Bool {
+        guard let keys = open[.keysLoaded]?.message.number else { return false }
+        return keys != 0
+    }
+
+    private func lostMaster(shortlyBefore record: LogRecord) -> Bool {
+        guard let loss = open[.masterLinkLost] else { return false }
+        return loss.last.age(at: record.time) < 60
     }
 }

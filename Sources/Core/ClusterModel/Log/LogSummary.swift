@@ -44,9 +44,11 @@ package struct LogSummary: Sendable {
 
     /// Records a final warning as the fatal error if the log ends before the server is ready.
     private mutating func recordFatalWarning() {
+        let startLine = kinds[.started]?.line ?? 0
+        let readyLine = kinds[.ready]?.line ?? 0
         guard let lastWarning, [.other, .saveFailed, .aofRewriteFailed, .forkFailed].contains(lastWarning.kind),
             !kinds.values.contains(where: { $0.line > lastWarning.line }),
-            kinds[.started]?.line ?? 0 > kinds[.ready]?.line ?? 0
+            startLine > readyLine
         else { return }
         kinds[.fatalError, default: LogEvent(.fatalError)].add(lastWarning)
     }

@@ -34,6 +34,9 @@ package struct LogTimeline: Sendable {
         byKind.values.flatMap { $0.suffix(Self.maxEntriesPerKind) }.sorted { $0.line < $1.line }
     }
 
+    /// The line number of the last entry of a kind; -1 if there is none.
+    private func lastLine(of kind: TimelineKind) -> Int { byKind[kind]?.last?.line ?? -1 }
+
     /// - Parameter master: the master that the server last connected to.
     mutating func add(_ record: LogRecord, master: Endpoint?) {
         guard let role = record.role, let time = record.time else { return }
@@ -54,7 +57,7 @@ package struct LogTimeline: Sendable {
             kind = .fullSync
             peer = master?.description
             // Without the master's replication ID, only an outage since the last sync suggests another replication ID.
-            let hadOutage = byKind[.failed]?.last?.line ?? -1 > byKind[.synced]?.last?.line ?? -1
+            let hadOutage = lastLine(of: .failed) > lastLine(of: .synced)
             let hasOtherReplicationID = message.subject.map { $0 != partialSync?.subject } ?? hadOutage
             amount = hasOtherReplicationID ? partialSync?.number : nil
             partialSync = nil
@@ -81,7 +84,7 @@ package struct LogTimeline: Sendable {
             kind = .loginRefused
             peer = master?.description
         case .saveFailed, .diskFull, .forkFailed, .aofWriteFailed: kind = .saveFailed
-        case .saved where byKind[.saveFailed]?.last?.line ?? -1 > byKind[.saved]?.last?.line ?? -1: kind = .saved
+        case .saved where lastLine(of: .saveFailed) > lastLine(of: .saved): kind = .saved
         case .nodeFailing, .markedDown:
             kind = .markedDown
             peer = message.peerName

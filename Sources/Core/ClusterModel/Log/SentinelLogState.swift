@@ -59,7 +59,8 @@ struct SentinelLogState: Sendable {
             votes = [:]
         case .sentinelFailoverAborted:
             let isUnopposed = record.message.text.containsBytes(of: "not-elected") && Set(votes.values).count == 1
-            master.unopposedVotes = isUnopposed && votes.count >= master.quorum ?? .max ? votes.count : nil
+            let quorum = master.quorum ?? .max
+            master.unopposedVotes = isUnopposed && votes.count >= quorum ? votes.count : nil
             master.abort = record
         // The Sentinel rebuilds its list of replicas, but keeps the other Sentinels.
         case .sentinelFailover:

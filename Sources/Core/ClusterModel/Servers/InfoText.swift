@@ -114,6 +114,12 @@ package struct InfoText: Sendable, Hashable {
     /// The value of a field as an integer; nil if missing or not an integer.
     package func integer(_ field: String) -> Int? { self[field].flatMap { Int($0) } }
 
+    /// Whether a field is present, and is an integer greater than 0.
+    package func isPositive(_ field: String) -> Bool {
+        guard let value = integer(field) else { return false }
+        return value > 0
+    }
+
     /// The entries of one section, by its title without regard to case.
     package func entries(in section: String) -> [Entry] {
         let title = section.lowercased()

@@ -19,7 +19,12 @@ enum SettingGrammar: String, CustomStringConvertible {
         case .rename: count == 2
         case .replicaof:
             arguments.count == 2 && (UInt16(arguments[1]) != nil || arguments.joined().lowercased() == "noone")
-        case .save: arguments.isEmpty || Self.groups(arguments, of: 2) { Int($0[0]) ?? 0 > 0 && Int($0[1]) ?? -1 >= 0 }
+        case .save:
+            arguments.isEmpty
+                || Self.groups(arguments, of: 2) {
+                    guard let seconds = Int($0[0]), let changes = Int($0[1]) else { return false }
+                    return seconds > 0 && changes >= 0
+                }
         case .outputLimits:
             Self.groups(arguments, of: 4) { OutputBufferLimit($0) != nil }
         case .oomScores: arguments.count == 3 && arguments.allSatisfy { Int($0).map((-2000...2000).contains) ?? false }

@@ -58,10 +58,15 @@ package enum SettingTable {
             case .yesNo: ["yes", "no"].contains(value.lowercased())
             case .choice(let choices), .flags(let choices): choices.contains { $0.lowercased() == value.lowercased() }
             case .number(let range): Self.number(value).map(range.contains) ?? false
-            case .bytes(let least): Self.size(value) ?? .min >= least
+            case .bytes(let least): if let size = Self.size(value) { size >= least } else { false }
             case .bytesOrPercent:
-                Self.size(value) ?? -1 >= 0
-                    || value.hasSuffix("%") && Self.number(String(value.dropLast())) ?? 101 <= 100
+                if let size = Self.size(value) {
+                    size >= 0
+                } else if value.hasSuffix("%"), let percent = Self.number(String(value.dropLast())) {
+                    percent <= 100
+                } else {
+                    false
+                }
             }
         }
 

@@ -113,7 +113,10 @@ package struct DataCopy: Sendable {
     /// Whether a stopped server had synced its AOF to disk: it was shut down cleanly, or has `appendfsync always`.
     var hasSyncedAOF = false
 
-    package var isEmpty: Bool { place == .none || keys == 0 && process?.libraries ?? 0 == 0 }
+    package var isEmpty: Bool {
+        let libraries = process?.libraries ?? 0
+        return place == .none || keys == 0 && libraries == 0
+    }
 
     /// The dataset in the node's files, even if the node is running.
     package var onDisk: DataCopy { DataCopy(node: node, files: files) }
@@ -126,7 +129,7 @@ package struct DataCopy: Sendable {
         guard let process, process.isMaster else { return nil }
         func isOlder(_ age: Int?) -> Bool { age.map { -$0 <= process.started } ?? false }
         if !process.writesAOF, files.aofHasKeys, isOlder(files.aofAge),
-            process.loaded == .nothing || loadedFileWrittenAt != nil && files.aofAge ?? .max < files.rdbAge ?? 0
+            process.loaded == .nothing || loadedFileWrittenAt != nil && files.isAOFNewer
         {
             return .aof
         }
@@ -191,7 +194,7 @@ package struct DataCopy: Sendable {
             hasImported: ["restore-asking", "restore", "asking"].contains { info["cmdstat_\($0)"] != nil },
             writesAOF: info["aof_enabled"] == "1",
             started: started,
-            hasServedSync: ["sync_full", "sync_partial_ok"].contains { info.integer($0) ?? 0 > 0 },
+            hasServedSync: ["sync_full", "sync_partial_ok"].contains { info.isPositive($0) },
             persistentKeys: databases.values.reduce(0) { $0.plus($1.lasting) },
             databases: databases,
             libraries: info.integer("number_of_libraries") ?? 0,
@@ -204,8 +207,9 @@ package struct DataCopy: Sendable {
         )
         let wasReplica =
             link.role == .master
-            ? fork != nil || info.integer("total_net_repl_input_bytes") ?? 0 > 0 : !link.neverConnected
-        hasHistory = wasReplica || position?.offset ?? 0 > 0 && (link.role == .master || loaded != .aof)
+            ? fork != nil || info.isPositive("total_net_repl_input_bytes") : !link.neverConnected
+        let currentOffset = position?.offset ?? 0
+        hasHistory = wasReplica || currentOffset > 0 && (link.role == .master || loaded != .aof)
         if !wasReplica {
             startedEmptyAt = loaded == .nothing ? started : loaded == .aof ? files.emptyAOFAge.map { -$0 } : nil
         }
@@ -311,14 +315,19 @@ package struct DataCopy: Sendable {
     /// Whether the node is a writable replica with more keys in some database than its master.
     package func hasOwnKeys(beside master: DataCopy) -> Bool {
         guard let own = process, own.isWritable, let other = master.process else { return false }
-        return own.databases.contains { $1.keys > other.databases[$0]?.keys ?? 0 }
+        return own.databases.contains {
+            let otherKeys = other.databases[$0]?.keys ?? 0
+            return $1.keys > otherKeys
+        }
     }
 
     /// Whether this dataset was flushed, and in some database lacks most of the keys without a TTL that `other` has.
-    func wasFlushed(unlike other: DataCopy) -> Bool { process?.flushes ?? 0 > 0 && lacksMostKeys(of: other) }
+    func wasFlushed(unlike other: DataCopy) -> Bool { flushes > 0 && lacksMostKeys(of: other) }
 
     /// Whether this server has counted more flushes than `other`, which may have missed one.
-    package func hasMoreFlushes(than other: DataCopy) -> Bool { process?.flushes ?? 0 > other.process?.flushes ?? 0 }
+    package func hasMoreFlushes(than other: DataCopy) -> Bool { flushes > other.flushes }
+
+    private var flushes: Int { process?.flushes ?? 0 }
 
     private func lacksMostKeys(of other: DataCopy) -> Bool {
         other.process?.databases.contains { $1.lasting > (process?.databases[$0]?.keys ?? 0).times(2) } ?? false
@@ -414,9 +423,11 @@ package struct DataCopy: Sendable {
         else { return false }
         // An RDB without a replication ID was written by a server that had neither master nor replicas.
         guard other.hasHistory else { return other.place != .rdb && (process.hasServedSync || fork != nil) }
+        let ownOffset = position?.offset ?? 0
+        let otherOffset = other.position?.offset ?? 0
         // Two failovers, or a long time without replicas, leave no ID in common, but the offset keeps growing.
         return (fork != nil || backlogTTL > 0 && -last >= backlogTTL)
-            && position?.offset ?? 0 >= other.position?.offset ?? 0
+            && ownOffset >= otherOffset
     }
 
     // MARK: - Reading INFO
@@ -454,10 +465,12 @@ package struct DataCopy: Sendable {
         }
         // After a rewrite the sizes don't reflect the startup, and the AOF may have been enabled since.
         guard info["aof_last_rewrite_time_sec"] == "-1", info["aof_rewrite_in_progress"] != "1" else {
-            return loadedKeys ?? 0 > 0 || hasNoWrites && keys > 0 ? .aof : .unknown
+            let loadedKeyCount = loadedKeys ?? 0
+            return loadedKeyCount > 0 || hasNoWrites && keys > 0 ? .aof : .unknown
         }
-        if keys == 0, info.integer("aof_current_size") ?? 0 <= DataFiles.emptyBytes { return .nothing }
-        if info.integer("aof_base_size") ?? 0 > 0 || hasNoWrites && keys > 0 { return .aof }
+        let aofBytes = info.integer("aof_current_size") ?? 0
+        if keys == 0, aofBytes <= DataFiles.emptyBytes { return .nothing }
+        if info.isPositive("aof_base_size") || hasNoWrites && keys > 0 { return .aof }
         // Without the RDB preamble an empty base file has no bytes, whatever follows it.
         return files.hasPreamble ? .nothing : .unknown
     }
@@ -466,6 +479,6 @@ package struct DataCopy: Sendable {
 extension ReplicationInfo {
     /// Whether a full sync may have changed the data, which no command counts.
     fileprivate func hasSynced(_ info: InfoText) -> Bool {
-        role == .replica ? !neverConnected : info.integer("total_net_repl_input_bytes") ?? 0 > 0
+        role == .replica ? !neverConnected : info.isPositive("total_net_repl_input_bytes")
     }
 }

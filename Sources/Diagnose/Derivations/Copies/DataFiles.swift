@@ -37,16 +37,26 @@ package struct DataFiles: Sendable {
         let read = own.filter { $0.kind.hasPrefix("aof") == readsAOF }
         if own.isEmpty || read.contains(where: { ["corrupt", "unreadable"].contains($0.state) }) { return .unknown }
         // An AOF that is in use contains everything in the RDB file.
-        if aofHasKeys, readsAOF || !rdbHasKeys || aofAge ?? .max < rdbAge ?? 0 { return .aof }
+        if aofHasKeys, readsAOF || !rdbHasKeys || isAOFNewer { return .aof }
+        let rdbSeconds = rdbAge ?? 0
         // The same goes for an empty AOF that is at least as new: the keys were deleted.
-        if readsAOF, let age = aofData.compactMap(\.ageSeconds).min(), emptyAOFAge == nil, age <= rdbAge ?? 0 {
+        if readsAOF, let age = aofData.compactMap(\.ageSeconds).min(), emptyAOFAge == nil, age <= rdbSeconds {
             return .none
         }
         return rdbHasKeys ? .rdb : .none
     }
 
+    /// Whether the AOF was written after the RDB file; false if the age of the AOF is unknown.
+    var isAOFNewer: Bool {
+        guard let aofAge else { return false }
+        let rdbSeconds = rdbAge ?? 0
+        return aofAge < rdbSeconds
+    }
+
     private static func hasKeys(_ file: DataFileFact) -> Bool {
-        file.hasKeys ?? (file.bytes ?? 0 > (file.rdbVersion == nil ? 0 : emptyBytes))
+        if let hasKeys = file.hasKeys { return hasKeys }
+        guard let bytes = file.bytes else { return false }
+        return bytes > (file.rdbVersion == nil ? 0 : emptyBytes)
     }
 }
 

@@ -15,7 +15,8 @@ package enum ReplicaLinkDerivation: ReplicationDerivation {
                 own.linkStatus != nil || unasked.contains(node)
             else { return nil }
             let master = masters[node] ?? reports.name(at: Endpoint(host: host, port: port))
-            let attached = (unasked.contains(master) ? nil : reports.byNode[master]?.replicas).map { replicas in
+            let listed = unasked.contains(master) ? nil : reports.byNode[master]?.replicas
+            let attached = listed.flatMap { replicas in
                 replicas.first { reports.name(of: $0, known: known, candidates: []) == node }
                     ?? replicas.first { reports.name(of: $0, known: known, candidates: [node]) == node }
             }
@@ -28,8 +29,8 @@ package enum ReplicaLinkDerivation: ReplicationDerivation {
                 lastIOSeconds: own.lastIOSeconds,
                 syncing: own.isReceivingSync,
                 offset: own.replicaOffset.map { Int($0) },
-                attached: attached.map { $0 != nil },
-                attachedState: attached??.state
+                attached: listed == nil ? nil : attached != nil,
+                attachedState: attached?.state
             )
         }
     }

@@ -53,12 +53,14 @@ package enum ConfigDriftDerivation: Derivation {
         let sql = """
             SELECT n.node, m.master FROM node AS n LEFT JOIN member AS m ON m.node = n.node WHERE n.cluster_enabled = 0
             """
-        let masters = try db.rows(sql).reduce(into: [String: String?]()) { $0[$1["node"]] = $1.text("master") }
-        return masters.reduce(into: [:]) { groups, entry in
-            var top = entry.key
+        let rows = try db.rows(sql)
+        let masters = rows.reduce(into: [String: String]()) { $0[$1["node"]] = $1.text("master") }
+        return rows.reduce(into: [:]) { groups, row in
+            let node: String = row["node"]
+            var top = node
             // A replication cycle has no root.
-            for _ in 0..<16 { top = (masters[top] ?? nil) ?? top }
-            groups[entry.key] = top
+            for _ in 0..<16 { top = masters[top] ?? top }
+            groups[node] = top
         }
     }
 

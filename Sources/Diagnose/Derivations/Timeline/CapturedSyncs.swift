@@ -59,7 +59,8 @@ enum CapturedSyncs {
         } else {
             let hadHistory = row.text("asked_replid").map { $0 != "?" && $0 != row.text("replid") } ?? false
             events.append(event(.fullSync, amount: hadHistory ? row.number("asked_offset") : nil))
-            let isEmpty = row.number("transfer_seen") ?? .max <= maxEmptyRDBBytes
+            let transferredBytes = row.number("transfer_seen") ?? .max
+            let isEmpty = transferredBytes <= maxEmptyRDBBytes
             if isFinished { events.append(event(.synced, amount: isEmpty ? 0 : nil)) }
         }
         guard row.number("succeeded") != 1, let byMaster = row.number("closed_by_master") else { return events }

@@ -20,23 +20,26 @@ package enum SequenceDerivation: Derivation {
     private static func syncLoops(_ events: [TimelineFact]) -> [SequenceFact] {
         let current = events.suffix { !$0.is(.started, .demoted, .promoted) }
         let links = Dictionary(grouping: current.filter { $0.is(.fullSync, .synced, .linkLost) }, by: \.peer)
-        return links.sorted { $0.key ?? "" < $1.key ?? "" }.compactMap { peer, link in
+        return links.keys.compactMap(\.self).sorted().compactMap { peer in
+            let link = links[peer, default: []]
             let ends = link.dropFirst().map(\.ageSeconds) + [0]
             let good = link.indices.last {
-                link[$0].is(.synced) && link[$0].ageSeconds ?? 0 >= (ends[$0] ?? 0) + stableLinkSeconds
+                let ageSeconds = link[$0].ageSeconds ?? 0
+                return link[$0].is(.synced) && ageSeconds >= (ends[$0] ?? 0) + stableLinkSeconds
             }
             let run = link.dropFirst(good.map { $0 + 1 } ?? 0)
             let syncs = run.filter { $0.is(.fullSync) }
             // A restart and a change of master each cause one full sync. In a capture, only a failed sync loses its
             // link.
             let least = run.last?.frame != nil && run.count(where: { $0.is(.linkLost) }) >= 2 ? 2 : 3
-            guard let peer, syncs.count >= least, run.last?.ageSeconds ?? 0 < maxSilence,
+            let silentSeconds = run.last?.ageSeconds ?? 0
+            guard syncs.count >= least, silentSeconds < maxSilence,
                 var loop = SequenceFact("sync-loop", events: syncs)
             else {
                 return nil
             }
             let reasons = Set(run.filter { $0.is(.linkLost) }.suffix(2).map(\.reason))
-            loop.reason = reasons.count == 1 ? reasons.first ?? nil : nil
+            loop.reason = reasons.count == 1 ? reasons.compactMap(\.self).first : nil
             if loop.reason == nil, run.last?.is(.synced) == true { loop.reason = "synced" }
             loop.text = current.last { $0.is(.failed) && $0.at >= loop.firstAt }?.text
             if syncs[0].role == .master { (loop.node, loop.peer) = (peer, loop.node) }
@@ -51,7 +54,10 @@ package enum SequenceDerivation: Derivation {
         var found: [SequenceFact] = []
         for event in events where event.role == .replica {
             if event.is(.demoted) { isMoved = true }
-            if event.is(.fullSync) { sync = !isMoved && event.amount ?? 0 > usedOffset ? event : nil }
+            if event.is(.fullSync) {
+                let offset = event.amount ?? 0
+                sync = !isMoved && offset > usedOffset ? event : nil
+            }
             guard event.is(.synced) else { continue }
             if let sync, event.amount == 0,
                 let copy = SequenceFact("empty-copy", events: [sync])
@@ -65,7 +71,10 @@ package enum SequenceDerivation: Derivation {
     }
 
     private static func tilts(_ events: [TimelineFact]) -> [SequenceFact] {
-        let recent = events.filter { $0.is(.tilt) && $0.ageSeconds ?? .max < 3600 }
+        let recent = events.filter {
+            let ageSeconds = $0.ageSeconds ?? .max
+            return $0.is(.tilt) && ageSeconds < 3600
+        }
         // Every further stall during one TILT period is logged again.
         guard let first = recent.first?.seconds, let last = recent.last?.seconds, last - first > 60, recent.count >= 3
         else { return [] }

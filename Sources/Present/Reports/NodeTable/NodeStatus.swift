@@ -92,7 +92,8 @@ struct NodeStatus: Sendable {
         // The two offsets are read at different times, so two seconds of the master's input are tolerated.
         let inputRate = (masterInfo["instantaneous_input_kbps"].flatMap { Double($0) } ?? 0) * 1024
         let entry = ReplicationInfo(masterInfo)?.replicas.first { "\(Endpoint(host: $0.ip, port: $0.port))" == address }
-        isLagging = Double(end - offset) > max(1_048_576, 2 * inputRate) || entry?.lag ?? 0 >= 5
+        let lagSeconds = entry?.lag ?? 0
+        isLagging = Double(end - offset) > max(1_048_576, 2 * inputRate) || lagSeconds >= 5
     }
 
     private func figure(_ field: String) -> Int? { info?.integer(field).flatMap { $0 < 0 ? nil : $0 } }

@@ -93,7 +93,9 @@ package struct NodeTable: Sendable {
         let sizes = Dictionary(grouping: nodes.filter { $0.role == .replica }, by: \.master).mapValues(\.count)
         let owners = nodes.filter(\.ownsSlots)
         let largest = sizes.values.max() ?? 0
-        let candidates = owners.filter { $0.wasPromoted && (owners.count == 1 || sizes[$0.address] ?? 0 < largest) }
+        let candidates = owners.filter {
+            $0.wasPromoted && (owners.count == 1 || sizes[$0.address, default: 0] < largest)
+        }
         return candidates.count == 1 ? candidates.first?.address : nil
     }
 

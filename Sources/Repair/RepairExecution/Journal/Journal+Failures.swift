@@ -58,7 +58,8 @@ extension Journal {
     {
         let oldest = Int(now.timeIntervalSince1970) - failureLifetimeSeconds
         var failures: [FailedStep] = []
-        for journal in journals.reversed() where FileTree().modificationTime(of: journal.path) ?? 0 >= oldest {
+        for journal in journals.reversed() {
+            guard let modified = FileTree().modificationTime(of: journal.path), modified >= oldest else { continue }
             // A damaged journal is reported by the commands that need it.
             guard let entries = try? journal.entries() else { continue }
             let cluster = ClusterIdentity(targets: [], members: entries.first?.members ?? [])

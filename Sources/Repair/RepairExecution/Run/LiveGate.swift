@@ -127,7 +127,8 @@ actor LiveGate {
     /// deleted the latter there.
     private func hasStaleCopies(_ move: SlotMove) async throws(RepairError) -> Bool {
         guard move.kind == .keys, gate.nodes[move.target.node]?.hasDeletedKeys == true else { return false }
-        let slots = move.slots.filter { gate.nodes[move.source.node]?.counts[$0] ?? 0 > 0 }.prefix(10)
+        let keyCounts = gate.nodes[move.source.node]?.counts ?? [:]
+        let slots = move.slots.filter { keyCounts[$0, default: 0] > 0 }.prefix(10)
         let queries = slots.map { RESPCommand("CLUSTER", "GETKEYSINSLOT", .number($0), "1000") }
         let lists = try await connections.sendAll(queries, to: move.source.node, lane: .gate)
         let checks = lists.flatMap { $0.array ?? [] }.compactMap(\.bytes).map { RESPCommand("EXISTS", .bytes($0)) }

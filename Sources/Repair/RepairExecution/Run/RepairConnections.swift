@@ -265,7 +265,7 @@ actor RepairConnections {
         repeat {
             let info = InfoText(try await send(query, to: replica, within: .seconds(2)).string ?? "")
             guard info["master_replid"] == goal["master_replid"] else { return false }
-            if info.integer("slave_repl_offset") ?? -1 >= offset { return true }
+            if let replicaOffset = info.integer("slave_repl_offset"), replicaOffset >= offset { return true }
             await clock.wait(for: .milliseconds(10))
         } while clock.now < deadline
         return false

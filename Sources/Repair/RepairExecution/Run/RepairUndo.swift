@@ -42,7 +42,11 @@ package struct RepairUndo: Sendable {
                 let step = number > 0 && number <= planned.count ? planned[number - 1] : nil
                 return UndoStep(entry, isCertain: done.contains(number), of: step)
             }
-        steps = ordered.sorted { $0.planned?.stage ?? 0 > $1.planned?.stage ?? 0 }
+        steps = ordered.sorted {
+            let leftStage = $0.planned?.stage ?? 0
+            let rightStage = $1.planned?.stage ?? 0
+            return leftStage > rightStage
+        }
     }
 
     /// The planned steps that have certainly run, and were not undone.

@@ -34,7 +34,7 @@ struct SlotMigrator {
             let limit = try await connections.send(RESPCommand("INFO", "memory"), to: target).string.flatMap {
                 InfoText($0).integer("maxmemory")
             }
-            if limit ?? 0 == 0,
+            if limit == nil || limit == 0,
                 try await AtomicSlotMigration(connections: connections, move: move, report: report).run(todo)
             {
                 return 0

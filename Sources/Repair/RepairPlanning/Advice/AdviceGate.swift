@@ -278,7 +278,11 @@ struct AdviceGate {
             formats.sorted().lazy.flatMap { one in formats.compactMap { gate.formatIncompatibility(from: one, at: $0) }
             }.first
         if argv[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
-        if argv[0] == "fix", let node = masters.first(where: { gate.nodes[$0]?.hiddenKeys ?? 0 > 0 }) {
+        let withHiddenKeys = masters.filter {
+            let hiddenKeys = gate.nodes[$0]?.hiddenKeys ?? 0
+            return hiddenKeys > 0
+        }
+        if argv[0] == "fix", let node = withHiddenKeys.first {
             verdict.refusal = "\(node) has hidden keys in slots that it does not own, and redis-cli would miss them."
         }
         verdict.refusal = verdict.refusal ?? gate.migrationLossReason()

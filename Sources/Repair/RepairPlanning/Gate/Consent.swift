@@ -45,7 +45,9 @@ package struct Consent {
             for copy in after.endangered {
                 guard let seen = before.endangered.first(where: { $0.node == copy.node }), seen.place == copy.place
                 else { return after.warning }
-                if copy.process?.writes != seen.process?.writes || copy.keys ?? 0 > seen.keys ?? 0 {
+                let currentKeys = copy.keys ?? 0
+                let confirmedKeys = seen.keys ?? 0
+                if copy.process?.writes != seen.process?.writes || currentKeys > confirmedKeys {
                     return language.localized(
                         "\(copy.node) has accepted new writes, which would be lost. Stop its clients first."
                     )

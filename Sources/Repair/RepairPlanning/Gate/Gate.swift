@@ -728,8 +728,9 @@ package struct Gate: Sendable {
             if let keys = other.keys(in: claimed), keys > 0 {
                 return "\(name) would delete \(Self.keys(keys)) if slots \(claimed) were reassigned."
             }
+            let ownerHiddenKeys = nodes[owner]?.hiddenKeys ?? 0
             // Hidden keys reappear on the new owner; on other nodes they stay hidden until a restart deletes them.
-            if other.mayHideKeys(in: slots), nodes[owner]?.hiddenKeys ?? 0 == 0 {
+            if other.mayHideKeys(in: slots), ownerHiddenKeys == 0 {
                 return Self.hiddenKeysMessage(other, name: name)
             }
         }
@@ -821,7 +822,7 @@ extension DataCopy {
             return language.localized(", last written \(time) ago")
         }
         var count = language.localized("\(keys ?? 0, "key")")
-        if process?.libraries ?? 0 > 0 { count += language.localized(" and functions") }
+        if let libraries = process?.libraries, libraries > 0 { count += language.localized(" and functions") }
         let amount = bytes == 0 ? "" : language.localized(", ") + size
         return switch place {
         case .memory: count + (isEmpty || isBrief ? "" : amount)

@@ -31,7 +31,9 @@ package struct NodeLimits: Sendable {
     private var backlog = 0
 
     package init(_ info: InfoText, view: ClusterNodes?, cluster: ClusterInfo? = nil) {
-        hasBeenMember = cluster.map { $0.currentEpoch ?? 0 > 0 && $0.messagesReceived > 0 } ?? false
+        let epoch = cluster?.currentEpoch ?? 0
+        let messages = cluster?.messagesReceived ?? 0
+        hasBeenMember = epoch > 0 && messages > 0
         update(info, view: view)
     }
 
@@ -73,7 +75,10 @@ package struct NodeLimits: Sendable {
     }
 
     func knows(_ other: NodeID) -> Bool { view?[other] != nil }
-    var knowsOthers: Bool { view?.nodes.count ?? 0 > 1 }
+    var knowsOthers: Bool {
+        let nodeCount = view?.nodes.count ?? 0
+        return nodeCount > 1
+    }
 
     // MARK: - Keys
 

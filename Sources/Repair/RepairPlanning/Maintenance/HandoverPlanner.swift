@@ -122,7 +122,8 @@ struct HandoverPlanner {
 
     private func obstacle(toPromoting replica: String, over master: NodeSample) -> String? {
         if let service = master.service { return language.localized("\(service) manages the roles of these nodes.") }
-        if !state.isCluster, gate.nodes[master.name]?.version?.number ?? 0 < 60_200 {
+        let versionNumber = gate.nodes[master.name]?.version?.number ?? 0
+        if !state.isCluster, versionNumber < 60_200 {
             return language.localized("A planned failover without cluster mode requires version 6.2 or later.")
         }
         if let delay = delay(of: replica) { return delay }

@@ -189,7 +189,10 @@ struct ServiceState {
         guard let required = setting("min-replicas-to-write"), let limit = setting("min-replicas-max-lag") else {
             return language.localized("\(master.name) uses min-replicas-to-write, and rcdoctor can't read its value.")
         }
-        let good = replicas.count { links[$0]?.lagSeconds ?? .max <= limit && examination.member($0) != nil }
+        let good = replicas.count {
+            let lagSeconds = links[$0]?.lagSeconds ?? .max
+            return lagSeconds <= limit && examination.member($0) != nil
+        }
         guard good < required else { return nil }
         return language.localized(
             "\(master.name) would refuse writes: min-replicas-to-write is \(required), and the shard would have \(good, "replica"). Add a replica, or lower that setting."

@@ -93,8 +93,9 @@ struct PasswordAlignment {
         let outdated =
             change.password.isEmpty ? [] : servers.filter { !$0.hasPassword(change.password, for: "default") }
         let sentinels = copies.sentinels.filter { sentinel in
-            outdated.contains { sentinel.members.contains($0.name) }
-                && examination.user(of: sentinel) ?? "default" == "default"
+            let sentinelUser = examination.user(of: sentinel) ?? "default"
+            return outdated.contains { sentinel.members.contains($0.name) }
+                && sentinelUser == "default"
         }
         let senders = servers.filter { examination.replicates($0, as: "default") || mayBeRefused($0) }
         var steps = change.accept(on: outdated) + send(word, from: senders)

@@ -211,11 +211,13 @@ extension [RepairStep] {
 extension Examination {
     /// Whether a server authenticates to its master as this user, now or after a failover.
     func replicates(_ server: NodeSample, as user: String) -> Bool {
-        guard server.masterUser ?? "default" == user else { return false }
+        let replicationUser = server.masterUser ?? "default"
+        guard replicationUser == user else { return false }
+        let certificateField = server.config?["tls-auth-clients-user"]?.text ?? "off"
         // A replica that authenticates by its certificate must not begin to send a password.
         let usesCertificate =
             server.ports.usesTLS[.replication] == true
-            && server.config?["tls-auth-clients-user"]?.text ?? "off" != "off"
+            && certificateField != "off"
         return !usesCertificate || vault[server.name, "masterauth"]?.isEmpty == false
     }
 }

@@ -165,7 +165,8 @@ extension Examination {
 
     /// Whether a node has hidden keys, which may be in this slot.
     func hidesKeys(_ node: String, of slot: Int) -> Bool {
-        guard sample.censuses.contains(where: { $0.node == node && $0.hiddenKeys ?? 0 > 0 }),
+        let hiddenKeys = sample.censuses.filter { $0.node == node }.compactMap(\.hiddenKeys)
+        guard hiddenKeys.contains(where: { $0 > 0 }),
             let own = member(node)?.nodes?.myself
         else { return false }
         return !own.slots.contains(slot) && !own.openSlots.contains { $0.slot == slot && $0.direction == .importing }

@@ -100,7 +100,8 @@ struct Voters {
     /// - Parameter replica: nil for a replica that has yet to be started.
     init(for replica: NodeSample?, replacing master: NodeID, among members: [Member], in examination: Examination) {
         func isBroken(from node: NodeSample?, to id: NodeID?) -> Bool {
-            id.flatMap { node?.pendingPing(to: $0) } ?? 0 > Self.maxPingMilliseconds
+            let pendingMilliseconds = id.flatMap { node?.pendingPing(to: $0) } ?? 0
+            return pendingMilliseconds > Self.maxPingMilliseconds
         }
         let owners = members.filter { !$0.slots.isEmpty }
         // A master does not vote for the replica of a node that it has forgotten.

@@ -51,7 +51,7 @@ struct Member: Equatable {
                 return Member(address: node.name, absence: absence, signOfLife: sign)
             }
         }
-        let absences = Dictionary(facts.map { ($0.id, Absence(rawValue: $0.reason)) }) { first, _ in first }
+        let reasons = Dictionary(facts.map { ($0.id, $0.reason) }) { first, _ in first }
         let claimed = examination.claimedSlots
         // A few views suffice: members that only some nodes list are rare, and reading all views is quadratic.
         let running = formed.compactMap { node in node.nodes?.myself.map { ($0, Optional(node.name)) } }
@@ -64,7 +64,7 @@ struct Member: Equatable {
             Member(address: $0.node, absence: Absence(rawValue: $0.reason))
         }
         let members = lines.map { line, address in
-            let absence = absences[line.id.text] ?? nil
+            let absence = reasons[line.id.text].flatMap { Absence(rawValue: $0) }
             let isAbsent = absence != nil || !line.isMyself && address.map(silent.contains) == true
             let peer = !isAbsent ? nil : formed.first { $0.hasBusLink(to: line.id) }
             return Member(
@@ -103,6 +103,9 @@ extension NodeSample {
         guard let link = info.flatMap({ ReplicationInfo($0) }) else { return false }
         // A replica acknowledges every second.
         return isOther(masterAddress) && link.hearsMaster(underSentinel: underSentinel)
-            || link.replicas.contains { isOther(Endpoint(host: $0.ip, port: $0.port)) && $0.lag ?? 0 < 5 }
+            || link.replicas.contains {
+                let lagSeconds = $0.lag ?? 0
+                return isOther(Endpoint(host: $0.ip, port: $0.port)) && lagSeconds < 5
+            }
     }
 }

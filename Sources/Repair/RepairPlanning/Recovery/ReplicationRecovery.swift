@@ -147,7 +147,7 @@ struct ReplicationRecovery {
             !sentinels.contains(where: { $0.members.contains(name) })
         else { return nil }
         let hasScripts = sentinels.compactMap(examination.entry).contains {
-            $0.text("notification-script") ?? $0.text("client-reconfig-script") != nil
+            $0.text("notification-script") != nil || $0.text("client-reconfig-script") != nil
         }
         guard hasScripts || examination.requiresPassword(replica) && examination.acceptedPassword(at: [replica]) == nil
         else { return nil }

@@ -49,8 +49,9 @@ struct PromoteNewestReplica: Procedure {
         guard let replica = examination.member(best) else { return ProcedureResult() }
         let why = "which is missing some of the replica's data"
         if let id = replica.nodes?.myself?.masterID, let line = replica.nodes?[id] {
+            let currentID = examination.member(master)?.id ?? id
             // A master that has come back under another ID is not a part of this shard.
-            guard examination.member(master)?.id ?? id == id,
+            guard currentID == id,
                 var step = PromoteReplica.takeover(from: line, why: why, for: finding, in: examination)
             else { return ProcedureResult() }
             step.guards += [copies[step.node].unchangedReplica].compactMap(\.self)

@@ -17,8 +17,9 @@ struct SpreadMasters: Procedure {
         guard let named = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }
         let host = examination.host(of: named)
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
+        let expectedOwners = finding.row["owners"]?.integer ?? 0
         // The count of masters would be wrong, and a failover needs their votes.
-        guard owners.count >= finding.row["owners"]?.integer ?? 0 else {
+        guard owners.count >= expectedOwners else {
             return ProcedureResult(advice: ["Recover the unresponsive masters, then run rcdoctor fix again."])
         }
         let here = owners.filter { examination.host(of: $0) == host }

@@ -60,8 +60,10 @@ struct AlignSetting: Procedure {
             usual = (accepted.shown(as: "masterauth"), vault[accepted])
         } else if let word = examination.replicationPassword(of: user) {
             usual = (word.shown(as: "masterauth"), vault[word])
-        } else if let other = examination.clusterMembers.first(where: { $0.config?["masteruser"]?.text ?? "" == user })
-        {
+        } else if let other = examination.clusterMembers.first(where: {
+            let masterUser = $0.config?["masteruser"]?.text ?? ""
+            return masterUser == user
+        }) {
             let password = vault[other.name, "masterauth"]
             let isSet = password?.isEmpty == false
             let word = CommandWord.secret(node: other.name, name: "masterauth", shown: "masterauth")

@@ -16,9 +16,9 @@ struct EndPause: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         guard let node = examination.member(finding.row["node"]?.text),
-            (node.info.flatMap { ServerVersion(info: $0) }?.number ?? 0) >= 60_200,
+            node.versionNumber >= 60_200,
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
-            node.info?["master_failover_state"] ?? "no-failover" == "no-failover"
+            [nil, "no-failover"].contains(node.info?["master_failover_state"])
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "unpause the clients", action: .unpause)
         step.resolvedWithin = 10_000

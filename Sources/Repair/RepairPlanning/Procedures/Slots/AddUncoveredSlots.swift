@@ -59,11 +59,13 @@ struct AddUncoveredSlots: Procedure {
     {
         guard let id = node.id else { return ProcedureResult() }
         let owner = node.name
+        let slotCount = node.nodes?.myself?.slots.count ?? 0
         // Isolated nodes would each claim some slots without learning of each other. A node that has lost its
         // nodes.conf looks like a single-node cluster, but claims only the slots of its keys.
         let isComplete =
-            examination.namesWithClusterView.count == 1 && node.nodes?.myself?.slots.count ?? 0 > HashSlot.count * 2 / 3
-        guard node.nodes?.nodes.count ?? 0 > 1 || isComplete else {
+            examination.namesWithClusterView.count == 1 && slotCount > HashSlot.count * 2 / 3
+        let nodeCount = node.nodes?.nodes.count ?? 0
+        guard nodeCount > 1 || isComplete else {
             guard RejoinNodes(finding, examination: examination).stepsForAll().isEmpty else { return ProcedureResult() }
             let step = RepairStep(
                 finding,

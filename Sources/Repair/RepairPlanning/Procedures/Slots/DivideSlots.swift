@@ -55,7 +55,9 @@ struct DivideSlots: Procedure {
         let counts = masters.map { (examination.slotKeys[$0.name] ?? [:]).filter { $0.value > 0 } }
         guard !counts.contains(where: \.isEmpty) else { return [] }
         let holders = SlotSet.all.map { slot in
-            counts.indices.filter { counts[$0][slot] != nil }.max { counts[$0][slot] ?? 0 < counts[$1][slot] ?? 0 }
+            counts.indices.filter { counts[$0][slot] != nil }.max {
+                counts[$0][slot, default: 0] < counts[$1][slot, default: 0]
+            }
         }
         guard var owner = holders.lazy.compactMap(\.self).first else { return [] }
         var shares = masters.map { _ in SlotSet() }
