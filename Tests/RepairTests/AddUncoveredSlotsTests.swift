@@ -4,6 +4,7 @@ import Facts
 import GRDB
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import RepairPlanning
@@ -17,7 +18,14 @@ import Testing
         let examining = try Examining(cluster, row: [("slots", .text("42-43"))], slotKeys: slotKeys)
         try examining.examination.store.add(
             zip(42..., owners).map {
-                SlotGapFact(firstSlot: $0, lastSlot: $0, slots: "\($0)", slotCount: 1, owner: $1, ownerReason: "keys")
+                SlotGapFact(
+                    firstSlot: $0,
+                    lastSlot: $0,
+                    slots: "\($0)",
+                    slotCount: 1,
+                    owner: $1.map(NodeName.init(_:)),
+                    ownerReason: "keys"
+                )
             }
         )
         return examining.plan(AddUncoveredSlots())

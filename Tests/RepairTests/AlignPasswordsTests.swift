@@ -2,6 +2,7 @@ import ClusterModel
 import Examination
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Nodes
@@ -96,7 +97,7 @@ import Testing
         // The nodes accept both passwords meanwhile. Undoing that step would lock out all clients.
         #expect(steps.lines[0] == "9001: ACL SETUSER default ><requirepass>" && steps[0].undo == nil)
         let holders = steps.flatMap(\.run).compactMap { word -> String? in
-            if case .secret(let holder, "requirepass", _) = word { holder } else { nil }
+            if case .secret(let holder, "requirepass", _) = word { holder.text } else { nil }
         }
         #expect(Set(holders) == ["127.0.0.1:9003"])
     }

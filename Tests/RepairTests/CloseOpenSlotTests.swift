@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import RepairPlanning
@@ -20,14 +21,14 @@ import Testing
         arguments: [(">", "127.0.0.1:9002", "MIGRATING"), ("<", "127.0.0.1:9001", "IMPORTING")]
     )
     func plan(mark: String, importer: String, direction: String) throws {
-        let keys = [SlotKeysFact(node: importer, slot: 10, keys: 0)]
+        let keys = [SlotKeysFact(node: NodeName(importer), slot: 10, keys: 0)]
         let result = try Examining(cluster(mark), row: row, slotKeys: keys).plan(CloseOpenSlot())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER SETSLOT 10 STABLE"] && step.risk == .safe)
         #expect(
             step.guards == [
                 Condition("127.0.0.1:9001", kind: .slotOpen(SlotSet(slots: [10]))),
-                Condition(importer, kind: .keysInSlot(SlotSet(slots: [10]), 0)),
+                Condition(NodeName(importer), kind: .keysInSlot(SlotSet(slots: [10]), 0)),
             ]
         )
         #expect(step.checks == [Condition("127.0.0.1:9001", kind: .slotClosed(SlotSet(slots: [10])))])

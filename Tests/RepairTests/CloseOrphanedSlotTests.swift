@@ -2,6 +2,7 @@ import ClusterModel
 import Facts
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import RepairPlanning

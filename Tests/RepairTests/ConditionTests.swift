@@ -2,6 +2,7 @@ import ClusterModel
 import Foundation
 import RESP
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Nodes
@@ -45,7 +46,7 @@ import Testing
 
     @Test("a Sentinel has switched only if both the host and the port are those of the new master")
     func announcement() {
-        let switched = Condition.Kind.announces(group: "main", oneOf: ["10.0.0.2:6379"])
+        let switched = Condition.Kind.announces(group: "main", oneOf: [Endpoint(host: "10.0.0.2", port: 6379)])
         #expect(holds(switched, for: .array([text("10.0.0.2"), text("6379")])))
         #expect(!holds(switched, for: .array([text("10.0.0.1"), text("6379")])))
     }

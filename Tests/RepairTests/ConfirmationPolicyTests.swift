@@ -2,6 +2,7 @@ import ClusterModel
 import Examination
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import RepairPlanning

@@ -36,8 +36,8 @@ import Testing
 
     private func examination(of container: ServerContainer, hasShell: Bool = true) -> Examination {
         var hosts = HostSample()
-        (hosts.containers, hosts.allContainers) = ([Self.node: container], [container])
-        hosts.remoteNodes = hasShell ? [Self.node] : []
+        (hosts.containers, hosts.allContainers) = ([NodeName(Self.node): container], [container])
+        hosts.remoteNodes = hasShell ? [NodeName(Self.node)] : []
         var sample = base.examination.sample
         sample.commandLine.ownOptions = [Self.options]
         return Examination(

@@ -3,6 +3,7 @@ import Diagnosis
 import Facts
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -29,7 +30,14 @@ import Testing
         var plan = RepairPlan()
         plan.steps = commands.map { node, argv in
             let run = argv.split(separator: " ").map { CommandWord.text(String($0)) }
-            return RepairStep(rule: "a/b", findings: [argv], title: "", node: node, action: Action(run), risk: .safe)
+            return RepairStep(
+                rule: "a/b",
+                findings: [argv],
+                title: "",
+                node: NodeName(node),
+                action: Action(run),
+                risk: .safe
+            )
         }
         plan.assessRisks(with: gate)
         return plan
@@ -169,7 +177,7 @@ import Testing
         let ids = try ["a", "b"].map { try #require(NodeID(String(repeating: $0, count: 40))) }
         for (name, id, slots) in [("h:1", ids[0], "0-100"), ("h:3", ids[1], "101-16383")] {
             let view = ClusterNodes.parse("\(id.text) \(name)@9 myself,master - 0 0 1 connected \(slots)\n")
-            gate.nodes[name] = NodeLimits(InfoText("role:master\n"), view: view)
+            gate.nodes[NodeName(name)] = NodeLimits(InfoText("role:master\n"), view: view)
         }
         #expect(gate.evaluate(.assignSlot(100, ids[1]), on: "h:3").endangered.map(\.node) == ["h:2"])
         #expect(gate.evaluate(.assignSlot(101, ids[0]), on: "h:1").endangered.isEmpty)
@@ -181,7 +189,10 @@ import Testing
         let text = "role:master\nused_memory:9000000\nmaxmemory:12000000\nmaxmemory_policy:\(policy)\n"
         for (name, letter, slots) in [("h:1", "a", "0-100"), ("h:3", "b", "101-16383")] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
-            gate.nodes[name] = NodeLimits(InfoText(text + "# Keyspace\ndb0:keys=9\n"), view: ClusterNodes.parse(line))
+            gate.nodes[NodeName(name)] = NodeLimits(
+                InfoText(text + "# Keyspace\ndb0:keys=9\n"),
+                view: ClusterNodes.parse(line)
+            )
         }
         #expect(gate.evictionByRebalancing?.hasPrefix("h:1 has no room") == (policy == "noeviction" ? nil : true))
     }
@@ -197,7 +208,7 @@ import Testing
         ] {
             let line = "\(String(repeating: letter, count: 40)) \(name)@9 myself,master - 0 0 1 connected \(slots)\n"
             let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
-            gate.nodes[name] = NodeLimits(info, view: ClusterNodes.parse(line))
+            gate.nodes[NodeName(name)] = NodeLimits(info, view: ClusterNodes.parse(line))
         }
         #expect(gate.migrationLossReason()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
         #expect(gate.migrationLossReason { $0.slots.contains(101) } == nil)
@@ -246,11 +257,11 @@ import Testing
         var gate = gate(masterAnswers: masterAnswers)
         let link = "role:slave\nmaster_link_status:down\nmaster_replid:aa\nmaster_repl_offset:5\n"
         for (node, priority) in [("h:3", 0), ("h:4", 100)] {
-            gate.copies[node] = DataCopy(
-                node: node,
+            gate.copies[NodeName(node)] = DataCopy(
+                node: NodeName(node),
                 info: InfoText(link + "slave_priority:\(priority)\n# Keyspace\ndb0:keys=190\n")
             )
-            gate.copies[node].master = "h:1"
+            gate.copies[NodeName(node)].master = "h:1"
         }
         var advising = AdviceGate(AdviceFacts(try Examining(SampleCluster()).examination), gate: gate)
         let passed = try ["h:3", "h:4", "h:2"].filter {

@@ -3,6 +3,7 @@ import Examination
 import Nodes
 import SampleCluster
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import RepairPlanning

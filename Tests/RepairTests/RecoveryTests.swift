@@ -4,6 +4,7 @@ import Diagnosis
 import Examination
 import Facts
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Nodes
@@ -49,7 +50,7 @@ import Testing
             sample.nodes[index].details = details
         }
         let examination = try Examining(cluster).with(sample)
-        #expect((Member.all(in: examination).first { $0.name == cluster[9002].name }?.signOfLife != nil) == isMade)
+        #expect((Member.all(in: examination).first { $0.name.text == cluster[9002].name }?.signOfLife != nil) == isMade)
     }
 
     /// Three hosts, each with a master and the replica of another; the nodes in `states` don't respond.

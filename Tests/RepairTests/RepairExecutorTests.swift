@@ -200,7 +200,7 @@ import Testing
         var (earlier, forget) = (step(.rewriteConfig, on: 9003), step(.forget(cluster[9002].id), on: 9001))
         earlier.findings = ["other"]
         earlier.guards = [Condition(earlier.node, kind: earlierStepPasses ? .isMaster : .linkUp)]
-        forget.successor = successor.map { cluster[$0].name }
+        forget.successor = successor.map { NodeName(cluster[$0].name) }
         try await SimulatedRepair.with(cluster, plan: RepairPlan(steps: [earlier, forget])) { repair throws in
             let outcome = try await repair.apply()
             #expect(repair.servers.cluster[9001].forgotten.isEmpty != isForgotten)

@@ -4,6 +4,7 @@ import Examination
 import Facts
 import RuleFormat
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Nodes

@@ -4,6 +4,7 @@ import Diagnosis
 import Facts
 import GRDB
 import Nodes
+import TestSupport
 import Testing
 
 @testable import Examination
@@ -33,7 +34,7 @@ import Testing
             servers.map { server in
                 let (flavour, number) = server.version
                 return NodeFact(
-                    node: server.node,
+                    node: NodeName(server.node),
                     host: "h",
                     port: 1,
                     state: "answered",
@@ -50,9 +51,9 @@ import Testing
             servers.map { server in
                 MemberFact(
                     id: server.node,
-                    node: server.node,
+                    node: NodeName(server.node),
                     role: server.master == nil ? .master : .replica,
-                    master: server.master,
+                    master: server.master.map(NodeName.init(_:)),
                     slotCount: server.slots,
                     slots: "",
                     configEpoch: 1,
@@ -67,7 +68,13 @@ import Testing
         try store.add(
             servers.compactMap { server in
                 server.master.map {
-                    ReplicaLinkFact(node: server.node, master: $0, status: "up", neverConnected: false, syncing: false)
+                    ReplicaLinkFact(
+                        node: NodeName(server.node),
+                        master: NodeName($0),
+                        status: "up",
+                        neverConnected: false,
+                        syncing: false
+                    )
                 }
             }
         )
@@ -76,12 +83,19 @@ import Testing
                 own,
                 _ in own
             }
-            try store.add(settings.map { ConfigFact(node: server.node, name: $0, value: $1, origin: "live") })
+            try store.add(settings.map { ConfigFact(node: NodeName(server.node), name: $0, value: $1, origin: "live") })
             var info = server.master == nil ? ["role": "master"] : ["role": "slave", "master_link_status": server.link]
             info["slave_priority"] = settings["replica-priority"]
             try store.add(
-                info.map { InfoFact(node: server.node, section: "replication", field: $0, value: $1) }
-                    + [InfoFact(node: server.node, section: "keyspace", field: "db0", value: "keys=5,expires=0")]
+                info.map { InfoFact(node: NodeName(server.node), section: "replication", field: $0, value: $1) }
+                    + [
+                        InfoFact(
+                            node: NodeName(server.node),
+                            section: "keyspace",
+                            field: "db0",
+                            value: "keys=5,expires=0"
+                        )
+                    ]
             )
         }
         var sample = LiveSample()

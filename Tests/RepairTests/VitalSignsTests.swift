@@ -1,5 +1,6 @@
 import ClusterModel
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import RepairExecution

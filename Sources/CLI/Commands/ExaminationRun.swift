@@ -18,7 +18,7 @@ struct ExaminationRun {
     var book = RuleBook()
     var examinesHost = true
     /// See `Examination.lost`.
-    var lost: Set<String>?
+    var lost: Set<NodeName>?
     /// The members that each scan of a repair examines, even while no running node lists them.
     var knownMembers: Set<Endpoint> = []
 
@@ -174,7 +174,7 @@ struct ExaminationRun {
             )
         }
         let needsShell = !arguments.hasRemoteShell && nodes.contains { !$0.endpoint.isOnlyLocal }
-        let targets = nodes.filter(\.isSeed).map { ShellWord.quoted($0.name) }
+        let targets = nodes.filter(\.isSeed).map { ShellWord.quoted($0.name.text) }
         let configs = nodes.filter(\.isSeed).flatMap { ["--server-config", ShellWord.quoted("\($0.name)=FILE")] }
         let repair = arguments.command("fix", arguments: targets + (needsShell ? ["--ssh"] : configs))
         let start =

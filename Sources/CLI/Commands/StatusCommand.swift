@@ -63,7 +63,7 @@ struct StatusCommand: ResultCommand {
         let hasResult = sample.nodes.contains { $0.isExamined && $0.state != .unresponsive }
         try ExaminationRun.requireAnswer(sample.nodes, hasResult: hasResult, arguments: access.commandLine)
         var pods: [String: String] = [:]
-        for node in sample.nodes { pods[node.name] = access.containers?.container(of: node)?.name }
+        for node in sample.nodes { pods[node.name.text] = access.containers?.container(of: node)?.name }
         return NodeTable(sample, labels: NodeLabels(pods: pods))
     }
 }

@@ -107,7 +107,7 @@ extension TrafficSummary {
         let name = files.first?.name ?? ""
         let read = files.map { file in
             CollectionFact(
-                node: file.name,
+                node: NodeName(file.name),
                 collector: .capture,
                 status: file.frames > 0 ? .ok : .unreachable,
                 detail: file.failure?.description
@@ -124,7 +124,12 @@ extension TrafficSummary {
                 Self.fact(name, collector: .captureReplication, missing: unreadableReason ?? missingReplication),
             ]
             + truncatedCollectors.map {
-                CollectionFact(node: "snap length", collector: $0, status: .unreachable, detail: Self.truncationReason)
+                CollectionFact(
+                    node: NodeName("snap length"),
+                    collector: $0,
+                    status: .unreachable,
+                    detail: Self.truncationReason
+                )
             }
     }
 
@@ -144,12 +149,17 @@ extension TrafficSummary {
     /// A capture provides no node or file facts.
     var skippedCollectors: [CollectionFact] {
         (CollectorName.live + CollectorName.files).map {
-            CollectionFact(node: files.first?.name ?? "", collector: $0, status: .notAsked)
+            CollectionFact(node: NodeName(files.first?.name ?? ""), collector: $0, status: .notAsked)
         }
     }
 
     private static func fact(_ name: String, collector: CollectorName, missing: String?) -> CollectionFact {
-        CollectionFact(node: name, collector: collector, status: missing == nil ? .ok : .unsupported, detail: missing)
+        CollectionFact(
+            node: NodeName(name),
+            collector: collector,
+            status: missing == nil ? .ok : .unsupported,
+            detail: missing
+        )
     }
 
     /// Why no Redis traffic could be read, and how to capture some; nil if there is any.

@@ -6,7 +6,7 @@ import Platform
 
 /// A node's users as defined in its aclfile, or in `user` lines of its config file.
 struct ACLFileSample: Sendable {
-    let node: String
+    let node: NodeName
     let file: String
     private var users: [ACLFile.User] = []
     /// False if a rule depends on a value that is known only at startup.
@@ -14,7 +14,7 @@ struct ACLFileSample: Sendable {
     private(set) var problem: ConfigProblemFact?
     private(set) var failure: FileError?
 
-    init(node: String, file: String, files: FileTree) {
+    init(node: NodeName, file: String, files: FileTree) {
         self.node = node
         self.file = file
         do throws(FileError) {

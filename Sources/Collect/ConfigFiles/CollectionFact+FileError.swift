@@ -1,9 +1,10 @@
+import ClusterModel
 package import Facts
 import Platform
 
 extension CollectionFact {
     /// The outcome of reading a file.
-    init(node: String, collector: CollectorName, failure: FileError?) {
+    init(node: NodeName, collector: CollectorName, failure: FileError?) {
         let status: CollectionStatus = failure.map { $0.isDenied ? .denied : .unreachable } ?? .ok
         self.init(node: node, collector: collector, status: status, detail: failure?.description)
     }

@@ -55,16 +55,16 @@ extension ConfigSample {
     /// The links that a Sentinel has saved for each master, with the config epoch of that master.
     package var monitoredLinks: [(group: String, epoch: Int, links: [RecordedLinkFact])] {
         (sentinel?.monitors ?? []).compactMap { monitor in
-            guard let master = monitor.address.map(externalAddress)?.description else { return nil }
+            guard let master = monitor.address.map(externalAddress).map(NodeName.init) else { return nil }
             let links = monitor.knownReplicas.map(externalAddress).map {
-                RecordedLinkFact(node: $0.description, master: master, bySentinel: true, promoted: false)
+                RecordedLinkFact(node: NodeName($0), master: master, bySentinel: true, promoted: false)
             }
             return (monitor.name, monitor.configEpoch, links)
         }
     }
 
     private func externalAddress(_ address: Endpoint) -> Endpoint {
-        Endpoint(node).map(address.advertised(by:)) ?? address
+        node.endpoint.map(address.advertised(by:)) ?? address
     }
 
     /// Returns the server that this one reaches at an address; nil if none matches, or more than one.

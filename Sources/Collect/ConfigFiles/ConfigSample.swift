@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Deployments
 import Facts
 package import Platform
@@ -10,7 +10,7 @@ package struct ConfigSample: Sendable {
     package var lines: ConfigLines
     let files: FileTree
     /// Name of the running node that was started with it; for files examined alone, the node that they describe.
-    package var runningNode: String?
+    package var runningNode: NodeName?
     /// The host, where the file does not name it.
     var assignedHost: String?
     /// How the server is started, according to a compose file, manifest, script or unit.
@@ -49,7 +49,9 @@ package struct ConfigSample: Sendable {
 
     /// The node that wrote a nodes.conf, of which nothing else is known.
     init(nodesConf path: String, disk: FileTree) {
-        let own = NodesConfSample(node: path, origin: path, path: path, files: disk).members.first(where: \.isSelf)
+        let own = NodesConfSample(node: NodeName(path), origin: path, path: path, files: disk).members.first(
+            where: \.isSelf
+        )
         let address = own?.address.flatMap { Endpoint($0) }
         let place = SourcePlace(file: path, line: 1)
         var start = ServerStart(at: place, directory: "/", files: DeployedFiles(disk: disk, root: path))
@@ -189,12 +191,12 @@ package struct ConfigSample: Sendable {
     private var bind: BindSetting { BindSetting(last("bind")?.directive.values ?? []) }
 
     /// Falls back to the file path if no port is set.
-    package var node: String { runningNode ?? describedNode }
+    package var node: NodeName { runningNode ?? describedNode }
 
     /// The node's name according to the file.
-    package var describedNode: String {
-        guard isReadable, let port else { return file }
-        return Endpoint(host: host + (duplicateNumber.map { "#\($0)" } ?? ""), port: port).description
+    package var describedNode: NodeName {
+        guard isReadable, let port else { return NodeName(file) }
+        return NodeName(Endpoint(host: host + (duplicateNumber.map { "#\($0)" } ?? ""), port: port))
     }
 
     /// The server's working directory when it opens its files.

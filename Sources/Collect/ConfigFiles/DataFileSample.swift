@@ -20,12 +20,12 @@ package struct DataFileSample: Sendable {
         ("openssl enc", Array("Salted__".utf8)),
     ]
 
-    let node: String
+    let node: NodeName
     private let files: FileTree
     private(set) var facts: [DataFileFact] = []
 
     /// - Parameter stray: an RDB elsewhere that the node may have been meant to load.
-    init(node: String, data: DataDirectory, stray: String? = nil, files: FileTree) {
+    init(node: NodeName, data: DataDirectory, stray: String? = nil, files: FileTree) {
         self.node = node
         self.files = files
         addRDB(data.rdb, kind: "rdb")
@@ -42,7 +42,7 @@ package struct DataFileSample: Sendable {
 
     /// A file that is examined on its own.
     init(file: String, isAOF: Bool, files: FileTree) {
-        node = file
+        node = NodeName(file)
         self.files = files
         if isAOF { addCommands(file, kind: "aof", isLast: true) } else { addRDB(file, kind: "rdb") }
         guard !isAOF, let fileBytes = facts[0].bytes, fileBytes <= Self.maxFullReadBytes else { return }

@@ -333,7 +333,7 @@ struct Deployments {
         }
         guard areExamined else { return }
         servers += paths(.nodesConf).map { ConfigSample(nodesConf: $0, disk: disk) }
-        loose.aclFiles += paths(.acl).map { ACLFileSample(node: $0, file: $0, files: disk) }
+        loose.aclFiles += paths(.acl).map { ACLFileSample(node: NodeName($0), file: $0, files: disk) }
         loose.dataFiles += paths(.rdb).map { DataFileSample(file: $0, isAOF: false, files: disk) }
         loose.dataFiles += paths(.aof).map { DataFileSample(file: $0, isAOF: true, files: disk) }
         loose.collections = loose.aclFiles.map(\.collection) + loose.dataFiles.map(\.collection)
@@ -355,7 +355,7 @@ struct Deployments {
     private static func named(_ servers: [ConfigSample]) -> [ConfigSample] {
         let main = main(of: servers)
         let users = Dictionary(grouping: servers.compactMap(\.ownFile), by: \.self)
-        var owners: [String: (deployment: String?, number: Int)] = [:]
+        var owners: [NodeName: (deployment: String?, number: Int)] = [:]
         var problems: Set<String> = []
         return (servers.filter { $0.deployment == main } + servers.filter { $0.deployment != main }).map { config in
             var config = config

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Deployments
 package import Facts
 import Platform
@@ -70,7 +70,8 @@ package struct FileCollector: Sendable {
     /// Returns a `notAsked` outcome for each collector that needs a running node.
     ///
     /// - Parameter answered: The collectors to omit because the node's files supply their data.
-    package static func skippedCollections(for node: String, except answered: [CollectorName] = []) -> [CollectionFact]
+    package static func skippedCollections(for node: NodeName, except answered: [CollectorName] = [])
+        -> [CollectionFact]
     {
         CollectorName.live.filter { !answered.contains($0) }.map {
             CollectionFact(node: node, collector: $0, status: .notAsked)

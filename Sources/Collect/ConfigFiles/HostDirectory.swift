@@ -28,7 +28,7 @@ struct HostDirectory {
             guard config.isReadable, let port = config.port else { return config }
             let own = NodesConfSample(config)?.members.first(where: \.isSelf)?.address
             let isKnown = own.flatMap { Endpoint($0) }.map { !$0.isOnlyLocal && !$0.host.isEmpty } ?? false
-            config.runningNode = isKnown ? own : Endpoint(host: name, port: port).description
+            config.runningNode = isKnown ? own.map(NodeName.init) : NodeName(Endpoint(host: name, port: port))
             return config
         }
     }

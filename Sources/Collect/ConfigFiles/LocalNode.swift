@@ -24,7 +24,7 @@ package struct LocalNode: Sendable {
         permissions = owner.map { ProcessPermissions(user: $0.user, group: $0.group) }
     }
 
-    var name: String { sample.name }
+    var name: NodeName { sample.name }
 
     private func setting(_ name: String) -> String? {
         sample.config?[name]?.text.flatMap { $0.isEmpty ? nil : $0 }

@@ -8,7 +8,7 @@ package struct LogSample: Sendable {
     static let limit = 2 << 20
     private static let remoteLimit = 256 << 10
 
-    package let node: String
+    package let node: NodeName
     package let file: String
     private var summary: LogSummary?
     private var size: Int?
@@ -23,7 +23,7 @@ package struct LogSample: Sendable {
     private var isCompleteOutput = false
 
     /// - Parameter limit: how many bytes at the end are read.
-    package init(node: String, file: String, files: FileTree, limit: Int = LogSample.limit) {
+    package init(node: NodeName, file: String, files: FileTree, limit: Int = LogSample.limit) {
         self.node = node
         self.file = file
         clock = files.clock
@@ -39,14 +39,14 @@ package struct LogSample: Sendable {
     }
 
     /// Server output from somewhere other than its log file.
-    package init(node: String, source: String, text: String, clock: HostClock, isComplete: Bool = false) {
+    package init(node: NodeName, source: String, text: String, clock: HostClock, isComplete: Bool = false) {
         let summary = LogSummary(text, isTail: !isComplete)
         self.init(node: node, source: source, summary: summary, bytes: text.utf8.count, clock: clock)
         isCompleteOutput = isComplete
     }
 
     /// A log that has been read already.
-    package init(node: String, source: String, summary: LogSummary, bytes: Int, clock: HostClock?) {
+    package init(node: NodeName, source: String, summary: LogSummary, bytes: Int, clock: HostClock?) {
         self.node = node
         self.summary = summary
         self.clock = clock

@@ -32,7 +32,7 @@ package struct NodesConfSample: Sendable {
     /// - Parameters:
     ///   - origin: the config file that names it, or `live` where the node itself does.
     ///   - lines: deduplicates lines across files.
-    init(node: String, origin: String, path: String, files: FileTree, sharing lines: SharedLines? = nil) {
+    init(node: NodeName, origin: String, path: String, files: FileTree, sharing lines: SharedLines? = nil) {
         var fact = NodesConfFact(
             node: node,
             origin: origin,

@@ -25,7 +25,7 @@ package struct OfflineCluster {
         /// Its nodes.conf; empty for a node that was never started.
         var view: [ClusterNode]
 
-        var name: String { endpoint.description }
+        var name: NodeName { NodeName(endpoint) }
         var nodesFile: String { config.files.identity(config.nodesPath) }
         var own: ClusterNode? { view.first(where: \.isMyself) }
         var hasUnknownRole: Bool { config.lines.unresolvedSettings.contains("replicaof") }
@@ -52,7 +52,7 @@ package struct OfflineCluster {
         var servers: [Server] = []
         // A lone server among those of a cluster, and a second one at the same address, are findings about files.
         for config in configs where config.isReadable && (config.clusterEnabled == true) == isCluster {
-            guard let endpoint = Endpoint(config.node), !config.isSentinel, seen.insert(endpoint).inserted
+            guard let endpoint = config.node.endpoint, !config.isSentinel, seen.insert(endpoint).inserted
             else { continue }
             servers.append(
                 Server(
@@ -128,18 +128,18 @@ package struct OfflineCluster {
 
     /// Returns the largest replication group; unrelated servers, such as a cache and a queue, may differ.
     private static func largestGroup(of servers: [Server]) -> [Server] {
-        var masters: [String: String] = [:]
-        for server in servers { masters[server.name] = master(of: server, among: servers)?.description }
-        func top(_ server: Server) -> String {
+        var masters: [NodeName: NodeName] = [:]
+        for server in servers { masters[server.name] = master(of: server, among: servers).map(NodeName.init) }
+        func top(_ server: Server) -> NodeName {
             // Replication may form a cycle.
             let chain = Array(sequence(first: server.name) { masters[$0] }.prefix(16))
             return chain.count < 16 ? chain[chain.count - 1] : chain.suffix(8).min() ?? server.name
         }
         // Replicas whose master is not known may replicate from any of the servers.
         guard !servers.contains(where: \.hasUnknownRole) else { return servers }
-        let workloads = Dictionary(grouping: servers) { $0.config.container?.workload ?? $0.name }
+        let workloads = Dictionary(grouping: servers) { $0.config.container?.workload ?? $0.name.text }
         let groups = Dictionary(grouping: servers) { server in
-            top(workloads[server.config.container?.workload ?? server.name]?.first ?? server)
+            top(workloads[server.config.container?.workload ?? server.name.text]?.first ?? server)
         }
         return groups.max { ($0.value.count, $1.key) < ($1.value.count, $0.key) }?.value ?? []
     }
@@ -148,7 +148,7 @@ package struct OfflineCluster {
     private static func master(of server: Server, among servers: [Server]) -> Endpoint? {
         guard let advertised = server.config.master else { return nil }
         let master = server.config.server(at: advertised, among: servers.map(\.config))?.config
-        return master.flatMap { Endpoint($0.node) } ?? advertised
+        return master.flatMap { $0.node.endpoint } ?? advertised
     }
 }
 
@@ -157,7 +157,9 @@ package struct OfflineCluster {
 extension OfflineCluster {
     /// Predicts what would keep each node from connecting as a replica to the other nodes in its shard.
     private mutating func predictReplication(_ servers: [Server]) {
-        let shards = Dictionary(grouping: nodes) { $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0) }
+        let shards = Dictionary(grouping: nodes) {
+            $0.nodes?.myself?.masterID?.text ?? $0.id?.text ?? master(of: $0).text
+        }
         for shard in shards.values {
             let names = Set(shard.map(\.name))
             let group = servers.filter { names.contains($0.name) }
@@ -169,7 +171,7 @@ extension OfflineCluster {
                                 kind: .replicationStart,
                                 origin: replica.name,
                                 node: master.name,
-                                target: master.name,
+                                target: master.name.text,
                                 ok: false,
                                 result: result,
                                 detail: why
@@ -179,13 +181,15 @@ extension OfflineCluster {
                 }
             }
         }
-        probes.sort { ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target) }
+        probes.sort {
+            ($0.kind.rawValue, $0.origin?.text ?? "", $0.target) < ($1.kind.rawValue, $1.origin?.text ?? "", $1.target)
+        }
     }
 
-    private func master(of node: NodeSample) -> String {
+    private func master(of node: NodeSample) -> NodeName {
         let link = node.info.flatMap { ReplicationInfo($0) }
         guard let host = link?.masterHost, let port = link?.masterPort else { return node.name }
-        return Endpoint(host: host, port: port).description
+        return NodeName(Endpoint(host: host, port: port))
     }
 
     /// What stops a replica before it can authenticate.
@@ -312,7 +316,7 @@ extension OfflineCluster {
     }
 
     private mutating func note(
-        _ name: String,
+        _ name: NodeName,
         isExpectedAt address: Endpoint,
         result: ProbeResult,
         detail: String? = nil
@@ -353,7 +357,7 @@ extension OfflineCluster {
         private(set) var views: [ClusterNodes?] = []
         private(set) var clones: [ProbeFact] = []
         /// The old address of each node, if all nodes have moved at once.
-        private(set) var formerAddresses: [String: Endpoint] = [:]
+        private(set) var formerAddresses: [NodeName: Endpoint] = [:]
         /// The majority view of each member.
         private var lines: [NodeID: ClusterNode] = [:]
 
@@ -395,7 +399,7 @@ extension OfflineCluster {
             ProbeFact(
                 kind: .announcedAddress,
                 node: first.name,
-                target: second.name,
+                target: second.name.text,
                 ok: false,
                 result: .clone,
                 detail: id.text
@@ -403,8 +407,8 @@ extension OfflineCluster {
         }
 
         /// Returns the old addresses only if all nodes have moved: one reachable node is enough for gossip to recover.
-        private static func formerAddresses(_ servers: [Server], places: [NodeID: Int]) -> [String: Endpoint] {
-            var left: [String: Endpoint] = [:]
+        private static func formerAddresses(_ servers: [Server], places: [NodeID: Int]) -> [NodeName: Endpoint] {
+            var left: [NodeName: Endpoint] = [:]
             for line in servers.flatMap(\.view) where !line.isMyself {
                 guard let advertised = line.endpoint else { continue }
                 // Without its file, a node's current address is unknown.

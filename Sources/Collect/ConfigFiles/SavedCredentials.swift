@@ -6,7 +6,7 @@ package struct SavedCredentials: Sendable {
     private let users: [ACLRules]
 
     /// Nil unless the node's config file, its included files and its aclfile were all read.
-    package init?(of node: String, in files: FileSample) {
+    package init?(of node: NodeName, in files: FileSample) {
         let aclFile = files.aclFiles.first { $0.node == node }
         guard let config = files.configs.first(where: { $0.runningNode == node }), config.isComplete,
             aclFile?.failure == nil

@@ -190,7 +190,7 @@ extension SentinelMonitorFact {
             let unnamed = unread.compactMap { config -> SentinelMonitorFact? in
                 guard let container = config.container, container.isDescribed, !container.isScalable else { return nil }
                 return SentinelMonitorFact(
-                    node: container.name,
+                    node: NodeName(container.name),
                     deployment: deployment,
                     name: StatedFault.unnamedMaster,
                     master: StatedFault.unnamedMaster,
@@ -221,7 +221,7 @@ extension SentinelMonitorFact {
                         node: config.node,
                         deployment: deployment,
                         name: name,
-                        master: master?.node ?? monitor.address?.description ?? name,
+                        master: master?.node.text ?? monitor.address?.description ?? name,
                         source: monitor.place,
                         quorum: monitor.quorum,
                         sentinels: max(sentinels, monitor.peers.count + 1),

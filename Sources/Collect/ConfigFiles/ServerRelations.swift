@@ -55,15 +55,15 @@ package struct ServerRelations {
     }
 
     /// Returns the host under which the cluster lists each server, by config file.
-    private mutating func addNodesConfs(of servers: [ConfigSample], byAddress: [String: [ConfigSample]]) -> [String:
+    private mutating func addNodesConfs(of servers: [ConfigSample], byAddress: [NodeName: [ConfigSample]]) -> [String:
         String]
     {
         let views = servers.compactMap { NodesConfSample($0) }
         let byFile = Dictionary(grouping: views, by: \.fact.realPath)
         // The same ID at the same address is a backup of one node, not a second node.
-        let byIdentity = Dictionary(grouping: views) { [$0.myID, $0.fact.node] }
+        let byIdentity = Dictionary(grouping: views) { [$0.myID, $0.fact.node.text] }
         let owned = views.filter {
-            byFile[$0.fact.realPath]?.count == 1 && byIdentity[[$0.myID, $0.fact.node]]?.count == 1
+            byFile[$0.fact.realPath]?.count == 1 && byIdentity[[$0.myID, $0.fact.node.text]]?.count == 1
         }
         let owners = Dictionary(grouping: owned, by: \.myID)
         var hosts: [String: String] = [:]
@@ -71,7 +71,7 @@ package struct ServerRelations {
             var keys = [view.fact.origin] + view.members.map(\.id)
             for member in view.members {
                 guard let address = member.address.flatMap({ Endpoint($0) }) else { continue }
-                let files = owners[member.id]?.map(\.fact.origin) ?? byAddress[address.description]?.map(\.file)
+                let files = owners[member.id]?.map(\.fact.origin) ?? byAddress[NodeName(address)]?.map(\.file)
                 guard let file = files?.only else { continue }
                 keys.append(file)
                 hosts[file] = address.host

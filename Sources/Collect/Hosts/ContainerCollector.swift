@@ -10,7 +10,7 @@ import Platform
 struct ContainerCollector {
     struct Sample {
         var listed: [ServerContainer] = []
-        var containers: [String: ServerContainer] = [:]
+        var containers: [NodeName: ServerContainer] = [:]
         var pods: [PodFact] = []
         var secrets: [PodSecretFact] = []
         var services: [PodServiceFact] = []
@@ -35,7 +35,7 @@ struct ContainerCollector {
         let guessed = zip(unplaced, logs.dropFirst(placed.count)).map { container, log in
             let sole = unplaced.count == 1 && missing.count == 1 ? missing.first : nil
             let name = Self.member(startedIn: log, nodes: nodes).flatMap { missing.contains($0) ? $0 : nil } ?? sole
-            return (node: name ?? container.endpoint.description, container: container)
+            return (node: name ?? NodeName(container.endpoint), container: container)
         }
         let secrets = nodes.flatMap { node in
             [
@@ -143,11 +143,11 @@ struct ContainerCollector {
     }
 
     /// Returns the cluster address of the node whose ID appears in the log's last startup message.
-    private static func member(startedIn log: Log?, nodes: [NodeSample]) -> String? {
+    private static func member(startedIn log: Log?, nodes: [NodeSample]) -> NodeName? {
         guard case .success(let (text, _)) = log, let start = text.ranges(of: ", I'm ").last,
             let id = NodeID(String(text[start.upperBound...].prefix(40)))
         else { return nil }
-        return nodes.lazy.compactMap { $0.nodes?[id]?.endpoint }.first?.description
+        return nodes.lazy.compactMap { $0.nodes?[id]?.endpoint }.first.map(NodeName.init)
     }
 }
 

@@ -116,11 +116,11 @@ package struct HostSample: Sendable {
     /// Files of other hosts and of stopped servers, which a recheck does not read again.
     var cachedFiles = FileSample()
     /// Nodes on remote hosts that were examined.
-    var remoteNodes: Set<String> = []
+    var remoteNodes: Set<NodeName> = []
     /// The names of the nodes on this host.
-    package var localNodes: Set<String> = []
+    package var localNodes: Set<NodeName> = []
     /// The containers of nodes, by the names of the nodes.
-    package var containers: [String: ServerContainer] = [:]
+    package var containers: [NodeName: ServerContainer] = [:]
     /// All containers of the set when it was examined.
     package var allContainers: [ServerContainer] = []
     /// The tools installed on this host; nil if they were not collected.
@@ -155,10 +155,10 @@ package struct HostSample: Sendable {
     package var hasChangedSecret: Bool { system.podSecrets.contains { !$0.accepted && $0.changedSeconds != nil } }
 
     /// Whether a node's host is accessible.
-    package func canAccessHost(of node: String) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
+    package func canAccessHost(of node: NodeName) -> Bool { remoteNodes.contains(node) || localNodes.contains(node) }
 
     /// What is known of a stopped node on an accessible host.
-    package func stoppedServer(named node: String) -> StoppedServerFact? {
+    package func stoppedServer(named node: NodeName) -> StoppedServerFact? {
         canAccessHost(of: node) ? system.stopped.first { $0.node == node } : nil
     }
 
@@ -185,21 +185,21 @@ package struct HostSample: Sendable {
     }
 
     /// The server binary of a running or stopped node; nil if it is unknown.
-    package func executable(of node: String) -> String? {
+    package func executable(of node: NodeName) -> String? {
         stoppedServer(named: node)?.executable
             ?? system.processes.first { $0.node == node }?.executable.map(StoppedServers.server)
     }
 
     /// The config file from which a stopped server would be started; nil if that file is unknown or only a guess.
-    package func config(ofStopped node: String) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
+    package func config(ofStopped node: NodeName) -> ConfigSample? { configsOfStoppedServers.first { $0.node == node } }
 
     /// The passwords in the files of a running node; nil if the files were not read.
-    package func savedCredentials(of node: String) -> SavedCredentials? {
+    package func savedCredentials(of node: NodeName) -> SavedCredentials? {
         SavedCredentials(of: node, in: files) ?? SavedCredentials(of: node, in: cachedFiles)
     }
 
     /// The commands that the config file of a running or stopped server renames, in lower case.
-    package func renamedCommands(of node: String) -> [String] {
+    package func renamedCommands(of node: NodeName) -> [String] {
         (files.configs + cachedFiles.configs).filter { $0.node == node }.flatMap(\.renamedCommands)
     }
 
@@ -218,7 +218,7 @@ package struct HostSample: Sendable {
     }
 
     /// The nodes whose logs were read.
-    package var nodesWithLogs: Set<String> { Set((files.logs + cachedFiles.logs).map(\.node)) }
+    package var nodesWithLogs: Set<NodeName> { Set((files.logs + cachedFiles.logs).map(\.node)) }
 
     /// Replication peers mentioned in the logs.
     var partners: Set<Endpoint> { Set((files.logs + cachedFiles.logs).flatMap(\.replicationPeers)) }

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import HostAccess
 import Nodes
@@ -72,7 +73,7 @@ struct RemoteHostScan: Sendable {
 
 extension CollectionFact {
     /// A host that could not be examined.
-    static func refused(_ node: String, failure: ShellError) -> CollectionFact {
+    static func refused(_ node: NodeName, failure: ShellError) -> CollectionFact {
         let detail = "the host of \(node): \(failure)"
         return CollectionFact(node: node, collector: .host, status: .unreachable, detail: detail)
     }

@@ -56,7 +56,7 @@ struct RunningFiles: Sendable {
         files.collections += left.filter { !names.contains($0.node) }
             .flatMap { FileCollector.skippedCollections(for: $0.node, except: answered) }
         if nodes.isEmpty, left.isEmpty, let path = loose.inputs.first?.path {
-            files.collections += FileCollector.skippedCollections(for: path)
+            files.collections += FileCollector.skippedCollections(for: NodeName(path))
         }
         files.monitors = SentinelMonitorFact.all(left)
         let deployments = Dictionary(grouping: given, by: \.deployment)
@@ -65,7 +65,7 @@ struct RunningFiles: Sendable {
         return files
     }
 
-    private static func runsFrom(_ node: String, word: String, config: ConfigSample?) -> RunsFromFact {
+    private static func runsFrom(_ node: NodeName, word: String, config: ConfigSample?) -> RunsFromFact {
         if word.isEmpty {
             return RunsFromFact(node: node, read: false, reason: "the server was started without a config file")
         }

@@ -268,7 +268,7 @@ struct Discovery {
         return ProbeFact(
             kind: .announcedAddress,
             node: twin.name,
-            target: sample.name,
+            target: sample.name.text,
             ok: false,
             result: .clone,
             detail: sample.id?.text

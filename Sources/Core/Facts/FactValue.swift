@@ -1,3 +1,4 @@
+package import ClusterModel
 package import GRDB
 
 /// One cell of a fact: what SQLite's STRICT tables can hold.
@@ -12,6 +13,9 @@ package enum FactValue: Sendable, Hashable {
     package var text: String? {
         if case .text(let value) = self { value } else { nil }
     }
+
+    /// The text as the name of a node.
+    package var nodeName: NodeName? { text.map { NodeName($0) } }
 
     package var integer: Int64? {
         if case .integer(let value) = self { value } else { nil }
@@ -83,5 +87,15 @@ extension FactValue: DatabaseValueConvertible {
         case .string(let text): .text(text)
         case .blob: nil
         }
+    }
+}
+
+extension NodeName: FactConvertible, DatabaseValueConvertible {
+    package var factValue: FactValue { .text(text) }
+
+    package var databaseValue: DatabaseValue { text.databaseValue }
+
+    package static func fromDatabaseValue(_ value: DatabaseValue) -> NodeName? {
+        String.fromDatabaseValue(value).map { NodeName($0) }
     }
 }

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Foundation
 import GRDB
 
@@ -9,11 +10,11 @@ package struct RecordedGroup: Sendable {
     /// Whether a node in cluster mode responded; the other properties except `addresses` are then empty.
     package private(set) var isCluster = false
     /// All addresses of each node, by the node's name.
-    package private(set) var addresses: [String: Set<String>] = [:]
+    package private(set) var addresses: [NodeName: Set<NodeName>] = [:]
     /// The nodes that responded, or that another member listed; a mistyped target is not among them.
-    package private(set) var members: Set<String> = []
+    package private(set) var members: Set<NodeName> = []
     /// The servers that responded as masters.
-    package private(set) var masters: Set<String> = []
+    package private(set) var masters: Set<NodeName> = []
     /// The links that the running members reported, followed by the rows of `recorded_link`.
     package private(set) var links: [RecordedLinkFact] = []
 
@@ -24,7 +25,7 @@ package struct RecordedGroup: Sendable {
 
     private init(_ db: Database) throws {
         let tables = try SnapshotFile.tables(db)
-        func rows(_ columns: String..., from table: String, where condition: String = "1") throws -> [[String]] {
+        func rows(_ columns: String..., from table: String, where condition: String = "1") throws -> [[NodeName]] {
             guard tables.contains(table) else { return [] }
             let texts = columns.map { "coalesce(CAST(\($0) AS TEXT), '')" }.joined(separator: ", ")
             let sql = "SELECT \(texts) FROM \(table) WHERE \(condition) LIMIT \(Self.maxRows)"
@@ -39,7 +40,7 @@ package struct RecordedGroup: Sendable {
         let replicas = try rows("node", "master", from: "member", where: "master <> node")
         links = replicas.map { RecordedLinkFact(node: $0[0], master: $0[1], bySentinel: false, promoted: false) }
         links += try rows("node", "master", "promoted", from: "recorded_link").map {
-            RecordedLinkFact(node: $0[0], master: $0[1], bySentinel: false, promoted: $0[2] == "1")
+            RecordedLinkFact(node: $0[0], master: $0[1], bySentinel: false, promoted: $0[2].text == "1")
         }
         guard try !links.isEmpty || !rows("node", from: "node", where: "cluster_enabled = 0").isEmpty else { return }
         members = Set(links.flatMap { [$0.node, $0.master] })

@@ -22,7 +22,9 @@ package enum Language: String, Sendable, Hashable, CaseIterable {
     }
 
     /// Joins names; Chinese uses the enumeration comma for them.
-    package func names(_ names: [String]) -> String { names.joined(separator: localized(", \(hint: "names")")) }
+    package func names(_ names: [some CustomStringConvertible]) -> String {
+        names.map(\.description).joined(separator: localized(", \(hint: "names")"))
+    }
 
     /// Takes a language tag or the name of a locale: `zh`, `zh-CN`, `en_US.UTF-8`.
     package init?(tag: String) {

@@ -1,3 +1,4 @@
+import ClusterModel
 import GRDB
 
 /// Query helpers that cache prepared statements.
@@ -10,6 +11,8 @@ extension Database {
     func cursor(_ sql: String, arguments: StatementArguments = StatementArguments()) throws -> RowCursor {
         try Row.fetchCursor(cachedStatement(sql: sql), arguments: arguments)
     }
+
+    func nodeNames(_ sql: String) throws -> [NodeName] { try NodeName.fetchAll(cachedStatement(sql: sql)) }
 
     func strings(_ sql: String) throws -> [String] { try String.fetchAll(cachedStatement(sql: sql)) }
 }

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 import RuleFormat
 import Rules

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 import Localization
 package import RuleFormat
@@ -53,8 +54,8 @@ package struct Diagnosis: Sendable {
                         try Finding(outcome.rule, row: $0, quoter: quoter, assumptions: assumptions, topology: topology)
                     }
                     findings += own.sorted {
-                        let leftNode = $0.nodes.first ?? ""
-                        let rightNode = $1.nodes.first ?? ""
+                        let leftNode = $0.nodes.first?.text ?? ""
+                        let rightNode = $1.nodes.first?.text ?? ""
                         return leftNode < rightNode
                     }
                 } catch {
@@ -91,7 +92,7 @@ package struct Diagnosis: Sendable {
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         // A container without an address is known by its name already.
-        let addressed = findings.flatMap(\.nodes).filter { !$0.hasPrefix(labels[$0] + ":") }
+        let addressed = findings.flatMap(\.nodes).map(\.text).filter { !$0.hasPrefix(labels[$0] + ":") }
         notes = try mutes + store.names(of: Set(addressed))
         leftOut = try store.leftOut()
         let hasGaps = collection.contains { [.denied, .unreachable, .timedOut].contains($0.status) }
@@ -162,7 +163,7 @@ extension Finding {
             observation: try (assumption ?? "") + filled(rule.message),
             cause: try rule.cause.map(filled).flatMap { $0.isEmpty ? nil : $0 },
             impact: impact,
-            nodes: nodes,
+            nodes: nodes.map(NodeName.init),
             row: row,
             evidence: evidence,
             subjects: Subjects(rule, row: row)

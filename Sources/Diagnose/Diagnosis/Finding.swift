@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Facts
 import Foundation
 import Localization
@@ -22,7 +23,7 @@ package struct Finding: Sendable {
     package let cause: String?
     package let impact: String
     /// The affected addresses, the main one first.
-    package let nodes: [String]
+    package let nodes: [NodeName]
     package var row: ResultRow
     package let evidence: [Evidence]
     /// Used to match causes with consequences.

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import RuleFormat
 
 /// A step of advice for one finding, together with the steps that continue it.
@@ -7,11 +8,11 @@ package struct Instruction: Sendable, Hashable, Codable {
         package var kind: AdviceStep.Kind
         package var arguments: [String]
         /// Addresses; empty if the node is not known.
-        package var nodes: [String]
+        package var nodes: [NodeName]
         package var place = AdviceStep.Place.server
         package var isReadOnly = false
 
-        package init(_ kind: AdviceStep.Kind, arguments: [String], on nodes: [String] = []) {
+        package init(_ kind: AdviceStep.Kind, arguments: [String], on nodes: [NodeName] = []) {
             self.kind = kind
             self.arguments = arguments
             self.nodes = nodes

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import RuleFormat
 import Rules
@@ -23,11 +24,11 @@ enum Unexplained {
         func isKnown(_ row: ResultRow) -> Bool {
             if row["topic"] != nil {
                 return isQuoted(row) || quotedWarnings.contains { isOneFailure($0.row, and: row) }
-                    || row["examined"]?.text.map(unhealthy.contains) == true
+                    || row["examined"]?.nodeName.map(unhealthy.contains) == true
             }
             guard let node = row["node"]?.text, let name = row["name"]?.text else { return true }
             // A finding about many nodes quotes one of them.
-            return unhealthy.contains(node) || quoted.contains { $0.contains(name) }
+            return unhealthy.contains(NodeName(node)) || quoted.contains { $0.contains(name) }
         }
         // Report an unexplained outage only if no other error describes it better.
         let hasError = others.contains { $0.severity >= .error }

@@ -45,7 +45,7 @@ enum Confirmation {
     static func interruptionFact(for unconfirmed: [Rule]) -> CollectionFact {
         let ids = Set(unconfirmed.map(\.id)).sorted().joined(separator: ", ")
         return CollectionFact(
-            node: "second scan",
+            node: NodeName("second scan"),
             collector: .connect,
             status: .timedOut,
             detail: "the second check was interrupted. Unconfirmed findings may be transient and are omitted: \(ids)"

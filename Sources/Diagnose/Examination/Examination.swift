@@ -1,3 +1,4 @@
+package import ClusterModel
 import ConfigFiles
 package import Derivations
 package import Diagnosis
@@ -33,11 +34,11 @@ package struct Examination: Sendable {
     /// Whether some inputs were temporary copies, which a repair cannot edit.
     package var hasTemporaryInputs = false
     /// The index in `sample.nodes` of each node that responded, by name.
-    package let nodeIndices: [String: Int]
+    package let nodeIndices: [NodeName: Int]
     /// Key counts by node name and slot, for the slots that were counted.
-    package let slotKeys: [String: [Int: Int]]
+    package let slotKeys: [NodeName: [Int: Int]]
     /// The addresses of nodes that the operator has declared permanently lost; nil without `--gone`.
-    package var lost: Set<String>?
+    package var lost: Set<NodeName>?
     /// The steps that have recently failed on these nodes, the newest first.
     package var failedSteps: [FailedStep] = []
     /// The path of the journal of a recovery that has demoted a master, and has yet to hand the role back.

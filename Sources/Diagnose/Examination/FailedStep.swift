@@ -1,6 +1,8 @@
+package import ClusterModel
+
 /// A step of a repair that has failed, as its journal records it.
 package struct FailedStep: Sendable, Hashable, Codable {
-    package let node: String
+    package let node: NodeName
     /// The command as plans show it, without passwords.
     package let command: String
     /// The descriptions of its guards; with other guards, the same command belongs to the plan for another state.
@@ -12,8 +14,14 @@ package struct FailedStep: Sendable, Hashable, Codable {
     /// The ID of the finding that explains the failure; nil if none does.
     package let cause: String?
 
-    package init(node: String, command: String, guards: [String], reason: String, wasDestructive: Bool, cause: String?)
-    {
+    package init(
+        node: NodeName,
+        command: String,
+        guards: [String],
+        reason: String,
+        wasDestructive: Bool,
+        cause: String?
+    ) {
         self.node = node
         self.command = command
         self.guards = guards

@@ -16,14 +16,14 @@ package struct GroupHistory: Sendable {
 
     init(of sample: LiveSample, in scans: [RecordedGroup]) {
         var hasMembers = false
-        var laterMasters: Set<String> = []
+        var laterMasters: Set<NodeName> = []
         for scan in scans {
             let names = scan.addresses.compactMapValues { $0.sorted().lazy.compactMap(sample.name(at:)).first }
             if names.isEmpty { continue }
             if scan.isCluster { break }
             if !hasMembers, !scan.members.isEmpty {
                 hasMembers = true
-                missingMembers = Set(scan.members.filter { names[$0] == nil }.compactMap { Endpoint($0) })
+                missingMembers = Set(scan.members.filter { names[$0] == nil }.compactMap(\.endpoint))
             }
             laterMasters.formUnion(scan.masters.compactMap { names[$0] })
             let laterLinks = links
@@ -57,7 +57,7 @@ extension LiveSample {
     }
 
     /// The name of the node that has this address; nil if the sample has no such node.
-    func name(at address: String) -> String? {
-        aliases.first { $0.address.description == address }?.node ?? nodes.first { $0.name == address }?.name
+    func name(at address: NodeName) -> NodeName? {
+        aliases.first { NodeName($0.address) == address }?.node ?? nodes.first { $0.name == address }?.name
     }
 }

@@ -134,7 +134,7 @@ package enum ScanStore {
     package static func addresses(beside seeds: [Endpoint]) -> [Endpoint] {
         for scan in scansWithoutGuesses() {
             guard let group = readOrWarn({ try RecordedGroup(inSnapshot: scan.file) }) else { continue }
-            let addresses = group.addresses.values.joined().compactMap { Endpoint($0) }
+            let addresses = group.addresses.values.joined().compactMap(\.endpoint)
             if addresses.contains(where: seeds.contains) { return addresses }
         }
         return []

@@ -34,7 +34,7 @@ package struct Sources: Sendable {
     /// Results of earlier scans, for callers that scan repeatedly.
     package var watchState: WatchState?
     /// The addresses of the nodes that this process is measuring meanwhile.
-    package var measuredNodes: Set<String> = []
+    package var measuredNodes: Set<NodeName> = []
     /// Checks on behalf of one application, run once after the first pass.
     package var client: ClientProbe?
     /// Checks the tools installed on this host; nil to skip that.
@@ -142,7 +142,7 @@ package struct Sources: Sendable {
         }
         if scan.sample.mayLackMembers, lostNodes.knownMembers.count < Self.maxKnownMembers {
             let listed = history.missingMembers.union(scan.hosts.peersInConfigsOfStoppedServers)
-            wider.lostNodes.knownMembers.formUnion(listed.filter { scan.sample.name(at: $0.description) == nil })
+            wider.lostNodes.knownMembers.formUnion(listed.filter { scan.sample.name(at: NodeName($0)) == nil })
         }
         let isWider =
             wider.lostNodes.extraCandidates != lostNodes.extraCandidates

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 package import Foundation
@@ -16,14 +17,14 @@ package final class WatchState: Sendable {
         var since: [String: Date] = [:]
         var hasUnconfirmedFindings = false
         /// Baselines for rates, oldest first; computed on demand, since those of most polls are never used.
-        var counters: [(time: Date, nodes: @Sendable () -> [String: Counters])] = []
+        var counters: [(time: Date, nodes: @Sendable () -> [NodeName: Counters])] = []
         /// The cause of each finding of the last scan, should it persist.
         var causes: [String: String] = [:]
-        var trends: [String: NodeTrends] = [:]
+        var trends: [NodeName: NodeTrends] = [:]
         var lastTrendReading: ContinuousClock.Instant
         var labels = NodeLabels()
 
-        mutating func addCounters(at time: Date, nodes: @escaping @Sendable () -> [String: Counters]) {
+        mutating func addCounters(at time: Date, nodes: @escaping @Sendable () -> [NodeName: Counters]) {
             let needed = counters.lastIndex { time.timeIntervalSince($0.time) >= rateSeconds } ?? 0
             counters = counters[needed...] + [(time, nodes)]
         }
@@ -58,7 +59,7 @@ package final class WatchState: Sendable {
     var labels: NodeLabels { state.withLock { $0.labels } }
 
     /// The latest baseline for rates that is old enough.
-    func counters(before time: Date) -> [String: Counters]? {
+    func counters(before time: Date) -> [NodeName: Counters]? {
         state.withLock { $0.counters.last { time.timeIntervalSince($0.time) >= Self.rateSeconds }?.nodes() }
     }
 
@@ -89,7 +90,7 @@ package final class WatchState: Sendable {
         }
     }
 
-    private func trends(_ earlier: [String: NodeTrends], adding sample: LiveSample) -> [String: NodeTrends] {
+    private func trends(_ earlier: [NodeName: NodeTrends], adding sample: LiveSample) -> [NodeName: NodeTrends] {
         sample.nodes.reduce(into: [:]) { all, node in
             var trends = earlier[node.name] ?? NodeTrends()
             trends.add(node, at: ((node.answeredAt ?? clock.now) - began) / .seconds(1))
@@ -133,7 +134,7 @@ package final class WatchState: Sendable {
         }
     }
 
-    private func finishScan(_ counters: [String: Counters], undecided: Diagnosis?, at time: Date) {
+    private func finishScan(_ counters: [NodeName: Counters], undecided: Diagnosis?, at time: Date) {
         state.withLock { state in
             state.hasUnconfirmedFindings = undecided != nil
             state.causes = (undecided?.findings ?? []).reduce(into: [:]) { $0[$1.id] = $1.causedBy }

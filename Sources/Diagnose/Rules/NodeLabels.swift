@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 import GRDB
 
@@ -46,6 +46,10 @@ package struct NodeLabels: Sendable {
     package subscript(node: String) -> String { labels[node] ?? node }
 
     package subscript(nodes: [String]) -> [String] { nodes.map { self[$0] } }
+
+    package subscript(node: NodeName) -> String { self[node.text] }
+
+    package subscript(nodes: [NodeName]) -> [String] { nodes.map { self[$0] } }
 
     /// The label of a node; nil if it has no pod or container.
     package func pod(of node: String) -> String? { labels[node] }

@@ -189,7 +189,7 @@ package struct Inquiry {
     /// A finding about other slots than the message's, or about a dead node of another role, is not evidence.
     private func fits(_ finding: Finding, candidate: Candidate) -> Bool {
         if let role = candidate.aboutRole {
-            let roles = unreachableByRole.filter { $0.value.contains { finding.nodes.contains($0) } }
+            let roles = unreachableByRole.filter { $0.value.contains { finding.nodes.contains(NodeName($0)) } }
             if !roles.isEmpty, roles[role.rawValue] == nil { return false }
         }
         guard let slot = complaint.slot else { return true }
@@ -201,7 +201,7 @@ package struct Inquiry {
     private func concerns(_ finding: Finding, candidate: Candidate) -> Bool {
         guard candidate.isAboutAddress, let address = complaint.address?.description else { return true }
         let names = [address] + [values["node"]].compactMap { $0.flatMap { FactValue($0).text } }
-        return names.contains { finding.nodes.contains($0) || finding.row.values.contains(.text($0)) }
+        return names.contains { finding.nodes.contains(NodeName($0)) || finding.row.values.contains(.text($0)) }
     }
 
     private mutating func support(_ proofs: [Candidate.Proof], candidate: Candidate) -> Support {

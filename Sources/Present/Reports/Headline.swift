@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 package import Localization
@@ -179,7 +180,7 @@ private struct Headline {
             other.rule.title == title
                 && (other.subjects.slots == nil || report.labels[other.nodes].contains { other.message.contains($0) })
         }
-        let nodes = distinct(findings.compactMap(\.nodes.first))
+        let nodes = distinct(findings.compactMap(\.nodes.first?.text))
         guard !nodes.isEmpty, Set(nodes) != Set(named) else { return title }
         return title + language.localized(" (\(names(nodes)))")
     }
@@ -206,6 +207,8 @@ extension Finding {
     /// The server whose clients are affected; never a client, or a node that is only mentioned.
     fileprivate var affectedServer: String? {
         row["node"]?.text
-            ?? nodes.first { subjects.nodes.contains($0) || subjects.shards.contains($0) || subjects.pair?.to == $0 }
+            ?? nodes.map(\.text).first {
+                subjects.nodes.contains($0) || subjects.shards.contains($0) || subjects.pair?.to == $0
+            }
     }
 }

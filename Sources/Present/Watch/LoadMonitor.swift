@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Examination
 import Facts
@@ -25,7 +26,7 @@ struct LoadMonitor {
     }
 
     private struct Key: Hashable {
-        let node: String
+        let node: NodeName
         let subject: LoadProbe.Subject
 
         init(_ trigger: LoadDetector.Trigger) {
@@ -43,10 +44,10 @@ struct LoadMonitor {
     }
 
     private final class Job: Sendable {
-        let nodes: Set<String>
+        let nodes: Set<NodeName>
         let results = Mutex<[NodeMeasurement]?>(nil)
 
-        init(nodes: Set<String>) { self.nodes = nodes }
+        init(nodes: Set<NodeName>) { self.nodes = nodes }
     }
 
     /// The least time between two measurements, and after a node was overloaded.
@@ -67,7 +68,7 @@ struct LoadMonitor {
     private var job: Job?
     private var nextStart: ContinuousClock.Instant
     /// By node: when it may be measured again, and how many measurements in a row have failed.
-    private var backoffs: [String: (until: ContinuousClock.Instant, failures: Int)] = [:]
+    private var backoffs: [NodeName: (until: ContinuousClock.Instant, failures: Int)] = [:]
 
     init(_ plan: Watch.Plan) {
         self.plan = plan
@@ -75,7 +76,7 @@ struct LoadMonitor {
     }
 
     /// The addresses of the nodes whose measurement has not been collected yet.
-    var measuredNodes: Set<String> { job?.nodes ?? [] }
+    var measuredNodes: Set<NodeName> { job?.nodes ?? [] }
 
     /// Whether a round may skip the full examination, which is needed to find the commands that cause a load.
     var allowsPolling: Bool {

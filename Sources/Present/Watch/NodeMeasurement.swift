@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Examination
 import Facts
@@ -72,8 +73,8 @@ struct NodeMeasurement: Sendable {
                 kind: .measured,
                 text: TerminalText.clean(String(summary.prefix(Self.maxCharacters)))
             )
-            event.nodes = [node.name]
-            event.pod = examination.diagnosis.labels.pod(of: node.name)
+            event.nodes = [node.name.text]
+            event.pod = examination.diagnosis.labels.pod(of: node.name.text)
             event.subject = subject.rawValue
             event.name = cause.name
             event.includesUserData = access.includesUserData ? true : nil

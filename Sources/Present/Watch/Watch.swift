@@ -137,7 +137,7 @@ package struct Watch {
     /// What happened before there was a history, or while it could not be written.
     private var unwritten: [Event] = []
     /// The counters of the last round, by node.
-    private var lastCounters: [String: Counters] = [:]
+    private var lastCounters: [NodeName: Counters] = [:]
     /// The counters that the history has, by node.
     private var writtenCounters: [String: [String: Int]] = [:]
     private var lastFailure: String?
@@ -268,10 +268,12 @@ package struct Watch {
     }
 
     /// The server's own instantaneous_ops_per_sec would include the commands of rcdoctor.
-    private mutating func setCommandRates(in metrics: inout [NodeMetrics], from counters: [String: Counters]) {
+    private mutating func setCommandRates(in metrics: inout [NodeMetrics], from counters: [NodeName: Counters]) {
         for (index, node) in metrics.map(\.node).enumerated() {
-            metrics[index].operations = lastCounters[node].flatMap { counters[node]?.commandsPerSecond(since: $0) }?
-                .rounded()
+            metrics[index].operations = lastCounters[NodeName(node)].flatMap {
+                counters[NodeName(node)]?.commandsPerSecond(since: $0)
+            }?
+            .rounded()
         }
         lastCounters = counters
     }
@@ -280,14 +282,14 @@ package struct Watch {
         let nodes = Dictionary(sample.nodes.map { ($0.name, $0) }) { first, _ in first }
         let lags = sample.nodes.reduce(into: [String: Int]()) { $0.merge($1.lags, uniquingKeysWith: max) }
         return earlier.map { old in
-            let info = nodes[old.node]?.info
+            let info = nodes[NodeName(old.node)]?.info
             return NodeMetrics(
                 node: old.node,
                 pod: old.pod,
                 memory: info?.integer("used_memory"),
                 clients: info?.integer("connected_clients"),
-                lag: nodes[old.node].flatMap { lags[$0.replicationEndpoint().description] } ?? old.lag,
-                latency: nodes[old.node]?.replyMilliseconds,
+                lag: nodes[NodeName(old.node)].flatMap { lags[$0.replicationEndpoint().description] } ?? old.lag,
+                latency: nodes[NodeName(old.node)]?.replyMilliseconds,
                 counters: NodeMetrics.counterFields.compactMapValues { info?.integer($0) }
             )
         }
@@ -368,8 +370,8 @@ package struct Watch {
 extension Watch {
     private mutating func evaluate(_ report: Report, in examination: Examination, at time: Date) -> [Event] {
         let nodes = examination.sample.nodes
-        let named = Set(nodes.map(\.name))
-        let answered = Set(nodes.filter { $0.state == .answered }.map(\.name))
+        let named = Set(nodes.map(\.name.text))
+        let answered = Set(nodes.filter { $0.state == .answered }.map(\.name.text))
         if !answered.isEmpty { fallbackSeeds = Array(answered.sorted().prefix(5)) }
         let unevaluated = Set(
             report.diagnosis.outcomes.compactMap { outcome -> String? in
@@ -422,15 +424,15 @@ extension Watch {
                     title: finding.rule.title,
                     message: finding.message,
                     impact: finding.impact,
-                    nodes: finding.nodes,
-                    pod: finding.nodes.first.flatMap(report.diagnosis.labels.pod),
+                    nodes: finding.nodes.map(\.text),
+                    pod: finding.nodes.first.flatMap { report.diagnosis.labels.pod(of: $0.text) },
                     remedy: report.fixes[finding.id].flatMap { Self.remedy($0, for: finding, in: report) },
                     cause: finding.causedBy ?? earlierScans.cause(of: finding.id),
                     opened: beginning
                 )
                 return ProblemTracker.Detection(
                     episode,
-                    hasAnswer: finding.nodes.first.map(answered.contains) ?? true,
+                    hasAnswer: finding.nodes.first.map { answered.contains($0.text) } ?? true,
                     consequences: finding.causedBy == nil ? problem.consequences.count : 0,
                     isCertain: beginning < time
                 )
@@ -473,7 +475,7 @@ extension Watch {
     /// Opens the history as soon as the cluster is identified, and resumes where the last watch ended.
     private mutating func openHistory(_ picture: ComparedCluster, sample: LiveSample) -> [String] {
         // Scans look for a lost member at its last working address, so keep that address if the cluster drops it.
-        let answered = Dictionary(sample.nodes.compactMap { node in node.id.map { ($0.text, node.name) } }) { $1 }
+        let answered = Dictionary(sample.nodes.compactMap { node in node.id.map { ($0.text, node.name.text) } }) { $1 }
         let before = members
         members = picture.members.reduce(into: [:]) { members, member in
             let listed = ClusterChanges.isAddress(member.value.node) ? member.value.node : nil

@@ -18,7 +18,7 @@ import Testing
     }
 
     private func facts(_ name: String) throws -> [PodFact] {
-        try recorded(name).map { $0.fact(node: $0.name, hiding: []) }
+        try recorded(name).map { $0.fact(node: NodeName($0.name), hiding: []) }
     }
 
     private func start(_ command: String...) -> ContainerStart { ContainerStart(command: command.map { Secret($0) }) }

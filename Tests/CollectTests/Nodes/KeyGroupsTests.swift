@@ -1,5 +1,6 @@
 import Facts
 import Keyspace
+import TestSupport
 import Testing
 
 @testable import Nodes

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Nodes

@@ -13,7 +13,7 @@ import Testing
         }
         let lines = commands.map { "cmdstat_\($0.key):calls=1,usec=\($0.value * 1000)\n" }.joined()
         return SlotLoad(
-            node: node,
+            node: NodeName(node),
             statistics: .array(rows),
             info: InfoText(lines + "eventloop_duration_cmd_sum:\(total * 1000)")
         )

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @Suite struct InfoRowsTests {
@@ -7,7 +8,7 @@ import Testing
     func interleaved() throws {
         let store = try FactStore()
         let rows = [("b", "1"), ("a", "2"), ("a", "skipped"), ("b", "3"), ("c", "skipped")]
-        try store.add(rows.map { InfoFact(node: $0, section: "server", field: "hz", value: $1) })
+        try store.add(rows.map { InfoFact(node: NodeName($0), section: "server", field: "hz", value: $1) })
         let (nodes, values) = try store.read { db in
             let rows = try InfoRows(db, where: "value <> 'skipped'")
             return (rows.nodes, try rows.nodes.map { try rows.info(of: $0)?.entries.map(\.value) })

@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import Nodes
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -18,7 +19,7 @@ import Testing
         }
 
         func addNode(_ name: String, role: Role? = nil) throws {
-            var node = NodeFact(node: name, host: name, port: 1, state: "answered", seed: true)
+            var node = NodeFact(node: NodeName(name), host: name, port: 1, state: "answered", seed: true)
             node.flavour = "redis"
             node.version = "7.2.11"
             node.role = role
@@ -28,28 +29,40 @@ import Testing
 
         func set(_ name: String, to value: String, on node: String, file: String? = nil) throws {
             guard ConfigName.isSecret(name) else {
-                return try store.add([ConfigFact(node: node, name: name, value: value, origin: file ?? "live")])
+                return try store.add([
+                    ConfigFact(node: NodeName(node), name: name, value: value, origin: file ?? "live")
+                ])
             }
             let number = numbers.passwords.ordinal(ofPassword: Secret(value))
-            try store.add([SecretFact(node: node, name: name, isSet: number != nil, valueNumber: number, origin: file)])
+            try store.add([
+                SecretFact(node: NodeName(node), name: name, isSet: number != nil, valueNumber: number, origin: file)
+            ])
         }
 
         func addUser(_ text: String, on node: String, origin: String = "live") throws {
             let rules = try #require(ACLRules("user \(text)"))
             var passwords = numbers.passwords
             try store.add([
-                ACLUserFact(rules, node: node, origin: origin, numbers: &passwords, ruleOrdinals: &numbers.aclRules)
+                ACLUserFact(
+                    rules,
+                    node: NodeName(node),
+                    origin: origin,
+                    numbers: &passwords,
+                    ruleOrdinals: &numbers.aclRules
+                )
             ])
-            try store.add(ACLPasswordFact.all(of: rules, node: node, origin: origin, numbers: &passwords))
+            try store.add(ACLPasswordFact.all(of: rules, node: NodeName(node), origin: origin, numbers: &passwords))
             numbers.passwords = passwords
         }
 
         func addFile(_ path: String, of node: String) throws {
-            try store.add([ConfigFileFact(node: node, file: path, directory: "/", readable: true, complete: true)])
-            try store.add([RunsFromFact(node: node, file: path, origin: path, read: true)])
+            try store.add([
+                ConfigFileFact(node: NodeName(node), file: path, directory: "/", readable: true, complete: true)
+            ])
+            try store.add([RunsFromFact(node: NodeName(node), file: path, origin: path, read: true)])
         }
 
-        func replication(restarted: Set<String> = []) throws -> AuthenticationResult {
+        func replication(restarted: Set<NodeName> = []) throws -> AuthenticationResult {
             try store.read(AuthenticationModel.init).check(.replication, from: "r", to: "m", restarted: restarted)
                 .result
         }

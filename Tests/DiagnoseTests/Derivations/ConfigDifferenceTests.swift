@@ -1,5 +1,6 @@
 import Facts
 import GRDB
+import TestSupport
 import Testing
 
 @testable import Derivations

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -9,7 +10,9 @@ import Testing
         -> [String]
     {
         let store = try FactStore()
-        try store.add(values.map { ConfigFact(node: $0.node, name: $0.name, value: $0.value, origin: "live") })
+        try store.add(
+            values.map { ConfigFact(node: NodeName($0.node), name: $0.name, value: $0.value, origin: "live") }
+        )
         try store.add(
             Set(values.map(\.node)).sorted().map { name in
                 var node = Given.node(name)
@@ -103,7 +106,7 @@ import Testing
         )
         try store.add(
             values.sorted { $0.key < $1.key }.map {
-                ConfigFact(node: $0.key, name: "save", value: $0.value, origin: "live")
+                ConfigFact(node: NodeName($0.key), name: "save", value: $0.value, origin: "live")
             }
         )
         try store.add([ConfigFact(node: "h:3", name: "replica-priority", value: "0", origin: "live")])

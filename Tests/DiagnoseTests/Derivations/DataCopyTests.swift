@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -14,7 +15,7 @@ import Testing
         let writes = fields.contains("written") ? "cmdstat_set:calls=3\n" : ""
         let keyspace = keys > 0 ? "db0:keys=\(keys),expires=0\n" : ""
         let info = InfoText("\(lines)\n# Commandstats\ncmdstat_info:calls=1\n\(writes)# Keyspace\n\(keyspace)")
-        var copy = DataCopy(node: node, info: info, files: DataFiles(facts: files))
+        var copy = DataCopy(node: NodeName(node), info: info, files: DataFiles(facts: files))
         if node == "replica" { copy.master = "master" }
         return copy
     }

@@ -36,7 +36,7 @@ enum Given {
     }
 
     static func node(_ node: String, state: String = "answered") -> NodeFact {
-        NodeFact(node: node, host: "h", port: 1, id: "id-\(node)", state: state, seed: false)
+        NodeFact(node: NodeName(node), host: "h", port: 1, id: "id-\(node)", state: state, seed: false)
     }
 
     static func member(
@@ -51,10 +51,10 @@ enum Given {
     ) -> MemberFact {
         MemberFact(
             id: "id-\(node)",
-            node: node,
+            node: NodeName(node),
             role: role,
             masterID: master.map { "id-\($0)" },
-            master: master,
+            master: master.map(NodeName.init(_:)),
             slotCount: SlotText.count(slots),
             slots: slots,
             configEpoch: 1,
@@ -67,6 +67,6 @@ enum Given {
     }
 
     static func info(_ node: String, fields: [(String, String)]) -> [InfoFact] {
-        fields.map { InfoFact(node: node, section: "replication", field: $0.0, value: $0.1) }
+        fields.map { InfoFact(node: NodeName(node), section: "replication", field: $0.0, value: $0.1) }
     }
 }

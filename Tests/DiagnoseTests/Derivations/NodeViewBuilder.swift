@@ -70,7 +70,7 @@ struct NodeViewBuilder {
                     if let opinion {
                         holders[opinion, default: []].append(observer)
                     } else {
-                        unaware.append(UnawareFact(observer: observer, subjectID: "id-\(node)"))
+                        unaware.append(UnawareFact(observer: NodeName(observer), subjectID: "id-\(node)"))
                     }
                 } else {
                     holders[word, default: []].append(observer)
@@ -89,7 +89,7 @@ struct NodeViewBuilder {
                 )
                 guard index > 0 else { continue }
                 disagreements += held.value.map {
-                    DisagreementFact(observer: $0, subjectID: "id-\(node)", nodeView: nodeViews.count)
+                    DisagreementFact(observer: NodeName($0), subjectID: "id-\(node)", nodeView: nodeViews.count)
                 }
             }
             if !silent.contains(node) {

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @testable import Derivations

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -8,7 +9,7 @@ import Testing
     private func server(_ node: String, state: String = "answered") -> NodeFact {
         let answered = state == "answered"
         return NodeFact(
-            node: node,
+            node: NodeName(node),
             host: "10.0.0.1",
             port: 1,
             id: answered ? "id-\(node)" : nil,
@@ -27,7 +28,7 @@ import Testing
 
     private func members(_ store: FactStore) throws -> [String: MemberFact] {
         let rows = try store.read(MemberDerivation.derive)
-        return Dictionary(rows.map { ($0.node, $0) }) { first, _ in first }
+        return Dictionary(rows.map { ($0.node.text, $0) }) { first, _ in first }
     }
 
     @Test("a chain of replicas, and a replica that only its master names")

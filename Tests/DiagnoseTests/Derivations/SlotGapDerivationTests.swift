@@ -1,4 +1,6 @@
+import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -11,7 +13,7 @@ import Testing
         let store = try FactStore()
         try store.add(owned.map { Given.nodeView($0.0, slots: $0.1, own: true) })
         try store.add(owned.map { Given.member($0.0, slots: $0.1, answered: !silent.contains($0.0)) })
-        try store.add(keys.map { SlotKeysFact(node: $0.0, slot: $0.1, keys: $0.2) })
+        try store.add(keys.map { SlotKeysFact(node: NodeName($0.0), slot: $0.1, keys: $0.2) })
         return try store.read(SlotGapDerivation.derive)
     }
 

@@ -1,5 +1,6 @@
 import ClusterModel
 import Facts
+import TestSupport
 import Testing
 
 @testable import Derivations
@@ -9,7 +10,7 @@ import Testing
         -> ReplicaLinkFact
     {
         ReplicaLinkFact(
-            node: node,
+            node: NodeName(node),
             master: "h:1",
             status: status,
             downSeconds: down,

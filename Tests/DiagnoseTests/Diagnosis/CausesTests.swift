@@ -3,6 +3,7 @@ import Facts
 import RuleFormat
 import Rules
 import SampleCluster
+import TestSupport
 import Testing
 
 @Suite struct CausesTests {

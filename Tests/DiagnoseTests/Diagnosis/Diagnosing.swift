@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import RuleFormat
@@ -20,6 +21,6 @@ enum Diagnosing {
 
 extension Diagnosis {
     func finding(_ rule: String, node: String? = nil) -> Finding? {
-        findings.first { $0.rule.id == rule && (node == nil || $0.nodes.first == node) }
+        findings.first { $0.rule.id == rule && (node == nil || $0.nodes.first == node.map(NodeName.init(_:))) }
     }
 }

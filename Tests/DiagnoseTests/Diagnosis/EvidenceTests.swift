@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import GRDB
@@ -5,6 +6,7 @@ import RuleFormat
 import Rules
 import SampleCluster
 import Synchronization
+import TestSupport
 import Testing
 
 @Suite struct EvidenceTests {
@@ -30,8 +32,8 @@ import Testing
         var server = NodeFact.sample(node)
         server.clusterEnabled = false
         try store.add([server])
-        try store.add([InfoFact(node: node, section: "replication", field: "role", value: "master")])
-        try store.add([ConfigFact(node: node, name: "cluster-node-timeout", value: "15000", origin: "live")])
+        try store.add([InfoFact(node: NodeName(node), section: "replication", field: "role", value: "master")])
+        try store.add([ConfigFact(node: NodeName(node), name: "cluster-node-timeout", value: "15000", origin: "live")])
         var rule = SampleRule.rule("a/b", sql: "SELECT node, '\(path)' AS file FROM node")
         rule.impact = "{node} serves nobody{#cluster}; cluster_state stays ok{/cluster}; nothing is saved"
         rule.evidence = [
@@ -67,8 +69,10 @@ import Testing
         let store = try FactStore()
         let names = (1...300).map { "h:\($0)" }
         try store.add(names.map { NodeFact.sample($0) })
-        try store.add(names.map { InfoFact(node: $0, section: "server", field: "config_file", value: "of \($0)") })
-        try store.add(names.map { SecretFact(node: $0, name: "requirepass", isSet: $0 == "h:7") })
+        try store.add(
+            names.map { InfoFact(node: NodeName($0), section: "server", field: "config_file", value: "of \($0)") }
+        )
+        try store.add(names.map { SecretFact(node: NodeName($0), name: "requirepass", isSet: $0 == "h:7") })
         var rule = SampleRule.rule("a/b", sql: "SELECT node FROM node")
         rule.evidence = [.info(node: "node", field: "config_file"), .config(node: "node", name: "requirepass")]
         let outcomes = try RuleEngine(store: store).evaluate([rule])

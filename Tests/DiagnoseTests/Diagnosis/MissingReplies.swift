@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import GRDB
@@ -68,7 +69,7 @@ struct MissingReplies {
     /// other sign.
     func isReported(by finding: Finding) -> Bool {
         let rules = ["topology/node-unresponsive", "clients/clients-paused"]
-        return batch == .identity && rules.contains(finding.rule.id) && finding.nodes.contains(node)
+        return batch == .identity && rules.contains(finding.rule.id) && finding.nodes.contains(NodeName(node))
     }
 }
 

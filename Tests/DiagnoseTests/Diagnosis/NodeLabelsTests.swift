@@ -79,8 +79,8 @@ struct NodeLabelsTests {
         let report = report(of: examination)
         let finding = try #require(report.diagnosis.findings.first)
         let node = try #require(finding.nodes.first)
-        let pod = try #require(report.labels.pod(of: node))
-        #expect(node.hasSuffix(":6379") && finding.message.contains(pod) && !finding.message.contains(node))
+        let pod = try #require(report.labels.pod(of: node.text))
+        #expect(node.text.hasSuffix(":6379") && finding.message.contains(pod) && !finding.message.contains(node.text))
         for headline in Language.allCases.map(report.headline) {
             #expect(headline.contains("redis-") && !headline.contains(":6379"), "\(headline)")
         }

@@ -86,7 +86,9 @@ import Testing
         guard let platform else { return recorded }
         var hosts = HostSample()
         let nodes = try recorded.store.read { try String.fetchAll($0, sql: "SELECT node FROM node") }
-        for (index, node) in (nodes + recorded.diagnosis.findings.flatMap(\.nodes)).withoutDuplicates.enumerated() {
+        for (index, node) in (nodes + recorded.diagnosis.findings.flatMap(\.nodes).map(\.text)).withoutDuplicates
+            .enumerated()
+        {
             let tool = platform == .docker ? ["docker"] : ["kubectl", "-n", "cache"]
             var container = ServerContainer(
                 platform: platform,

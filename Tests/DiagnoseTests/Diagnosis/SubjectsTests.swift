@@ -3,6 +3,7 @@ import Facts
 import RuleFormat
 import Rules
 import SampleCluster
+import TestSupport
 import Testing
 
 /// How the subjects of causes and consequences are matched.

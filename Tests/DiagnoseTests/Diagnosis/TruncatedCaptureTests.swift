@@ -29,7 +29,7 @@ import Testing
         // Without the PROXY header, the finding names the load balancer instead of the server behind it.
         guard finding.rule.id != "traffic/proxy-header-unexpected", let node = finding.nodes.first else { return true }
         func host(_ address: String) -> String { Endpoint(address)?.host ?? address }
-        return original.nodes.map(host).contains(host(node))
+        return original.nodes.map(\.text).map(host).contains(host(node.text))
     }
 
     @Test("snap lengths of 96 and 128 bytes", arguments: sample)

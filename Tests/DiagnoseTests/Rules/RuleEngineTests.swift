@@ -2,6 +2,7 @@ import Facts
 import RuleFormat
 import Rules
 import SampleCluster
+import TestSupport
 import Testing
 
 @Suite struct RuleEngineTests {

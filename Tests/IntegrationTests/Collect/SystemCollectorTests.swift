@@ -194,7 +194,7 @@ import Testing
             let sample = await LiveCollector(access: access).collect(from: [server.endpoint]).first
             let host = await SystemCollector().collect(sample.nodes)
             let process = try #require(host.processes.first)
-            #expect(process.node == server.endpoint.description)
+            #expect(process.node == NodeName(server.endpoint))
             #expect((process.rssBytes ?? 0) > 1 << 20)
             #expect(process.stopped == false)
             #expect((process.openFiles ?? 0) > 5)

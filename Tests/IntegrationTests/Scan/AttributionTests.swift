@@ -108,7 +108,7 @@ extension RealClusters {
                 let earlier = Counters(InfoText(try server.ask("INFO").string ?? ""), at: .now)
                 try server.askAll([["CONFIG", "RESETSTAT"], miss, miss])
                 let later = Counters(InfoText(try server.ask("INFO").string ?? ""), at: .now + .seconds(1))
-                let names = later.rates(since: earlier, node: server.name).map(\.name)
+                let names = later.rates(since: earlier, node: NodeName(server.name)).map(\.name)
                 #expect(try server.info("keyspace_misses") == "2")
                 #expect(names.contains("used_cpu_user") && !names.contains("keyspace_misses"))
             }

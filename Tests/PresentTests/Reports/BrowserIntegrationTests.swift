@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Foundation
 import Localization
@@ -25,12 +26,26 @@ struct BrowserIntegrationTests {
                 "redis-\(String(repeating: "a", count: length))-0.cache:6379", "redis-master-0.cache:6379"
             )
             try store.add([
-                ReplicaLinkFact(node: node, master: master, status: "down", neverConnected: true, syncing: false)
+                ReplicaLinkFact(
+                    node: NodeName(node),
+                    master: NodeName(master),
+                    status: "down",
+                    neverConnected: true,
+                    syncing: false
+                )
             ])
         }
         try store.add([NodeFact.sample(evil), NodeFact.sample("h9:9")])
-        try store.add([SecretFact(node: evil, name: "masterauth", isSet: false)])
-        try store.add([ReplicaLinkFact(node: evil, master: evil, status: "down", neverConnected: true, syncing: false)])
+        try store.add([SecretFact(node: NodeName(evil), name: "masterauth", isSet: false)])
+        try store.add([
+            ReplicaLinkFact(
+                node: NodeName(evil),
+                master: NodeName(evil),
+                status: "down",
+                neverConnected: true,
+                syncing: false
+            )
+        ])
         var report = try SampleReport.report(store)
         report.facts = store
         if appearance == .dark { report.language = .chinese }

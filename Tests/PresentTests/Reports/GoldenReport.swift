@@ -1,8 +1,10 @@
+import ClusterModel
 import Facts
 import Localization
 import Reports
 import RuleFormat
 import SampleCluster
+import TestSupport
 
 /// Reports that the golden files show: a cluster with slots, a hole in them, and a problem with consequences.
 enum GoldenReport {
@@ -12,7 +14,7 @@ enum GoldenReport {
         try store.add([NodeFact.sample("h1:3"), NodeFact.sample("h4:1", state: "timed_out")])
         let answering = ["h1:1", "h1:2", "h1:3", "h2:1", "h2:2", "h3:1"]
         try store.add(
-            answering.map { CollectionFact(node: $0, collector: .connect, status: .ok, milliseconds: 0.31) }
+            answering.map { CollectionFact(node: NodeName($0), collector: .connect, status: .ok, milliseconds: 0.31) }
         )
         try store.add([
             ReplicaLinkFact(
@@ -25,8 +27,10 @@ enum GoldenReport {
             )
         ])
         for replica in ["h1:3", "h2:2"] {
-            try store.add([SecretFact(node: replica, name: "masterauth", isSet: false)])
-            try store.add([InfoFact(node: replica, section: "replication", field: "master_link_status", value: "down")])
+            try store.add([SecretFact(node: NodeName(replica), name: "masterauth", isSet: false)])
+            try store.add([
+                InfoFact(node: NodeName(replica), section: "replication", field: "master_link_status", value: "down")
+            ])
         }
         try store.add([
             CollectionFact(node: "h4:1", collector: .connect, status: .timedOut, detail: "h4:1 gave no answer in 3 s")

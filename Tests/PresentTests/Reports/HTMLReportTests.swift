@@ -6,6 +6,7 @@ import Localization
 import RuleFormat
 import Rules
 import SampleCluster
+import TestSupport
 import Testing
 
 @testable import Reports
@@ -59,8 +60,8 @@ import Testing
         let evil = "\(name):9001"
         try store.add([NodeFact.sample(evil, state: "answered")])
         try store.add([MemberFact.sample(evil)])
-        try store.add([SecretFact(node: evil, name: "masterauth", isSet: false)])
-        try store.add([ReplicaLinkFact(node: evil, master: evil, status: "down", neverConnected: true, syncing: false)])
+        try store.add([SecretFact(node: NodeName(evil), name: "masterauth", isSet: false)])
+        try store.add([ReplicaLinkFact(node: NodeName(evil), master: NodeName(evil), status: "down", neverConnected: true, syncing: false)])
         let page = try page(store)
         #expect(page.ranges(of: "<script").count == 1 && !page.contains("<img"))
         let bare = visibleText(page).replacing(/="[^"]*"/, with: "")
@@ -127,7 +128,7 @@ import Testing
         func member(_ node: String, slots: String = "", of master: String? = nil) -> MemberFact {
             var member = MemberFact.sample(node, isReplica: master != nil)
             (member.slots, member.slotCount) = (slots, slots.isEmpty ? 0 : 100)
-            member.master = master
+member.master = master.map { NodeName($0) }
             return member
         }
         let members = [
@@ -135,9 +136,9 @@ import Testing
             member("h3:1", slots: "200-299"),
         ]
         try store.add(members)
-        try store.add(members.map { NodeFact.sample($0.node, state: $0.node == "h1:1" ? "refused" : "answered") })
+        try store.add(members.map { NodeFact.sample($0.node.text, state: $0.node == "h1:1" ? "refused" : "answered") })
         try store.add(
-            promoted.map { InfoFact(node: $0, section: "replication", field: "master_replid2", value: "8d73") }
+            promoted.map { InfoFact(node: NodeName($0), section: "replication", field: "master_replid2", value: "8d73") }
         )
         if files { try store.add([CopyFact(node: "h1:1", master: "h1:2", place: "none")]) }
         return try NodeTable(store, labels: NodeLabels())
@@ -171,14 +172,14 @@ enum PictureSamples {
             members += [master, replica]
         }
         try store.add(members)
-        try store.add(members.map { NodeFact.sample($0.node, state: $0.failVotes > 0 ? "refused" : "answered") })
-        try store.add(members.filter { $0.failVotes == 0 }.map { ClusterInfoFact.sample($0.node) })
+        try store.add(members.map { NodeFact.sample($0.node.text, state: $0.failVotes > 0 ? "refused" : "answered") })
+        try store.add(members.filter { $0.failVotes == 0 }.map { ClusterInfoFact.sample($0.node.text) })
         try store.add(
             members.enumerated().map { number, member in
                 NodeViewFact(
                     nodeView: number,
                     subjectID: member.id,
-                    subject: member.node,
+                    subject: member.node.text,
                     role: member.role,
                     health: member.failVotes > 0 ? "fail" : "ok",
                     connected: true,

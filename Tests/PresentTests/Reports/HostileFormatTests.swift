@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Foundation
 import FoundationXML
@@ -60,10 +61,21 @@ import Testing
         let store = try SampleReport.brokenStore()
         try store.add([NodeFact.sample(name)])
         try store.add([MemberFact.sample(name)])
-        try store.add([SecretFact(node: name, name: "masterauth", isSet: false)])
-        try store.add([ReplicaLinkFact(node: name, master: name, status: "down", neverConnected: true, syncing: false)])
-        try store.add([InfoFact(node: name, section: "replication", field: "master_link_status", value: name)])
-        try store.add([CollectionFact(node: name, collector: .connect, status: .denied, detail: "NOPERM \(name)")])
+        try store.add([SecretFact(node: NodeName(name), name: "masterauth", isSet: false)])
+        try store.add([
+            ReplicaLinkFact(
+                node: NodeName(name),
+                master: NodeName(name),
+                status: "down",
+                neverConnected: true,
+                syncing: false
+            )
+        ])
+        try store.add([InfoFact(node: NodeName(name), section: "replication", field: "master_link_status", value: name)]
+        )
+        try store.add([
+            CollectionFact(node: NodeName(name), collector: .connect, status: .denied, detail: "NOPERM \(name)")
+        ])
         var report = try SampleReport.report(store, targets: [name])
         report.facts = store
         let style = TerminalStyle(color: false, unicode: true, width: 80)

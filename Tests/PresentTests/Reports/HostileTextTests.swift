@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Reports
 import RuleFormat
@@ -29,13 +30,19 @@ import Testing
         let store = try SampleReport.brokenStore()
         let evil = "10.0.0.1\(Self.hostile):9001"
         try store.add([NodeFact.sample(evil)])
-        try store.add([SecretFact(node: evil, name: "masterauth", isSet: false)])
+        try store.add([SecretFact(node: NodeName(evil), name: "masterauth", isSet: false)])
         try store.add([
-            ReplicaLinkFact(node: evil, master: evil, status: "down", neverConnected: true, syncing: false)
+            ReplicaLinkFact(
+                node: NodeName(evil),
+                master: NodeName(evil),
+                status: "down",
+                neverConnected: true,
+                syncing: false
+            )
         ])
         try store.add([
             InfoFact(
-                node: evil,
+                node: NodeName(evil),
                 section: "replication\(Self.hostile)",
                 field: "master_link_status",
                 value: Self.hostile

@@ -1,9 +1,11 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import Reports
 import RuleFormat
 import Rules
 import SampleCluster
+import TestSupport
 
 /// Reports made from real stores, with a rule set of the tests' own: what the stock rules report may change.
 enum SampleReport {
@@ -70,7 +72,7 @@ enum SampleReport {
             let node = "127.0.0.1:\(port)"
             try store.add([
                 ReplicaLinkFact(
-                    node: node,
+                    node: NodeName(node),
                     master: "127.0.0.1:\(port - 3)",
                     status: "down",
                     downSeconds: port == 9004 ? 200 : nil,
@@ -78,8 +80,10 @@ enum SampleReport {
                     syncing: false
                 )
             ])
-            try store.add([SecretFact(node: node, name: "masterauth", isSet: false)])
-            try store.add([InfoFact(node: node, section: "replication", field: "master_link_status", value: "down")])
+            try store.add([SecretFact(node: NodeName(node), name: "masterauth", isSet: false)])
+            try store.add([
+                InfoFact(node: NodeName(node), section: "replication", field: "master_link_status", value: "down")
+            ])
         }
         try store.add([
             CollectionFact(

@@ -4,7 +4,7 @@ package import Facts
 extension NodeFact {
     /// A node that responded, by default.
     package static func sample(_ node: String, state: String = "answered", version: Int = 70_206) -> NodeFact {
-        NodeFact(node: node, host: "127.0.0.1", port: 9001, state: state, seed: false, versionNumber: version)
+        NodeFact(node: NodeName(node), host: "127.0.0.1", port: 9001, state: state, seed: false, versionNumber: version)
     }
 }
 
@@ -13,7 +13,7 @@ extension MemberFact {
     package static func sample(_ node: String, isReplica: Bool = false) -> MemberFact {
         MemberFact(
             id: "id-\(node)",
-            node: node,
+            node: NodeName(node),
             role: isReplica ? .replica : .master,
             slotCount: isReplica ? 0 : 5461,
             slots: "",
@@ -31,7 +31,7 @@ extension ShardFact {
     /// A live master with one replica.
     package static func sample(_ master: String, slots: Int) -> ShardFact {
         ShardFact(
-            master: master,
+            master: NodeName(master),
             masterID: "id-\(master)",
             slots: "",
             slotCount: slots,
@@ -46,7 +46,7 @@ extension ClusterInfoFact {
     /// A node that reports a healthy cluster.
     package static func sample(_ node: String) -> ClusterInfoFact {
         ClusterInfoFact(
-            node: node,
+            node: NodeName(node),
             state: "ok",
             slotsAssigned: 16384,
             slotsOk: 16384,

@@ -398,7 +398,7 @@ struct FixCommand: RepairCommand {
     ) throws
         -> RepairPlan
     {
-        let promoted = saved?.promoted ?? promote?.split(separator: ",").map(String.init)
+        let promoted = saved?.promoted ?? promote?.split(separator: ",").map { NodeName(String($0)) }
         return try RepairSession.refusing {
             try maintenance?.plan(in: examination)
                 ?? RepairPlanner.plan(examination, only: only, lost: saved?.names ?? lostNodes, promoting: promoted)

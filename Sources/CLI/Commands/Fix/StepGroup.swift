@@ -8,7 +8,7 @@ struct StepGroup {
     let number: Int
     /// The step that represents the group.
     var first: RepairStep
-    var nodes: [String]
+    var nodes: [NodeName]
     var count = 1
     /// The addresses of the group's CLUSTER MEET steps, in order.
     var addresses: [String]

@@ -31,7 +31,7 @@ enum KeysRun {
                 arguments: access.commandLine
             )
             report = await KeyspaceCollector(access: access, options: options).collect(sample)
-            for node in sample.nodes { report.pods[node.name] = access.containers?.container(of: node)?.name }
+            for node in sample.nodes { report.pods[node.name.text] = access.containers?.container(of: node)?.name }
         } else if files.count < targets.count {
             throw CommandError(.usage, "\(files[0]) is a file, but other targets are not. Specify nodes or files.")
         } else if options.sample != nil {

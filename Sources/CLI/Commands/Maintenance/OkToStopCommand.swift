@@ -129,7 +129,7 @@ struct OkToStopCommand: ResultCommand {
             ["precondition": .string(step.text), "command": step.command.map(JSONValue.string) ?? .null]
         }
         return [
-            "schema": 1, "ok": .bool(check.isSafe), "nodes": .strings(check.selection.nodes),
+            "schema": 1, "ok": .bool(check.isSafe), "nodes": .strings(check.selection.nodes.map(\.text)),
             "reasons": .strings(check.reasons), "notes": .strings(check.notes), "next": next ?? .null,
         ]
     }

@@ -21,7 +21,7 @@ enum UpgradeJSON {
 
     private static func step(_ step: UpgradeStep) -> JSONValue {
         [
-            "node": .string(step.node), "action": .string(step.kind.rawValue), "run": .strings([step.run]),
+            "node": .string(step.node.text), "action": .string(step.kind.rawValue), "run": .strings([step.run]),
             "wait": .string(step.wait),
         ]
     }

@@ -126,7 +126,7 @@ package struct Inputs: Sendable {
     package func write(
         to store: FactStore,
         beside live: LiveSample,
-        nodesWithLogs: Set<String>,
+        nodesWithLogs: Set<NodeName>,
         numbers: inout SampleOrdinals
     ) throws {
         try store.add(facts)

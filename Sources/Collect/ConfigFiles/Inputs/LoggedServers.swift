@@ -13,7 +13,7 @@ struct LoggedServers: Sendable {
         var name: Endpoint?
 
         var source: String { sources.last ?? "" }
-        var node: String { name?.description ?? PastedServer.unnamed }
+        var node: NodeName { NodeName(name?.description ?? PastedServer.unnamed) }
 
         /// Whether both are parts of one server's log, as after rotation.
         fileprivate func continues(_ earlier: Log) -> Bool {
@@ -130,8 +130,8 @@ struct LoggedServers: Sendable {
     /// - Parameter viewed: the nodes in pasted cluster views, which are more informative than a log.
     func faults(of log: Log, except viewed: Set<NodeID>) -> [ReportedFaultFact] {
         (log.summary.faults + cycle(of: log)).compactMap { fault in
-            var fact = ReportedFaultFact(fault, of: log.node, source: log.source)
-            if fact.kind == StatedFault.Kind.followsReplica.rawValue, fact.peer == log.node {
+            var fact = ReportedFaultFact(fault, of: log.node.text, source: log.source)
+            if fact.kind == StatedFault.Kind.followsReplica.rawValue, fact.peer == log.node.text {
                 fact.kind = StatedFault.Kind.followsItself.rawValue
             }
             if fault.kind == LogEventKind.clusterFail.rawValue, let id = fault.peer.flatMap({ NodeID($0) }) {
@@ -140,7 +140,7 @@ struct LoggedServers: Sendable {
             guard let id = fault.node.flatMap({ NodeID($0) }) else { return fact }
             let own = logs.first { $0.summary.identity.ids.contains(id) }?.summary
             guard !viewed.contains(id), own?.faults.contains(where: { $0.peer == id.text }) != true else { return nil }
-            fact.node = name(of: id) ?? "node \(id.short)"
+            fact.node = NodeName(name(of: id) ?? "node \(id.short)")
             if let own, own.identity.id != id {
                 fact.kind = StatedFault.Kind.idReplaced.rawValue
                 fact.peer = id.text
@@ -172,6 +172,6 @@ struct LoggedServers: Sendable {
     }
 
     private func name(of id: NodeID) -> String? {
-        logs.first { $0.summary.identity.ids.contains(id) }?.node ?? addresses[id]?.description
+        logs.first { $0.summary.identity.ids.contains(id) }?.node.text ?? addresses[id]?.description
     }
 }

@@ -17,7 +17,7 @@ struct PasteSample: Sendable {
     private var pods: [PodFact] = []
     private var inputs: [InputFact] = []
     private let live: LiveSample
-    private let nodesWithLogs: Set<String>
+    private let nodesWithLogs: Set<NodeName>
 
     /// A view that is this much older than another shows an earlier state, in milliseconds.
     private static let maxViewAge: Int64 = 60_000
@@ -26,7 +26,7 @@ struct PasteSample: Sendable {
     /// - Parameters:
     ///   - pastes: each with the name of its input.
     ///   - live: the replies of running nodes; empty if none was queried.
-    init(_ pastes: [(name: String, paste: Paste)], beside live: LiveSample, nodesWithLogs: Set<String>) {
+    init(_ pastes: [(name: String, paste: Paste)], beside live: LiveSample, nodesWithLogs: Set<NodeName>) {
         self.nodesWithLogs = nodesWithLogs
         self.live = live
         for (name, paste) in pastes { addReplies(of: paste, source: name) }
@@ -57,7 +57,9 @@ struct PasteSample: Sendable {
             }
             pods += paste.pods.containers.map { container in
                 PodFact(
-                    node: servers.first { $0.speaker.label == container.pod }?.name.description ?? container.pod,
+                    node: NodeName(
+                        servers.first { $0.speaker.label == container.pod }?.name.description ?? container.pod
+                    ),
                     pod: container.pod,
                     namespace: container.namespace,
                     container: container.name,
@@ -72,7 +74,7 @@ struct PasteSample: Sendable {
         }
         let answered = Set(live.nodes.filter { $0.state == .answered }.map(\.name))
         // Running nodes are a better source for cluster-wide faults.
-        let speakers = answered.isEmpty ? [] : servers.map(\.name.description)
+        let speakers = answered.isEmpty ? [] : servers.map { NodeName($0.name) }
         faults.removeAll { answered.contains($0.node) || speakers.contains($0.node) }
     }
 
@@ -109,7 +111,7 @@ struct PasteSample: Sendable {
 
     /// Returns the name of its server.
     private mutating func addLog(_ log: LoggedServers.Log, of logged: LoggedServers) -> String {
-        func sample(of node: String, clock: HostClock?) -> LogSample {
+        func sample(of node: NodeName, clock: HostClock?) -> LogSample {
             LogSample(node: node, source: log.source, summary: log.summary, bytes: log.text.utf8.count, clock: clock)
         }
         let running = live.nodes.filter { node in
@@ -121,11 +123,11 @@ struct PasteSample: Sendable {
             if !nodesWithLogs.contains(node.name), !logs.contains(where: { $0.node == node.name }) {
                 logs.append(sample(of: node.name, clock: .current))
             }
-            return node.name
+            return node.name.text
         }
         logs.append(sample(of: log.node, clock: nil))
         faults += logged.faults(of: log, except: Set(servers.flatMap { $0.lists.values.flatMap(\.nodes) }.map(\.id)))
-        return log.node
+        return log.node.text
     }
 
     private func input(_ name: String, paste: Paste, logs: [String]) -> InputFact {
@@ -157,7 +159,7 @@ struct PasteSample: Sendable {
     private var suggestedCommands: [String] {
         let kinds = Set(faults.compactMap { StatedFault.Kind(rawValue: $0.kind) })
         let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }
-        let first = servers.first?.name.description ?? logs.first?.node
+        let first = servers.first.map { NodeName($0.name) } ?? logs.first?.node
         let replica = servers.first { $0.info["master_link_status"] == "down" }
         let isCluster =
             !lines.isEmpty || servers.contains { !$0.clusterInfo.entries.isEmpty }
@@ -171,7 +173,7 @@ struct PasteSample: Sendable {
         if let link = replica.flatMap({ ReplicationInfo($0.info) }), let host = link.masterHost,
             let port = link.masterPort
         {
-            commands.append(client(Endpoint(host: host, port: port).description, command: "info replication"))
+            commands.append(client(NodeName(Endpoint(host: host, port: port)), command: "info replication"))
         } else if isCluster {
             // The peer involved in an open slot or a failure is the most useful node to query.
             let heard = Set(servers.map(\.name.description))
@@ -179,7 +181,9 @@ struct PasteSample: Sendable {
             let open = faults.first { $0.kind == StatedFault.Kind.slotsOpen.rawValue }?.peer
             let other = open ?? (unheard.first { !$0.isResponsive } ?? unheard.first)?.name
             let hasView = servers.contains { $0.view != nil }
-            if !hasView || other != nil { commands.append(client(hasView ? other : first, command: "cluster nodes")) }
+            if !hasView || other != nil {
+                commands.append(client(hasView ? other.map(NodeName.init) : first, command: "cluster nodes"))
+            }
         } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info.role != nil }) {
             commands.append(client(first, command: "info"))
         }
@@ -187,8 +191,8 @@ struct PasteSample: Sendable {
         return Array(commands.prefix(2))
     }
 
-    private func client(_ node: String?, command: String) -> String {
-        let known = node.flatMap { Endpoint($0) }.flatMap { isAddress($0) ? $0 : nil }
+    private func client(_ node: NodeName?, command: String) -> String {
+        let known = node.flatMap(\.endpoint).flatMap { isAddress($0) ? $0 : nil }
         return "redis-cli \(known.map { "-h \($0.host) -p \($0.port)" } ?? "-h HOST -p PORT") \(command)"
     }
 
@@ -213,7 +217,7 @@ struct PasteSample: Sendable {
             guard live.nodes.isEmpty, !inputs.isEmpty else { return }
             try writer.add(suggestedCommands.map { MissingOutputFact(command: $0) })
             guard servers.isEmpty else { return }
-            let node = logs.first?.node ?? PastedServer.unnamed
+            let node = logs.first?.node ?? NodeName(PastedServer.unnamed)
             try writer.add(CollectorName.live.map { CollectionFact(node: node, collector: $0, status: .notAsked) })
         }
     }

@@ -130,7 +130,7 @@ extension PastedServer {
 extension ReportedFaultFact {
     init(_ fault: StatedFault, of speaker: String, source: String) {
         self.init(
-            node: fault.node ?? speaker,
+            node: NodeName(fault.node ?? speaker),
             kind: fault.kind,
             peer: fault.peer,
             slots: fault.slots?.description,

@@ -165,7 +165,7 @@ struct PastedServer: Sendable {
                 port: line.port,
                 role: line.isMaster ? .master : .replica,
                 observers: 1,
-                observer: name.description
+                observer: NodeName(name)
             )
         }
         if !advertised.isEmpty || !details.isEmpty {

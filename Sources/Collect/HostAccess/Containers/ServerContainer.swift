@@ -165,7 +165,7 @@ package struct ServerContainer: Sendable, Equatable {
     package var logsCommand: [String] { tool + ["logs", name] + (platform == .docker ? [] : ["-c", container]) }
 
     /// - Parameter secrets: removed from what the platform and the probes have printed.
-    package func fact(node: String, hiding secrets: [Secret]) -> PodFact {
+    package func fact(node: NodeName, hiding secrets: [Secret]) -> PodFact {
         func clean(_ text: String?) -> String? {
             // A probe that times out is quoted with its arguments.
             let plain = text?.replacing(/command ".*"/, with: "its command").split(whereSeparator: \.isWhitespace)

@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Platform
 
@@ -40,7 +41,7 @@ struct DiskReader {
     /// - Parameters:
     ///   - files: the file system as the server sees it, which differs in a container.
     ///   - permissions: the server's permissions, if known.
-    func fact(_ node: String, directory: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
+    func fact(_ node: NodeName, directory: String, files: FileTree, permissions: ProcessPermissions?) -> DiskFact? {
         guard let space = files.space(directory) else { return nil }
         // Of two mounts on one path, the later hides the earlier.
         let mount = mounts.reversed().filter { Self.isAncestor($0.path, of: directory) }.max {

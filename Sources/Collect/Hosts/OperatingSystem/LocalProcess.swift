@@ -9,7 +9,7 @@ import Platform
 /// A process ID alone says nothing, since a container has its own pids, and neither does the executable's name:
 /// Debian's redis-server is a link to redis-check-rdb.
 struct LocalProcess: Sendable {
-    let node: String
+    let node: NodeName
     let pid: Int
     let executable: String
     /// Inodes of the sockets on which it listens.

@@ -43,7 +43,7 @@ struct NetworkReader {
                 paths.append(
                     NetworkPathFact(
                         node: node,
-                        peer: peer.name,
+                        peer: peer.name.text,
                         device: route.device,
                         home: home?.name,
                         gateway: route.gateway,

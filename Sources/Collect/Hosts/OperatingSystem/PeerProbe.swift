@@ -45,7 +45,7 @@ struct PeerProbe {
 
     private struct Target {
         let kind: ProbeKind
-        let node: String
+        let node: NodeName
         let address: Endpoint
     }
 

@@ -9,7 +9,7 @@ struct PeerView {
     private static let maxCount = 64
 
     /// The nodes on that host that share its network namespace.
-    let origins: [(node: String, endpoint: Endpoint)]
+    let origins: [(node: NodeName, endpoint: Endpoint)]
     let peers: [NodeSample]
 
     /// - Parameter processes: the server processes on that host.

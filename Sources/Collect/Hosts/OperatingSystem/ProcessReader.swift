@@ -20,7 +20,7 @@ struct ProcessReader {
     }
 
     /// - Parameter status: fields of the process's `status`.
-    func fact(_ node: String, pid: Int, host: String, status: [String: Int]) -> HostProcessFact {
+    func fact(_ node: NodeName, pid: Int, host: String, status: [String: Int]) -> HostProcessFact {
         let directory = "/proc/\(pid)"
         let limits = (files.text(directory + "/limits") ?? "").utf8.split(separator: UInt8(ascii: "\n"))
         let open = limit("Max open files", in: limits)

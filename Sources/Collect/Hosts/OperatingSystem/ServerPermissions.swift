@@ -11,7 +11,7 @@ struct ServerPermissions {
     let users: UserTable
 
     func missing(
-        _ node: String,
+        _ node: NodeName,
         user: String,
         permissions: ProcessPermissions,
         config: ConfigSample

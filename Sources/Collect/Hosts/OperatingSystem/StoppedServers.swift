@@ -164,7 +164,7 @@ struct StoppedServers {
     }
 
     /// Output of the unit's last start, including errors from before the log was opened.
-    private func journal(_ node: String, unit: SupervisorFact) -> LogSample? {
+    private func journal(_ node: NodeName, unit: SupervisorFact) -> LogSample? {
         let arguments = ShellQuery.journalOptions(FilePath.name(of: unit.source))
         guard let text = files.output(of: "journalctl", arguments: arguments), !text.isEmpty else { return nil }
         let source = "journalctl -u \(FilePath.name(of: unit.source))"

@@ -80,7 +80,7 @@ package struct SystemCollector: Sendable {
         guard claims.contains(where: { $0.value.count > 1 }) else { return found }
         let own = files.ownAddresses
         return found.filter { process in
-            guard claims[identity(process)]?.count != 1, let endpoint = Endpoint(process.node) else { return true }
+            guard claims[identity(process)]?.count != 1, let endpoint = process.node.endpoint else { return true }
             return endpoint.isOnlyLocal || own.contains(endpoint.host[...])
         }
     }
@@ -195,7 +195,7 @@ package struct KnownServers: Sendable {
 
     package init(_ find: @escaping @Sendable (String) -> NodeLocations? = { _ in nil }) { self.find = find }
 
-    subscript(node: String) -> NodeLocations? { find(node) }
+    subscript(node: NodeName) -> NodeLocations? { find(node.text) }
 
     /// Returns a copy with the config files that the operator has given for some nodes.
     package func overriding(configs: [String: String]) -> KnownServers {

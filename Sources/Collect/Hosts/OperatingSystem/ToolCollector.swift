@@ -144,6 +144,6 @@ package struct ToolSample: Sendable {
     package func write(to writer: borrowing FactWriter) throws {
         try writer.add(tools)
         try writer.add(supervisors)
-        try writer.add([CollectionFact(node: host, collector: .tools, status: .ok)])
+        try writer.add([CollectionFact(node: NodeName(host), collector: .tools, status: .ok)])
     }
 }

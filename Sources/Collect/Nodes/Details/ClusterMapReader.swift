@@ -6,7 +6,7 @@ import RESP
 ///
 /// Source: `clusterReplyMultiBulkSlots` and `clusterReplyShards` in `src/cluster.c`.
 struct ClusterMapReader {
-    let observer: String
+    let observer: NodeName
     var usesTLS = false
     /// A valid reply has at most one entry per slot.
     private static let maxCount = 16_384

@@ -76,7 +76,7 @@ package struct DetailFacts: Sendable {
     /// Parses pasted replies; ages are relative to the newest entry, because the node's clock is unknown.
     ///
     /// - Parameter replies: keyed by command without arguments, such as `CLIENT LIST`. Unknown commands are ignored.
-    package init(pasted replies: [String: RESPValue], node: String) {
+    package init(pasted replies: [String: RESPValue], node: NodeName) {
         let queries: [String: DetailQuery] = [
             "ACL LIST": .aclList, "ACL LOG": .aclLog, "CLIENT LIST": .clientList, "SLOWLOG": .slowlog,
             "LATENCY LATEST": .latencyLatest, "MODULE LIST": .moduleList, "CLUSTER LINKS": .busLinks,

@@ -6,7 +6,7 @@ import RESP
 ///
 /// Fields that a version lacks stay NULL, and a malformed reply produces no row.
 struct DetailReader {
-    let node: String
+    let node: NodeName
     /// The node's clock, Unix time in seconds; ages are counted from it.
     let clockSeconds: Int?
     let includesUserData: Bool

@@ -4,7 +4,7 @@ import RESP
 
 /// Reads slot migrations from CLUSTER GETSLOTMIGRATIONS (Valkey 9.0) and CLUSTER MIGRATION STATUS ALL (Redis 8.4).
 struct SlotMigrationReader {
-    let node: String
+    let node: NodeName
     let clockSeconds: Int?
 
     func fact(_ reply: RESPValue) -> SlotMigrationFact? { valkey(reply) ?? redis(reply) }

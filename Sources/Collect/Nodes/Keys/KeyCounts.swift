@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 
 /// Keys by slot and node, the sums of whole nodes, and the nodes that could not be counted.
@@ -46,7 +47,7 @@ struct KeyCounts {
 
 private struct SlotAtNode: Hashable {
     let slot: Int
-    let node: String
+    let node: NodeName
 
     init(_ fact: SlotKeysFact) {
         slot = fact.slot

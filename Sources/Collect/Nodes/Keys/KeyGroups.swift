@@ -1,3 +1,4 @@
+import ClusterModel
 import Facts
 import Keyspace
 
@@ -22,7 +23,7 @@ struct KeyGroups {
         }
     }
 
-    func largest(on node: String) -> KeyGroupFact? {
+    func largest(on node: NodeName) -> KeyGroupFact? {
         var groups: [(writer: String?, totals: KeyTotals)] = known.map { ($0.key, $0.value) }
         // Names that are nothing but IDs are not one kind of key.
         if let pattern = patterns.top(1).first, pattern.label.description.contains(where: \.isLetter) {

@@ -11,7 +11,7 @@ struct KeyQuery {
     static let timeout = Duration.seconds(2)
 
     let connection: ServerConnection
-    let node: String
+    let node: NodeName
     /// Databases that hold keys; the server counts only the selected one.
     let databases: [Int]
     let deadline: ContinuousClock.Instant
@@ -127,7 +127,7 @@ struct KeyCountError: Error {
         self.fact = fact
     }
 
-    init(_ node: String, error: ConnectionError) {
+    init(_ node: NodeName, error: ConnectionError) {
         let status: CollectionStatus? =
             switch error.kind {
             case .cancelled: nil
@@ -138,18 +138,18 @@ struct KeyCountError: Error {
     }
 
     /// For a reply that is not a number.
-    init(_ node: String, reply: RESPValue) {
+    init(_ node: NodeName, reply: RESPValue) {
         let refusal = reply.error.map(String.init(describing:)) ?? "no key count"
         self.init(Self.fact(node, status: CollectionStatus(refusal: refusal), detail: refusal))
     }
 
-    static func noConnection(_ node: String) -> KeyCountError {
+    static func noConnection(_ node: NodeName) -> KeyCountError {
         KeyCountError(
             fact(node, status: .unreachable, detail: "\(node) did not accept a connection. \(consequence)")
         )
     }
 
-    private static func fact(_ node: String, status: CollectionStatus, detail: String) -> CollectionFact {
+    private static func fact(_ node: NodeName, status: CollectionStatus, detail: String) -> CollectionFact {
         CollectionFact(node: node, collector: .slotKeys, status: status, detail: detail)
     }
 

@@ -23,7 +23,7 @@ struct MasterSample: Sendable {
     /// The mean key size, in bytes, from which it is worth looking for one very large key.
     private static let largeMean = 1_024
 
-    let node: String
+    let node: NodeName
     private(set) var key: LargestKeyFact?
     private(set) var group: KeyGroupFact?
 

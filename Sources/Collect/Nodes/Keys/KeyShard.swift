@@ -17,7 +17,7 @@ struct KeyShard: Sendable {
     var keys: Int { databases.values.reduce(0) { $0.plus($1) } }
 
     /// Finds the shards, and the nodes whose keys can't be read, with the reason.
-    static func all(in nodes: [NodeSample]) -> (shards: [KeyShard], missing: [(node: String, reason: String)]) {
+    static func all(in nodes: [NodeSample]) -> (shards: [KeyShard], missing: [(node: NodeName, reason: String)]) {
         let servers = nodes.filter { $0.state == .answered && !$0.isSentinel && $0.info?.integer("loading") != 1 }
             .sorted { $0.name < $1.name }
         let replicas = servers.filter { $0.replication?.role == .replica }
@@ -48,7 +48,7 @@ struct KeyShard: Sendable {
         _ nodes: [NodeSample],
         servers: [NodeSample],
         shards: [KeyShard]
-    ) -> [(node: String, reason: String)] {
+    ) -> [(node: NodeName, reason: String)] {
         func reason(_ node: NodeSample?) -> String {
             node?.state == .answered ? "the node is loading its dataset" : node?.failure ?? "the node is unreachable"
         }
@@ -61,7 +61,7 @@ struct KeyShard: Sendable {
         var covered = SlotSet()
         for shard in shards { covered.formUnion(shard.node.nodes?.myself?.slots ?? SlotSet()) }
         return view.nodes.filter { !$0.slots.subtracting(covered).isEmpty && !read.contains("\($0.id)") }.map { line in
-            (line.endpoint?.description ?? "\(line.id)", reason(nodes.first { $0.endpoint == line.endpoint }))
+            (NodeName(line.endpoint?.description ?? line.id.text), reason(nodes.first { $0.endpoint == line.endpoint }))
         }
     }
 }
@@ -71,7 +71,7 @@ extension NodeSample {
 
     /// Identifies the shard: the master's node ID, or outside a cluster the replication ID.
     fileprivate var shardKey: String {
-        guard let myself = nodes?.myself else { return info?["master_replid"] ?? name }
+        guard let myself = nodes?.myself else { return info?["master_replid"] ?? name.text }
         return "\(myself.masterID ?? myself.id)"
     }
 

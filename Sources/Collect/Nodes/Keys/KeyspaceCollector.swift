@@ -37,7 +37,7 @@ package struct KeyspaceCollector: Sendable {
         let (shards, missing) = KeyShard.all(in: sample.nodes)
         var report = KeyReport(isOfFiles: false, top: options.top)
         report.isCluster = shards.contains { $0.node.nodes != nil }
-        report.notes = missing.map { ($0.node, .notRead(reason: $0.reason)) }
+        report.notes = missing.map { ($0.node.text, .notRead(reason: $0.reason)) }
         let shared = SharedTally(options, expected: shards.reduce(0) { $0.plus($1.keys) }, clock: access.clock)
         // A shard with an LFU policy needs a second connection.
         let width = max(1, access.maxConnections / 2)

@@ -31,7 +31,7 @@ struct ShardReader: Sendable {
         self.options = options
         self.shared = shared
         uncounted = TopKeys(count: options.top)
-        source = KeyReport.Source(name: shard.node.name)
+        source = KeyReport.Source(name: shard.node.name.text)
         source.server = shard.node.info.flatMap { ServerVersion(info: $0) }?.description
         source.expectedKeys = shard.keys
     }
@@ -44,7 +44,7 @@ struct ShardReader: Sendable {
         if let replica = shard.replica, let opened = try? await open(replica) {
             node = replica
             reader = opened
-            source.replica = replica.name
+            source.replica = replica.name.text
         } else if shard.hasReplicas, !Task.isCancelled {
             notes.append(.noReplicaInSync)
         }
@@ -172,7 +172,7 @@ struct ShardReader: Sendable {
         let replies = try await master.send(SlotLoad.commands)
         guard let slots = replies.last, let info = replies.first else { return }
         if slots.error != nil { return notes.append(.slotStatisticsRefused(error: KeyPage.code(of: slots))) }
-        slotLoad = SlotLoad(node: source.name, statistics: slots, info: InfoText(info.string ?? ""))
+        slotLoad = SlotLoad(node: NodeName(source.name), statistics: slots, info: InfoText(info.string ?? ""))
     }
 
     /// Single keys are refused while their slot migrates, or by an ACL pattern; other errors concern all keys.

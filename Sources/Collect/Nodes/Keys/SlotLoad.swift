@@ -13,7 +13,7 @@ struct SlotLoad: Sendable {
         RESPCommand("CLUSTER", "SLOT-STATS", "ORDERBY", "CPU-USEC", "LIMIT", .number(HashSlot.count)),
     ]
 
-    let node: String
+    let node: NodeName
     /// The slots that took any time, busiest first.
     let slots: [KeyReport.BusySlot]
     /// An upper bound of the time of scripts that is missing from `slots`.
@@ -22,7 +22,7 @@ struct SlotLoad: Sendable {
     let trafficNote: KeyReport.Note?
 
     /// - Parameter statistics: `[[slot, {metric: number}]…]`.
-    init(node: String, statistics: RESPValue, info: InfoText) {
+    init(node: NodeName, statistics: RESPValue, info: InfoText) {
         let rows = (statistics.array ?? []).prefix(HashSlot.count).compactMap(\.array).filter { $0.count == 2 }
         func sum(of metric: String) -> Int { rows.reduce(0) { $0.plus(Int($1[1][metric]?.integer ?? 0)) } }
         let counted = sum(of: "network-bytes-out")
@@ -37,7 +37,7 @@ struct SlotLoad: Sendable {
             let traffic = row[1]["network-bytes-in"]?.integer?.plus(row[1]["network-bytes-out"]?.integer ?? 0)
             return KeyReport.BusySlot(
                 slot: Int(slot),
-                node: node,
+                node: node.text,
                 cpuMicroseconds: Int(time),
                 networkBytes: isOvercounted ? nil : traffic.map { Int($0) }
             )
@@ -83,10 +83,10 @@ struct SlotLoad: Sendable {
         let slots = isRanked ? Array(ranked.prefix(limit)) : []
         var notes: [(subject: String?, note: KeyReport.Note)] = []
         for load in incomplete {
-            notes.append((load.node, .slotTimeUnattributed(microseconds: load.unattributedMicroseconds)))
+            notes.append((load.node.text, .slotTimeUnattributed(microseconds: load.unattributedMicroseconds)))
         }
-        for load in loads where slots.contains(where: { $0.node == load.node }) {
-            if let note = load.trafficNote { notes.append((load.node, note)) }
+        for load in loads where slots.contains(where: { $0.node == load.node.text }) {
+            if let note = load.trafficNote { notes.append((load.node.text, note)) }
         }
         return (slots, notes)
     }

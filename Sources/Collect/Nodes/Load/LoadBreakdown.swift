@@ -8,7 +8,7 @@ import Keyspace
 struct LoadBreakdown {
     private typealias Client = ClientTally.Client
 
-    let node: String
+    let node: NodeName
     let window: LoadWindow
     let times: CommandTimes
     /// The total and the median time of the stalled PINGs during the window, in milliseconds.

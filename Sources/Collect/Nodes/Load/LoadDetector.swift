@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 import Platform
 
@@ -6,7 +6,7 @@ import Platform
 package struct LoadDetector: Sendable {
     /// A reason to measure a node.
     package struct Trigger: Sendable {
-        package let node: String
+        package let node: NodeName
         package let subject: LoadProbe.Subject
         /// The share of the time in which the main thread worked, from 0 to 1.
         package let busyShare: Double
@@ -51,8 +51,8 @@ package struct LoadDetector: Sendable {
     /// The seconds that it takes to read an ordinary request and to write its reply.
     private static let secondsPerCommand = 25e-6
 
-    private var readings: [String: Reading] = [:]
-    private var statistics: [String: Statistics] = [:]
+    private var readings: [NodeName: Reading] = [:]
+    private var statistics: [NodeName: Statistics] = [:]
 
     package init() {}
 

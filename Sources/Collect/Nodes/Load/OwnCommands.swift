@@ -1,3 +1,4 @@
+package import ClusterModel
 import Facts
 
 /// The commands that scans and measurements send, named as in CLIENT LIST and INFO commandstats.
@@ -25,7 +26,7 @@ extension LiveSample {
     /// They are recent, and have the host and the user of the scan's connection, also behind NAT.
     ///
     /// - Parameter measured: the addresses of the nodes that are being measured.
-    package func markingOwnConnections(on measured: Set<String>) -> LiveSample {
+    package func markingOwnConnections(on measured: Set<NodeName>) -> LiveSample {
         var sample = self
         for (index, node) in nodes.enumerated() where measured.contains(node.name) {
             guard let clients = node.details?.clients, let scan = clients.last(where: { $0.own == true }) else {

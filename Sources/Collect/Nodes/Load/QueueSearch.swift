@@ -74,7 +74,7 @@ struct QueueSearch: Sendable {
 
     /// Samples the queues again; those that are empty by now, or can't be read, have no row.
     mutating func facts(
-        of node: String,
+        of node: NodeName,
         includesUserData: Bool,
         over connection: ServerConnection,
         until deadline: ContinuousClock.Instant

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 
 /// Readings of one amount over time, and whether it grows steadily.
@@ -24,7 +24,7 @@ struct Trend: Sendable {
     }
 
     /// Returns the growth; nil unless each third of the readings rises at a similar rate.
-    func growth(of resource: String, on node: String, maximum: Int?) -> GrowthFact? {
+    func growth(of resource: String, on node: NodeName, maximum: Int?) -> GrowthFact? {
         guard readings.count >= 4, let first = readings.first, let last = readings.last,
             last.amount > peak.amount.plus(peak.amount / 10) || last.seconds - peak.seconds > Self.memory
         else { return nil }
@@ -90,7 +90,7 @@ package struct NodeTrends: Sendable {
     }
 
     /// Returns a fact for each resource that grows steadily; this takes at least four samples.
-    package func growth(on node: String) -> [GrowthFact] {
+    package func growth(on node: NodeName) -> [GrowthFact] {
         var unsent = buffer?.trend.growth(of: "buffer", on: node, maximum: nil)
         unsent?.clientHost = buffer?.client.host
         unsent?.clientKind = buffer?.client.kind

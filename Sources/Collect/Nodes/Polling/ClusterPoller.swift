@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Facts
 
 /// Polls the nodes for changes since a full scan, at a fraction of the scan's cost.
@@ -25,7 +25,7 @@ package struct ClusterPoller: Sendable {
         package var sample: LiveSample { LiveSample(nodes: nodes.map(\.sample)) }
 
         /// The counters of each node, as the baseline for rates.
-        package var counters: [String: Counters] { nodes.reduce(into: [:]) { $0[$1.sample.name] = $1.counters } }
+        package var counters: [NodeName: Counters] { nodes.reduce(into: [:]) { $0[$1.sample.name] = $1.counters } }
     }
 
     private let access: ClusterAccess

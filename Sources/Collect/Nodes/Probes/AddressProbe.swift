@@ -10,7 +10,7 @@ import ServerConnection
 struct AddressProbe: Hashable {
     let id: NodeID
     /// The node's name in all tables.
-    let node: String
+    let node: NodeName
     let target: Endpoint
     /// Its run ID: a clone has the same node ID but a different run ID.
     let run: String?
@@ -31,7 +31,7 @@ struct AddressProbe: Hashable {
         func note(_ id: NodeID, at listed: Endpoint) {
             guard let (node, ports) = reached[id] else { return }
             let endpoint = ports.listsOnlyPlainPorts ? ports.address(listed, usingTLS: node.usesTLS) : listed
-            guard node.endpoint != endpoint, "\(endpoint)" != node.name else { return }
+            guard node.endpoint != endpoint, NodeName(endpoint) != node.name else { return }
             var probe = AddressProbe(id: id, node: node.name, target: endpoint, run: node.info?["run_id"])
             probe.isContradicted = !endpoint.hostIsAddress && !node.ownHosts.contains(endpoint.host)
             probes.insert(probe)
@@ -50,7 +50,7 @@ struct AddressProbe: Hashable {
         for advertised in advertised {
             if let id = NodeID(advertised.id) { note(id, at: advertised.endpoint) }
         }
-        var counts: [String: Int] = [:]
+        var counts: [NodeName: Int] = [:]
         let few = probes.sorted { ($0.node, $0.target) < ($1.node, $1.target) }.filter { probe in
             counts[probe.node, default: 0] += 1
             return counts[probe.node, default: 0] <= maxPerNode

@@ -8,7 +8,7 @@ import ServerConnection
 ///
 /// The attempt runs over a separate connection and sends AUTH and PING, nothing else.
 struct AuthenticationProbe {
-    let replica: String
+    let replica: NodeName
     let master: NodeSample
     let username: String?
     let password: Secret?

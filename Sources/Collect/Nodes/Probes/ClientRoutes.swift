@@ -8,7 +8,7 @@ import ServerConnection
 struct ClientRoutes {
     private let seeds: [NodeSample]
     private let byID: [String: NodeSample]
-    private let byAddress: [String: NodeSample]
+    private let byAddress: [NodeName: NodeSample]
     private let probes: [[String]: ProbeFact]
 
     /// All seeds of a healthy cluster give the same map.
@@ -20,7 +20,7 @@ struct ClientRoutes {
         byID = Dictionary(nodes.compactMap { node in node.id.map { ($0.text, node) } }) { first, _ in first }
         byAddress = Dictionary(nodes.map { ($0.name, $0) }) { first, _ in first }
         let announced = sample.probes.filter { $0.kind == .announcedAddress }
-        probes = Dictionary(announced.map { ([$0.node, $0.target], $0) }) { first, _ in first }
+        probes = Dictionary(announced.map { ([$0.node.text, $0.target], $0) }) { first, _ in first }
     }
 
     var facts: [ClientRouteFact] {
@@ -48,7 +48,7 @@ struct ClientRoutes {
             fact.port = port
             fact.role = entry.role
             let address = Endpoint(host: entry.endpoint ?? "", port: port ?? 0).description
-            let node = entry.id.flatMap { byID[$0] } ?? byAddress[address]
+            let node = entry.id.flatMap { byID[$0] } ?? byAddress[NodeName(address)]
             fact.node = node?.name
             if entry.endpoint?.isEmpty != false {
                 fact.result = "empty_host"
@@ -62,12 +62,12 @@ struct ClientRoutes {
     }
 
     private func follow(_ address: String, to node: NodeSample, id: String?, fact: inout ClientRouteFact) {
-        if address == node.name {
+        if address == node.name.text {
             recordResult(of: node, in: &fact)
             if let id, let found = node.id, found.text != id { fact.result = ProbeResult.otherNode.rawValue }
         } else if node.usesTLS, node.ports.listsOnlyPlainPorts, fact.port == node.ports.plain {
             fact.result = ConnectionResult.tlsOff.rawValue
-        } else if let probe = probes[[node.name, address]] {
+        } else if let probe = probes[[node.name.text, address]] {
             fact.result = [.sameNode, .open].contains(probe.result) ? "ok" : probe.result.rawValue
             fact.detail = probe.ok ? nil : probe.detail
             fact.milliseconds = probe.milliseconds

@@ -59,11 +59,11 @@ package struct Counters: Sendable {
 
     /// The commands per second that applications have sent since `earlier`; nil after a restart or a reset.
     package func commandsPerSecond(since earlier: Counters) -> Double? {
-        rates(since: earlier, node: "").first { $0.name == "total_commands_processed" }?.perSecond
+        rates(since: earlier, node: NodeName("")).first { $0.name == "total_commands_processed" }?.perSecond
     }
 
     /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
-    func rates(since earlier: Counters, node: String) -> [RateFact] {
+    func rates(since earlier: Counters, node: NodeName) -> [RateFact] {
         let window = time - earlier.time
         // This may be an extract of INFO without the run ID.
         guard runID == nil || runID == earlier.runID, window >= Self.minWindow else { return [] }
@@ -90,7 +90,7 @@ package struct Counters: Sendable {
     }
 
     /// The command that took the most time in between, if that was at least a twentieth of the window.
-    func largestShare(since earlier: Counters, node: String) -> LoadShareFact? {
+    func largestShare(since earlier: Counters, node: NodeName) -> LoadShareFact? {
         guard runID == earlier.runID, earlier.hasCommandStats, !stats.wasReset(since: earlier.stats) else { return nil }
         let times = CommandTimes(from: earlier.stats, to: stats)
         let window = (time - earlier.time).milliseconds

@@ -25,7 +25,9 @@ struct FollowUpCollector {
             for probe in balancers { group.addTask { await withPermit { await probe.run(access, until: $0) } } }
             return await group.reduce(into: []) { $0.append($1) }
                 .sorted {
-                    ($0.kind.rawValue, $0.origin ?? "", $0.target) < ($1.kind.rawValue, $1.origin ?? "", $1.target)
+                    ($0.kind.rawValue, $0.origin?.text ?? "", $0.target) < (
+                        $1.kind.rawValue, $1.origin?.text ?? "", $1.target
+                    )
                 }
         }
         let first = sample
@@ -109,7 +111,7 @@ struct FollowUpCollector {
             let command = RESPCommand("PUBSUB", "CHANNELS", "__key[se]????@*")
             let answer = await pool.send([command], to: node.endpoint, until: deadline)
             guard answer?.first?.array?.isEmpty == false else { return nil }
-            return ProbeFact(kind: .keyEvents, node: node.name, target: node.name, ok: false, result: .off)
+            return ProbeFact(kind: .keyEvents, node: node.name, target: node.name.text, ok: false, result: .off)
         }
         return facts.compactMap(\.self).sorted { $0.node < $1.node }
     }

@@ -45,7 +45,7 @@ struct PathProbe {
         for size in [1, 9000, 1, 9000, 1] {
             guard await echoes(size, endpoint: node.endpoint) == (size == 1) else { return nil }
         }
-        return ProbeFact(kind: .path, node: node.name, target: node.name, ok: false, result: .largeLost)
+        return ProbeFact(kind: .path, node: node.name, target: node.name.text, ok: false, result: .largeLost)
     }
 
     private func echoes(_ size: Int, endpoint: Endpoint) async -> Bool {
@@ -65,7 +65,7 @@ struct PathProbe {
         return ProbeFact(
             kind: .path,
             node: node.name,
-            target: node.name,
+            target: node.name.text,
             ok: lost == 0,
             result: isLossy ? .lossy : lost == 0 ? .clear : .silent,
             detail: "\(lost) of \(Self.attempts) connection attempts timed out after \(Self.timeout)"

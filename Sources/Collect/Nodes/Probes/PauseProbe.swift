@@ -42,7 +42,7 @@ struct PauseProbe {
         }
         await connection.close()
         guard isStuck else { return nil }
-        return ProbeFact(kind: .pause, node: node.name, target: node.name, ok: false, result: .write)
+        return ProbeFact(kind: .pause, node: node.name, target: node.name.text, ok: false, result: .write)
     }
 
     /// Whether the node is a master whose writes can be paused (6.2+), but whose INFO does not report it.

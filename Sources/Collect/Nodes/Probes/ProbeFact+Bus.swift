@@ -4,7 +4,7 @@ import ServerConnection
 
 extension ProbeFact {
     /// A probe of a cluster bus port from here.
-    init(bus probe: Sockets.Probe, node: String, target: Endpoint) {
+    init(bus probe: Sockets.Probe, node: NodeName, target: Endpoint) {
         let result: ProbeResult =
             switch probe.outcome {
             case .open: .open

@@ -7,7 +7,7 @@ extension ACLUserFact {
     /// `numbers` assigns the ordinal of the user's passwords, and `ruleOrdinals` that of its complete rule set.
     package init(
         _ rules: ACLRules,
-        node: String,
+        node: NodeName,
         origin: String,
         numbers: inout SecretOrdinals,
         ruleOrdinals: inout SecretOrdinals
@@ -36,7 +36,8 @@ extension ACLUserFact {
 
 extension ACLPasswordFact {
     /// Returns one fact for each password of the user, in the order of their ordinals.
-    package static func all(of rules: ACLRules, node: String, origin: String, numbers: inout SecretOrdinals) -> [Self] {
+    package static func all(of rules: ACLRules, node: NodeName, origin: String, numbers: inout SecretOrdinals) -> [Self]
+    {
         rules.hashes.compactMap { numbers.ordinal(of: $0) }.sorted().map {
             ACLPasswordFact(node: node, origin: origin, user: rules.user, valueNo: $0)
         }

@@ -20,11 +20,11 @@ package enum JoinedScans {
         var replacements = stores.map { _ in [String: String]() }
         let localNodes = try stores.map { store in
             try store.read { db in
-                try String.fetchSet(db, sql: "SELECT node FROM host_process UNION SELECT node FROM stopped_server")
+                try NodeName.fetchSet(db, sql: "SELECT node FROM host_process UNION SELECT node FROM stopped_server")
             }
         }
-        var owners: [String: (scan: Int, worth: Int)] = [:]
-        var nodes: [String: NodeSample] = [:]
+        var owners: [NodeName: (scan: Int, worth: Int)] = [:]
+        var nodes: [NodeName: NodeSample] = [:]
         for scan in samples.indices {
             for place in samples[scan].nodes.indices {
                 let name = samples[scan].nodes[place].name
@@ -32,7 +32,7 @@ package enum JoinedScans {
                     let address = samples[scan].nodes[place].id.flatMap({ known[$0] })
                 {
                     samples[scan].nodes[place].endpoint = address
-                    replacements[scan][name] = address.description
+                    replacements[scan][name.text] = address.description
                 }
                 let node = samples[scan].nodes[place]
                 let worth = (node.state == .answered ? 2 : 0) + (localNodes[scan].contains(name) ? 1 : 0)
@@ -71,7 +71,7 @@ package enum JoinedScans {
                 // Keep a single `run` row, and skip the three tables that were recomputed above.
                 if table == "run" { return scan == 0 }
                 if ["node_view", "disagreement", "unaware"].contains(table) { return false }
-                if let node, let owner = owners[node] { return owner.scan == scan }
+                if let node, let owner = owners[NodeName(node)] { return owner.scan == scan }
                 guard let host else { return true }
                 if hosts[host] == nil { hosts[host] = scan }
                 return hosts[host] == scan
@@ -97,8 +97,8 @@ package enum JoinedScans {
         try store.read { db in
             let sql = "SELECT node, name, value_no FROM secret WHERE origin IS NULL AND value_no IS NOT NULL"
             let rows = try Row.fetchAll(db, sql: sql).map { row -> ([String], Int) in
-                let node: String = row[0]
-                return ([replacements[node] ?? node, row[1]], row[2])
+                let node: NodeName = row[0]
+                return ([replacements[node.text] ?? node.text, row[1]], row[2])
             }
             return Dictionary(rows) { first, _ in first }
         }

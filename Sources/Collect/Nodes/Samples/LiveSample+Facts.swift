@@ -36,7 +36,7 @@ extension LiveSample {
             try writer.add(guessedServers.map(\.fact))
             try writer.add(
                 nodes.filter(\.isGuessed).map {
-                    GuessedAddressFact(address: $0.name, sought: nil, requiresPassword: false)
+                    GuessedAddressFact(address: $0.name.text, sought: nil, requiresPassword: false)
                 }
             )
             let addresses = NodeNames(self)
@@ -138,7 +138,7 @@ extension LiveSample {
         let counted = Set(slotKeys.map(\.node)).union(censuses.map(\.node)).subtracting(uncounted.map(\.node))
             .sorted().map { CollectionFact(node: $0, collector: .slotKeys, status: .ok) }
         let unasked = CollectionFact(
-            node: "\(skippedCount) more nodes",
+            node: NodeName("\(skippedCount) more nodes"),
             collector: .connect,
             status: .timedOut,
             detail:
@@ -146,7 +146,7 @@ extension LiveSample {
                 + "or the scan timed out. Use a longer --timeout, or scan from a node that lists fewer nodes."
         )
         let cutShort = CollectionFact(
-            node: "follow-up queries",
+            node: NodeName("follow-up queries"),
             collector: .connect,
             status: .timedOut,
             detail: "follow-up queries were interrupted, so current client errors may be missing."
@@ -187,16 +187,16 @@ extension LiveSample {
     }
 
     /// Adds the peer's address to a link, using the observer's view if the peer could not be queried.
-    private func named(_ link: BusLinkFact, observer: NodeSample, names: [String: String]) -> BusLinkFact {
+    private func named(_ link: BusLinkFact, observer: NodeSample, names: [String: NodeName]) -> BusLinkFact {
         var link = link
         link.peer =
             names[link.peerID]
-            ?? NodeID(link.peerID).flatMap { observer.nodes?[$0]?.endpoint?.description }
+            ?? NodeID(link.peerID).flatMap { observer.nodes?[$0]?.endpoint.map(NodeName.init) }
         return link
     }
 
     /// Merges identical entries, counting their observers and keeping the highest replication offset.
-    private static func interned(_ facts: some Sequence<AdvertisedEndpointFact>, names: [String: String])
+    private static func interned(_ facts: some Sequence<AdvertisedEndpointFact>, names: [String: NodeName])
         -> [AdvertisedEndpointFact]
     {
         var merged: [AdvertisedEndpointFact] = []

@@ -51,8 +51,12 @@ package struct LiveSample: Sendable {
     package var vault: SecretVault {
         var vault = SecretVault()
         vault.given = givenPassword
-        for (user, password) in newPasswords { vault[user, SecretVault.newPassword] = password }
-        for (user, password) in oldPasswords { vault[user, SecretVault.oldPassword] = password }
+        for (user, password) in newPasswords {
+            vault[SecretVault.key(forUser: user), SecretVault.newPassword] = password
+        }
+        for (user, password) in oldPasswords {
+            vault[SecretVault.key(forUser: user), SecretVault.oldPassword] = password
+        }
         for node in nodes {
             for (name, secret) in node.config?.secrets ?? [] { vault[node.name, name] = secret }
         }
@@ -60,7 +64,7 @@ package struct LiveSample: Sendable {
     }
 
     /// Returns the address of the node that reported this ID as its own, if any.
-    package func name(of id: NodeID) -> String? {
+    package func name(of id: NodeID) -> NodeName? {
         nodes.first { $0.id == id }?.name
     }
 
@@ -73,7 +77,7 @@ package struct LiveSample: Sendable {
     /// Recomputes the rates against an earlier baseline, which is more reliable than the milliseconds of one pass.
     ///
     /// - Parameter earlier: the `counters` of an earlier sample.
-    package mutating func setRates(since earlier: [String: Counters]) {
+    package mutating func setRates(since earlier: [NodeName: Counters]) {
         let new = nodes.flatMap { node in
             earlier[node.name].flatMap { node.counters()?.rates(since: $0, node: node.name) } ?? []
         }
@@ -82,7 +86,7 @@ package struct LiveSample: Sendable {
     }
 
     /// The counters of each node, as the baseline for rates.
-    package var counters: [String: Counters] { nodes.reduce(into: [:]) { $0[$1.name] = $1.counters() } }
+    package var counters: [NodeName: Counters] { nodes.reduce(into: [:]) { $0[$1.name] = $1.counters() } }
 
     /// Whether a node whose clients have had errors is receiving requests now.
     package var needsRates: Bool {
@@ -129,7 +133,7 @@ package struct LiveSample: Sendable {
 /// An alternative address of a node.
 package struct Alias: Sendable, Hashable {
     package let address: Endpoint
-    package let node: String
+    package let node: NodeName
 }
 
 /// Passwords of nodes by directive.
@@ -143,7 +147,10 @@ package struct SecretVault: Sendable {
     /// The name of the password that a change replaces, which is stored under its user.
     package static let oldPassword = "old password"
 
-    private var secrets: [String: [String: Secret]] = [:]
+    /// The key of a user's old and new passwords, which apply to all nodes; plans store this key in place of a node.
+    package static func key(forUser user: String) -> NodeName { NodeName(user) }
+
+    private var secrets: [NodeName: [String: Secret]] = [:]
     /// The password that the operator or a Secret gives to all nodes, and so the one that all should have.
     package var given: Secret?
 
@@ -155,7 +162,7 @@ package struct SecretVault: Sendable {
     package init() {}
 
     /// The password called `name` (requirepass, masterauth) of a node; nil if it could not be read.
-    package subscript(node: String, name: String) -> Secret? {
+    package subscript(node: NodeName, name: String) -> Secret? {
         get { name == Self.givenPassword ? given : secrets[node]?[name] }
         set { secrets[node, default: [:]][name] = newValue }
     }

@@ -129,15 +129,15 @@ extension NodeSample {
     /// Pings of this node that have been pending for a second or longer.
     ///
     /// - Parameter names: addresses of the nodes that responded.
-    func silences(_ names: [NodeID: String]) -> [BusSilenceFact] {
+    func silences(_ names: [NodeID: NodeName]) -> [BusSilenceFact] {
         guard let clock = clockMilliseconds else { return [] }
         let name = name
         return (nodes?.awaitingPong ?? []).compactMap { line in
             guard clock.minus(line.pingSent) >= 1000 else { return nil }
-            let subject = names[line.id] ?? line.endpoint?.description ?? "node \(line.id.short)"
+            let subject = names[line.id]?.text ?? line.endpoint?.description ?? "node \(line.id.short)"
             return BusSilenceFact(
                 observer: name,
-                node: subject,
+                node: NodeName(subject),
                 pingAgeMilliseconds: Int(clock.minus(line.pingSent)),
                 pongAgeMilliseconds: line.pongReceived > 0 ? Int(clock.minus(line.pongReceived)) : nil
             )

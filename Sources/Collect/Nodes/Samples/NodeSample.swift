@@ -71,7 +71,7 @@ package struct NodeSample: Sendable {
     }
 
     /// The node's name in facts and reports, which is its endpoint as text.
-    package var name: String { endpoint.description }
+    package var name: NodeName { NodeName(endpoint) }
 
     /// Whether the node responded, or failed in a way that shows why it can't serve clients.
     package var isExamined: Bool { [.answered, .unresponsive, .busy, .loading, .maxClients].contains(state) }
@@ -84,7 +84,7 @@ package struct NodeSample: Sendable {
     /// Why it could not be examined, with its address.
     package var failure: String {
         let detail = detail ?? state.rawValue
-        return detail.contains(name) ? detail : "\(name): \(detail)"
+        return detail.contains(name.text) ? detail : "\(name): \(detail)"
     }
 
     /// Renames a node given by its external address or socket to the address that other nodes use.

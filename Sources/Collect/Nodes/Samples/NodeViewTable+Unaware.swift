@@ -8,7 +8,7 @@ extension NodeViewTable {
     /// temporary. So a healthy cluster of any size has no rows.
     var unaware: [UnawareFact] {
         let everybody = viewSizes.filter { $0.value > 1 }.keys.sorted()
-        var holders: [NodeID: Set<String>] = [:]
+        var holders: [NodeID: Set<NodeName>] = [:]
         var counts: [NodeID: Int] = [:]
         for entry in entries { counts[entry.nodeView.subject, default: 0] += entry.holders.count }
         let suspects = Set(counts.filter { $0.value < viewSizes.count }.keys)

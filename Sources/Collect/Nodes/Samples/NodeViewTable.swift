@@ -25,10 +25,10 @@ struct NodeViewTable {
 
     private(set) var entries: [ObservedView] = []
     /// Nodes that have a view, sorted.
-    private(set) var names: [String] = []
+    private(set) var names: [NodeName] = []
     /// How many nodes each node lists, itself included.
-    private(set) var viewSizes: [String: Int] = [:]
-    private var addresses: [NodeID: String] = [:]
+    private(set) var viewSizes: [NodeName: Int] = [:]
+    private var addresses: [NodeID: NodeName] = [:]
 
     init(_ sample: LiveSample) {
         let named = sample.nodes.map { (name: $0.name, node: $0) }.sorted { $0.name < $1.name }
@@ -53,15 +53,15 @@ struct NodeViewTable {
         for place in merged { entries[place].holders.sort() }
     }
 
-    func observers(_ held: ObservedView) -> [String] { held.holders.map { names[Int($0)] } }
+    func observers(_ held: ObservedView) -> [NodeName] { held.holders.map { names[Int($0)] } }
 
     private mutating func place(
         of line: ClusterNode,
         places: inout [NodeView: Int],
-        reached: [Endpoint: String]
+        reached: [Endpoint: NodeName]
     ) -> Int {
         if addresses[line.id] == nil, let endpoint = line.endpoint {
-            addresses[line.id] = reached[endpoint] ?? endpoint.description
+            addresses[line.id] = reached[endpoint] ?? NodeName(endpoint)
         }
         let nodeView = NodeView(
             subject: line.id,
@@ -118,7 +118,7 @@ struct NodeViewTable {
         NodeViewFact(
             nodeView: number,
             subjectID: nodeView.subject.text,
-            subject: addresses[nodeView.subject] ?? "node \(nodeView.subject.short)",
+            subject: addresses[nodeView.subject]?.text ?? "node \(nodeView.subject.short)",
             role: nodeView.role,
             health: nodeView.health,
             connected: nodeView.connected,

@@ -65,8 +65,8 @@ package struct SavedSample {
         return node
     }
 
-    private func info() throws -> [String: [InfoText.Entry]] {
-        var info: [String: [InfoText.Entry]] = [:]
+    private func info() throws -> [NodeName: [InfoText.Entry]] {
+        var info: [NodeName: [InfoText.Entry]] = [:]
         let rows = try Row.fetchCursor(db, sql: "SELECT node, section, field, value FROM info")
         while let row = try rows.next() {
             info[row[0], default: []].append(InfoText.Entry(section: row[1], field: row[2], value: row[3]))
@@ -74,8 +74,8 @@ package struct SavedSample {
         return info
     }
 
-    private func settings() throws -> [String: [(name: String, value: String)]] {
-        var settings: [String: [(name: String, value: String)]] = [:]
+    private func settings() throws -> [NodeName: [(name: String, value: String)]] {
+        var settings: [NodeName: [(name: String, value: String)]] = [:]
         let texts = try Row.fetchCursor(db, sql: "SELECT node, name, value FROM config WHERE origin = 'live'")
         while let row = try texts.next() { settings[row[0], default: []].append((row[1], row[2])) }
         let secrets = try Row.fetchCursor(
@@ -87,16 +87,16 @@ package struct SavedSample {
     }
 
     /// The users of each node, with their state and the placeholders of their passwords, but without permissions.
-    private func users() throws -> [String: [ACLRules]] {
+    private func users() throws -> [NodeName: [ACLRules]] {
         var passwords: [[String]: [String]] = [:]
         let sql = "SELECT node, user, '>password ' || value_no FROM acl_password WHERE origin = 'live' AND value_no"
         for row in try Row.fetchAll(db, sql: sql) { passwords[[row[0], row[1]], default: []].append(row[2]) }
-        var users: [String: [ACLRules]] = [:]
+        var users: [NodeName: [ACLRules]] = [:]
         for row in try Row.fetchAll(db, sql: "SELECT node, user, is_on, nopass FROM acl_user WHERE origin = 'live'") {
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             let user: String = row["user"]
             let state = row["is_on"] as Bool? == false ? "off" : "on"
-            let access = row["nopass"] as Bool? == true ? ["nopass"] : passwords[[node, user]] ?? []
+            let access = row["nopass"] as Bool? == true ? ["nopass"] : passwords[[node.text, user]] ?? []
             users[node, default: []].append(ACLRules(user: user, rules: [state] + access))
         }
         return users
@@ -128,7 +128,7 @@ package struct SavedSample {
         }
         let unaware = try view("SELECT observer, subject_id FROM unaware") { _ in true }
         let known = try Row.fetchAll(db, sql: "SELECT node, id, known_nodes FROM node WHERE state = 'answered'")
-        let answers = Dictionary(known.map { ($0["node"] as String, $0) }) { first, _ in first }
+        let answers = Dictionary(known.map { ($0["node"] as NodeName, $0) }) { first, _ in first }
         for place in nodes.indices {
             let name = nodes[place].name
             guard let row = answers[name], let id = (row["id"] as String?).flatMap(NodeID.init), let myself = own[id]
@@ -143,8 +143,8 @@ package struct SavedSample {
     }
 
     /// Values by observer and by the ID that they are about.
-    private func view<Value>(_ sql: String, value: (Row) -> Value?) throws -> [String: [NodeID: Value]] {
-        var view: [String: [NodeID: Value]] = [:]
+    private func view<Value>(_ sql: String, value: (Row) -> Value?) throws -> [NodeName: [NodeID: Value]] {
+        var view: [NodeName: [NodeID: Value]] = [:]
         for row in try Row.fetchAll(db, sql: sql) {
             guard let id = NodeID(row["subject_id"]), let value = value(row) else { continue }
             view[row["observer"], default: [:]][id] = value

@@ -95,3 +95,13 @@ extension Endpoint: Comparable {
         (left.host, left.port) < (right.host, right.port)
     }
 }
+
+/// An endpoint is encoded as its description.
+extension Endpoint: Codable {
+    package init(from decoder: any Decoder) throws {
+        let text = try String(from: decoder)
+        self = Endpoint(text) ?? Endpoint(host: text, port: 0)
+    }
+
+    package func encode(to encoder: any Encoder) throws { try description.encode(to: encoder) }
+}

@@ -18,10 +18,10 @@ package struct AuthenticationDerivation: Derivation {
         let model = try AuthenticationModel(db)
         let members = try db.rows("SELECT node, master, slot_count FROM member ORDER BY node")
         let shards = shards(of: members)
-        let masters = members.filter { ($0["slot_count"] as Int) > 0 }.map { $0["node"] as String }
+        let masters = members.filter { ($0["slot_count"] as Int) > 0 }.map { $0["node"] as NodeName }
         let isCluster = try !db.rows("SELECT 1 FROM member JOIN node USING (node) WHERE cluster_enabled LIMIT 1")
             .isEmpty
-        let groups = isCluster ? [members.map { $0["node"] as String }] : shards
+        let groups = isCluster ? [members.map { $0["node"] as NodeName }] : shards
 
         func answers(in variant: SettingsVariant) -> Self {
             var table = Self(model: model, variant: variant)
@@ -39,10 +39,10 @@ package struct AuthenticationDerivation: Derivation {
     }
 
     /// Each master with its direct and indirect replicas.
-    private static func shards(of members: [Row]) -> [[String]] {
-        var masters: [String: String] = [:]
-        for member in members { masters[member["node"]] = member.text("master") }
-        let shards = Dictionary(grouping: members.map { $0["node"] as String }) { node in
+    private static func shards(of members: [Row]) -> [[NodeName]] {
+        var masters: [NodeName: NodeName] = [:]
+        for member in members { masters[member["node"]] = member.nodeName("master") }
+        let shards = Dictionary(grouping: members.map { $0["node"] as NodeName }) { node in
             // Replication may form a cycle.
             Array(sequence(first: node) { masters[$0] }.prefix(16)).last ?? node
         }
@@ -50,7 +50,7 @@ package struct AuthenticationDerivation: Derivation {
     }
 
     /// Valkey 9 migrates slots as masteruser; Redis 8.8 uses an internal secret instead, and needs no permissions.
-    private func migratesAsUser(_ node: String) -> Bool {
+    private func migratesAsUser(_ node: NodeName) -> Bool {
         guard let version = model.credentials(of: node, in: .running).version else { return false }
         return version.flavour == .valkey && version.major >= 9
     }
@@ -67,7 +67,7 @@ package struct AuthenticationDerivation: Derivation {
     }
 
     private mutating func addPairs(
-        among nodes: [String],
+        among nodes: [NodeName],
         for purpose: AuthenticationPurpose,
         relation: ConnectionRelation
     ) {
@@ -103,7 +103,7 @@ package struct AuthenticationDerivation: Derivation {
     }
 
     /// Clients use one password on all nodes, which is taken to be the one that most masters accept.
-    private mutating func addClients(of nodes: [String], masters: Set<String>) {
+    private mutating func addClients(of nodes: [NodeName], masters: Set<NodeName>) {
         var votes: [PasswordValue: (masters: Int, nodes: Int)] = [:]
         for node in nodes {
             let users = model.credentials(of: node, in: variant).access.users

@@ -1,11 +1,12 @@
+import ClusterModel
 import Facts
 import GRDB
 
 /// What real connections show about authentication, for the cases that settings alone can't decide.
 struct AuthenticationEvidence: Sendable {
     struct Pair: Hashable {
-        let origin: String
-        let target: String
+        let origin: NodeName
+        let target: NodeName
     }
 
     /// The replies to rcdoctor's attempts with the credentials of a replica.
@@ -15,13 +16,13 @@ struct AuthenticationEvidence: Sendable {
     /// The connections of Sentinels whose PINGs get only errors from a node that requires authentication.
     private(set) var failing: Set<Pair> = []
     /// The monitored servers that are known to accept the same passwords as at their start.
-    private(set) var unchangedServers: Set<String> = []
+    private(set) var unchangedServers: Set<NodeName> = []
     /// By node, the users that have failed to authenticate in the last ten minutes.
-    private(set) var rejectedUsers: [String: Set<String>] = [:]
+    private(set) var rejectedUsers: [NodeName: Set<String>] = [:]
     /// By node and user, the commands that were denied in the last minute.
-    private(set) var deniedCommands: [String: [String: Set<String>]] = [:]
+    private(set) var deniedCommands: [NodeName: [String: Set<String>]] = [:]
     /// By node, the databases with keys, which a slot migration selects on its target.
-    private(set) var usedDatabases: [String: Set<Int>] = [:]
+    private(set) var usedDatabases: [NodeName: Set<Int>] = [:]
 
     init(_ db: Database) throws {
         func pair(_ row: Row) -> Pair { Pair(origin: row["origin"], target: row["target"]) }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 package import GRDB
 
@@ -10,8 +10,8 @@ package struct AuthenticationModel: Sendable {
     /// A connection that one node opens to another.
     package struct Link: Sendable, Hashable {
         package let purpose: AuthenticationPurpose
-        package let origin: String
-        package let target: String
+        package let origin: NodeName
+        package let target: NodeName
         package var relation = ConnectionRelation.current
         /// For a Sentinel, the name of the monitored master.
         package var group: String?
@@ -22,11 +22,11 @@ package struct AuthenticationModel: Sendable {
 
     /// The connections that the deployment needs in its current roles: of replicas, and of Sentinels.
     package let links: [Link]
-    private let running: [String: NodeCredentials]
-    private let saved: [String: NodeCredentials]
+    private let running: [NodeName: NodeCredentials]
+    private let saved: [NodeName: NodeCredentials]
     private let evidence: AuthenticationEvidence
     /// The links to servers, by Sentinel and group.
-    private let monitoredServers: [String: [String?: [Link]]]
+    private let monitoredServers: [NodeName: [String?: [Link]]]
 
     /// - Throws: a database error if the facts can't be read.
     package init(_ db: Database) throws {
@@ -61,7 +61,7 @@ package struct AuthenticationModel: Sendable {
         """
 
     /// Whether a server could not replicate from another one now; false if that is not known.
-    package func isRefused(_ replica: String, by master: String) -> Bool {
+    package func isRefused(_ replica: NodeName, by master: NodeName) -> Bool {
         check(.replication, from: replica, to: master).result.isRefusal
     }
 
@@ -70,9 +70,9 @@ package struct AuthenticationModel: Sendable {
     /// - Parameter restarted: the nodes that are assumed to have restarted from their files.
     package func check(
         _ purpose: AuthenticationPurpose,
-        from origin: String,
-        to target: String,
-        restarted: Set<String> = []
+        from origin: NodeName,
+        to target: NodeName,
+        restarted: Set<NodeName> = []
     ) -> AuthenticationFact {
         let group = monitoredServers[origin]?.values.joined().first { $0.target == target }?.group
         return check(Link(purpose: purpose, origin: origin, target: target, group: group), restarted: restarted)
@@ -81,7 +81,7 @@ package struct AuthenticationModel: Sendable {
     /// Checks a link; the result is `unknown` if it depends on files that were not read.
     ///
     /// - Parameter restarted: the nodes that are assumed to have restarted from their files.
-    package func check(_ link: Link, restarted: Set<String> = []) -> AuthenticationFact {
+    package func check(_ link: Link, restarted: Set<NodeName> = []) -> AuthenticationFact {
         let origin = credentials(of: link.origin, in: restarted.contains(link.origin) ? .saved : .running)
         let target = credentials(of: link.target, in: restarted.contains(link.target) ? .saved : .running).access
         let isRunning = restarted.isDisjoint(with: [link.origin, link.target])
@@ -117,14 +117,19 @@ package struct AuthenticationModel: Sendable {
     }
 
     /// Checks a client of the default user that has this password, or none.
-    func checkClient(with password: PasswordValue, at target: String, in variant: SettingsVariant) -> AuthenticationFact
+    func checkClient(with password: PasswordValue, at target: NodeName, in variant: SettingsVariant)
+        -> AuthenticationFact
     {
         let sent = SentCredentials(user: .unset, password: password)
         let answer = Self.connect(with: sent, certificate: .absent, to: credentials(of: target, in: variant).access)
-        return Self.fact(answer, about: Link(purpose: .client, origin: "clients", target: target), in: variant)
+        return Self.fact(
+            answer,
+            about: Link(purpose: .client, origin: NodeName("clients"), target: target),
+            in: variant
+        )
     }
 
-    func credentials(of node: String, in variant: SettingsVariant) -> NodeCredentials {
+    func credentials(of node: NodeName, in variant: SettingsVariant) -> NodeCredentials {
         (variant == .saved ? saved : running)[node] ?? NodeCredentials()
     }
 

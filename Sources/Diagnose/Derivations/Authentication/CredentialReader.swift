@@ -19,17 +19,17 @@ struct CredentialReader {
     private static let credentialSettings: Set = ["requirepass", "masterauth", "masteruser", "user", "aclfile"]
 
     /// By node; a stopped node has the credentials of its files.
-    private(set) var running: [String: NodeCredentials] = [:]
+    private(set) var running: [NodeName: NodeCredentials] = [:]
     /// By node; only for nodes whose files are known to decide what a restart loads.
-    private(set) var saved: [String: NodeCredentials] = [:]
+    private(set) var saved: [NodeName: NodeCredentials] = [:]
     /// By node and origin.
-    private var settings: [String: [String: Settings]] = [:]
+    private var settings: [NodeName: [String: Settings]] = [:]
 
     init(_ db: Database) throws {
         try readSettings(db)
-        var files: [String: Settings] = [:]
+        var files: [NodeName: Settings] = [:]
         for row in try db.rows(Self.configFiles) {
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             guard files[node] == nil else { continue }
             let file = settings[node]?[row["file"]] ?? Settings()
             files[node] = file
@@ -38,7 +38,7 @@ struct CredentialReader {
         }
         running = saved
         for row in try db.rows(Self.runningNodes) {
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             running[node] = runningCredentials(row, file: files[node])
         }
     }
@@ -131,7 +131,7 @@ struct CredentialReader {
             return arguments.split(separator: " ").contains { Self.credentialSettings.contains(String($0)) }
         }
         // If neither an edit of the file nor CONFIG SET explains a difference, it comes from the command line.
-        let node: String = row["node"]
+        let node: NodeName = row["node"]
         let sql = "SELECT name FROM config_difference WHERE node = ? AND (line IS NULL OR lost_on_restart)"
         let differs = try db.rows(sql, arguments: [node]).contains { Self.credentialSettings.contains($0["name"]) }
         return try differs && !RuntimeChanges(of: node, in: db).mayIncludeSettings

@@ -41,13 +41,13 @@ struct Firewalls {
         }
         guard !rules.isEmpty else { return }
         for row in try db.rows("SELECT node, host, port, bus_port FROM node") {
-            guard let node = row.text("node"), let port = row.number("port") else { continue }
+            guard let node = row.nodeName("node"), let port = row.number("port") else { continue }
             let bus = row.number("bus_port") ?? port + NodePorts.busOffset
-            locations[node] = NodeLocation(host: row.text("host"), port: port, busPort: bus)
+            locations[node.text] = NodeLocation(host: row.text("host"), port: port, busPort: bus)
         }
         let hosts = "SELECT node, machine FROM host_process UNION SELECT node, machine FROM stopped_server"
         for row in try db.rows(hosts) {
-            if let node = row.text("node") { locations[node]?.hostName = row.text("machine") }
+            if let node = row.nodeName("node") { locations[node.text]?.hostName = row.text("machine") }
         }
     }
 
@@ -58,12 +58,12 @@ struct Firewalls {
     }
 
     /// Returns the firewall rule that most likely drops the traffic, and the node whose host has that rule.
-    func blockingRule(of attempt: ConnectionAttemptFact) -> (node: String, rule: String)? {
+    func blockingRule(of attempt: ConnectionAttemptFact) -> (node: NodeName, rule: String)? {
         guard !rules.isEmpty, attempt.layer == .packets, let target = locations[attempt.target] else { return nil }
         let port = attempt.purpose == .bus ? target.busPort : target.port
         let origin = locations[attempt.origin]
-        var best: (node: String, rule: Rule)?
-        func evaluate(_ node: String, place: NodeLocation?, direction: String, other: String?) {
+        var best: (node: NodeName, rule: Rule)?
+        func evaluate(_ node: NodeName, place: NodeLocation?, direction: String, other: String?) {
             guard let hostName = place?.hostName else { return }
             for rule in rules[hostName] ?? [] where rule.drops(port, other: other, direction: direction) {
                 // The most specific rule is the most likely cause.
@@ -73,8 +73,8 @@ struct Firewalls {
                 best = (node, rule)
             }
         }
-        evaluate(attempt.origin, place: origin, direction: "out", other: target.host)
-        evaluate(attempt.target, place: target, direction: "in", other: origin?.host)
+        evaluate(NodeName(attempt.origin), place: origin, direction: "out", other: target.host)
+        evaluate(NodeName(attempt.target), place: target, direction: "in", other: origin?.host)
         return best.map { (node: $0.node, rule: $0.rule.text) }
     }
 }

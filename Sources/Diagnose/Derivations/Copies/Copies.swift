@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Facts
 package import GRDB
 
@@ -6,22 +6,22 @@ package import GRDB
 package struct Copies: Sendable {
     /// What one Sentinel would do for one group.
     package struct Sentinel: Sendable {
-        package let node: String
+        package let node: NodeName
         package let group: String
-        package let master: String
+        package let master: NodeName
         /// The replica that the Sentinel would promote; nil if none is eligible.
-        package let candidate: String?
+        package let candidate: NodeName?
         /// The master and the replicas that the Sentinel lists.
-        package let members: [String]
+        package let members: [NodeName]
         package let downAfterMilliseconds: Int
     }
 
     package private(set) var sentinels: [Sentinel] = []
-    private var copies: [String: DataCopy] = [:]
+    private var copies: [NodeName: DataCopy] = [:]
     /// Maps the alternative addresses that replicas and Sentinels use to nodes.
-    private var aliases: [String: String] = [:]
+    private var aliases: [NodeName: NodeName] = [:]
     /// The pairs of servers in `recorded_link`.
-    private var recordedLinks: [Set<String>] = []
+    private var recordedLinks: [Set<NodeName>] = []
 
     /// All datasets, sorted by node address.
     package var all: [DataCopy] { copies.values.sorted { $0.node < $1.node } }
@@ -31,24 +31,27 @@ package struct Copies: Sendable {
     }
 
     /// The dataset on a node; its `place` is `unknown` if there are no facts about the node.
-    package subscript(node: String) -> DataCopy {
+    package subscript(node: NodeName) -> DataCopy {
         get { copies[node] ?? DataCopy(node: node) }
         set { copies[node] = newValue }
     }
 
     /// Whether a server, and not a Sentinel or a foreign node, has this address.
-    package func contains(_ node: String) -> Bool { copies[node] != nil }
+    package func contains(_ node: NodeName) -> Bool { copies[node] != nil }
 
     /// Resolves an alias to the node's address, and returns any other address unchanged.
-    package func node(at address: String) -> String { aliases[address] ?? address }
+    package func node(at address: NodeName) -> NodeName { aliases[address] ?? address }
+
+    /// The name of the node at an address that a server uses.
+    package func node(at address: Endpoint) -> NodeName { node(at: NodeName(address)) }
 
     /// The datasets that a full sync from this master would overwrite, sorted by node address.
-    package func attachedReplicas(of master: String) -> [DataCopy] {
+    package func attachedReplicas(of master: NodeName) -> [DataCopy] {
         copies.values.filter { $0.master == master }.sorted { $0.node < $1.node }
     }
 
     /// The direct and indirect replicas of a master, breadth first.
-    package func descendants(of master: String) -> [DataCopy] {
+    package func descendants(of master: NodeName) -> [DataCopy] {
         var found: [DataCopy] = []
         var level = [master]
         while !level.isEmpty {
@@ -61,15 +64,15 @@ package struct Copies: Sendable {
     }
 
     /// A node followed by its upstream masters, nearest first; a replication cycle is traversed once.
-    package func chain(from node: String) -> [String] {
+    package func chain(from node: NodeName) -> [NodeName] {
         var chain = [node]
         while let next = chain.last.flatMap({ self[$0].master }), !chain.contains(next) { chain.append(next) }
         return chain
     }
 
     /// The servers that are meant to hold the same data as a node, by their links and by what the Sentinels list.
-    package func shard(of node: String) -> [DataCopy] {
-        func top(_ node: String) -> String { chain(from: node).last ?? node }
+    package func shard(of node: NodeName) -> [DataCopy] {
+        func top(_ node: NodeName) -> NodeName { chain(from: node).last ?? node }
         var known = sentinels.filter { $0.members.contains(node) }.flatMap(\.members)
         // The shard of servers in a replication cycle can't be determined from their links.
         if known.isEmpty, self[top(node)].process?.isMaster == false { known = Array(copies.keys) }
@@ -78,7 +81,7 @@ package struct Copies: Sendable {
     }
 
     /// Another server outside a cluster that may have replaced this master, and is a master or would start as one.
-    package func rival(of master: String) -> DataCopy? {
+    package func rival(of master: NodeName) -> DataCopy? {
         if sentinels.contains(where: { $0.master == master }) {
             return attachedReplicas(of: master).first(where: \.wasPromoted)
         }
@@ -104,7 +107,7 @@ package struct Copies: Sendable {
     /// The dataset that contains all others in the shard, preferring the master's; nil if there is none.
     ///
     /// Datasets that can't be examined are left out.
-    package func best(in master: String) -> DataCopy? {
+    package func best(in master: NodeName) -> DataCopy? {
         let members = ([self[master]] + descendants(of: master)).filter { $0.place != .unknown }
         let complete = members.filter { one in
             members.allSatisfy { $0.node == one.node || survival(of: $0, under: one) >= .presumed }
@@ -119,9 +122,9 @@ package struct Copies: Sendable {
     /// A replica with a `noFailoverSetting` comes first only if no other is as current; the user must then choose.
     ///
     /// - Parameter areCurrent: all of them catch up before the failover.
-    package func successors(among nodes: [String], areCurrent: Bool = false) -> [DataCopy] {
+    package func successors(among nodes: [NodeName], areCurrent: Bool = false) -> [DataCopy] {
         let replicas = nodes.map { self[$0] }
-        func rank(_ one: DataCopy) -> (Int, Int, Int, String) {
+        func rank(_ one: DataCopy) -> (Int, Int, Int, NodeName) {
             let lag = areCurrent ? 0 : -(one.position?.offset ?? 0)
             let isFailoverDisabled = one.noFailoverSetting == nil ? 0 : 1
             // Offsets can be compared only under the same replication ID.
@@ -142,7 +145,7 @@ extension Copies {
         // In a scan of files, the runtime state of servers is only predicted.
         let isFileScan = try db.strings("SELECT kind FROM run") == ["files"]
         let infoRows = isFileScan ? nil : try InfoRows(db, where: Self.infoCondition)
-        var links: [(node: String, isMaster: Bool, host: String?, port: Int?)] = []
+        var links: [(node: NodeName, isMaster: Bool, host: String?, port: Int?)] = []
         let settings = try db.rows(
             """
             SELECT node, name, value FROM config
@@ -150,13 +153,13 @@ extension Copies {
                 'save', 'appendfsync', 'cluster-enabled', 'cluster-replica-no-failover')
             ORDER BY origin = 'live'
             """
-        ).reduce(into: [String: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
+        ).reduce(into: [NodeName: [String: String]]()) { $0[$1["node"], default: [:]][$1["name"]] = $1.text("value") }
         let files = try Self.files(db)
-        let stopped = Set(try db.strings(Self.stoppedNodes))
+        let stopped = Set(try db.nodeNames(Self.stoppedNodes))
         let shutDown = Set(
-            try db.strings("SELECT node FROM log_event WHERE kind = 'stopped' AND since_start AND node IS NOT NULL")
+            try db.nodeNames("SELECT node FROM log_event WHERE kind = 'stopped' AND since_start AND node IS NOT NULL")
         )
-        for node in try db.strings(Self.servers) {
+        for node in try db.nodeNames(Self.servers) {
             let info = try infoRows?.info(of: node)
             if let info {
                 links.append((node, info.role == .master, info["master_host"], info.integer("master_port")))
@@ -175,14 +178,14 @@ extension Copies {
             }
             copies[node] = copy
         }
-        for row in try db.rows("SELECT address, node FROM alias") { aliases[row["address"]] = row.text("node") }
+        for row in try db.rows("SELECT address, node FROM alias") { aliases[row["address"]] = row.nodeName("node") }
         let running = Set(links.map(\.node))
         for (node, settings) in settings where !running.contains(node) {
             let arguments = settings["replicaof"]?.split(separator: " ") ?? []
             if arguments.count == 2 { follow(node, address: String(arguments[0]), port: Int(arguments[1])) }
         }
         for row in try db.rows(Self.masters) {
-            copies[row["node"]]?.master = row.text("master")
+            copies[row["node"]]?.master = row.nodeName("master")
         }
         for link in links {
             if link.isMaster { copies[link.node]?.master = nil }
@@ -197,12 +200,13 @@ extension Copies {
         }
         try addFormerMasters(db)
         sentinels = try db.rows(Self.candidates).map { row in
-            Sentinel(
+            let replicas = (row.text("replicas") ?? "").split(separator: " ").map { NodeName(String($0)) }
+            return Sentinel(
                 node: row["node"],
                 group: row["name"],
                 master: node(at: row["master"]),
-                candidate: row.text("candidate").map(node(at:)),
-                members: ([row["master"]] + (row.text("replicas") ?? "").split(separator: " ").map(String.init)).map(
+                candidate: row.nodeName("candidate").map(node(at:)),
+                members: ([row["master"] as NodeName] + replicas).map(
                     node(at:)
                 ),
                 downAfterMilliseconds: row["down_after_ms"] ?? 30_000
@@ -256,13 +260,13 @@ extension Copies {
         """
 
     /// A replica syncs from any server at its master's address, even one with a different node ID.
-    private mutating func follow(_ node: String, address host: String, port: Int?) {
+    private mutating func follow(_ node: NodeName, address host: String, port: Int?) {
         guard let port else { return }
         let advertised = Endpoint(host: host, port: port)
-        let address = (Endpoint(node).map(advertised.advertised(by:)) ?? advertised).description
+        let address = node.endpoint.map(advertised.advertised(by:)) ?? advertised
         let master = self.node(at: address)
         if copies[master] == nil, let known = copies[node]?.master {
-            aliases[address] = known
+            aliases[NodeName(address)] = known
         } else if master != node {
             copies[node]?.master = master
         }
@@ -270,7 +274,7 @@ extension Copies {
 
     /// Corrects the roles in the config files of stopped servers outside a cluster, because REPLICAOF is not saved.
     private mutating func resolveRolesOfStoppedServers(_ db: Database) throws {
-        func isStopped(_ node: String) -> Bool { contains(node) && self[node].process == nil }
+        func isStopped(_ node: NodeName) -> Bool { contains(node) && self[node].process == nil }
         // A recovery that was interrupted before the promotion leaves a master whose file names its own replica.
         for copy in all where isStopped(copy.node) {
             guard let master = copy.master, !isStopped(master), chain(from: master).contains(copy.node) else {
@@ -310,7 +314,7 @@ extension Copies {
             let successor = try db.rows("SELECT master, slots FROM shard").first {
                 !SlotText.set($0["slots"]).intersection(slots).isEmpty
             }
-            copies[row["node"]]?.master = successor?.text("master")
+            copies[row["node"]]?.master = successor?.nodeName("master")
         }
         // Outside of a cluster, a promoted replica is the successor of its master.
         let promoted = """
@@ -318,7 +322,7 @@ extension Copies {
             JOIN node AS n ON n.node = a.node AND n.cluster_enabled = 0
             WHERE a.role = 'master' AND b.role = 'master' AND a.node <> b.node
             """
-        for row in try db.rows(promoted) { copies[row["node"]]?.master = row.text("successor") }
+        for row in try db.rows(promoted) { copies[row["node"]]?.master = row.nodeName("successor") }
         // If Sentinels disagree, the highest config epoch wins.
         let watched = """
             SELECT m.master, o.node FROM sentinel_master AS m
@@ -326,7 +330,7 @@ extension Copies {
                 ON o.name = m.name
             ORDER BY m.config_epoch
             """
-        let masters = try db.rows(watched).reduce(into: [String: String]()) {
+        let masters = try db.rows(watched).reduce(into: [NodeName: NodeName]()) {
             $0[node(at: $1["node"])] = node(at: $1["master"])
         }
         for (node, master) in masters where copies[node]?.process?.isMaster != false {
@@ -340,7 +344,7 @@ extension Copies {
             'number_of_libraries', 'evicted_keys')
         """
 
-    private static func files(_ db: Database) throws -> [String: [DataFileFact]] {
+    private static func files(_ db: Database) throws -> [NodeName: [DataFileFact]] {
         let facts = try db.rows("SELECT * FROM data_file").map { row in
             DataFileFact(
                 node: row["node"],

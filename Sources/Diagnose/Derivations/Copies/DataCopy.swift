@@ -77,9 +77,9 @@ package struct DataCopy: Sendable {
     /// The tolerance in seconds: file and process times are whole seconds, and are read at different moments.
     private static let timeTolerance = 2
 
-    package let node: String
+    package let node: NodeName
     /// The master whose data replaces this dataset at the next full sync.
-    package var master: String?
+    package var master: NodeName?
     package private(set) var place: Place
     /// The number of keys in all databases; nil unless the server is running and has finished loading.
     package private(set) var keys: Int?
@@ -109,7 +109,7 @@ package struct DataCopy: Sendable {
     /// `repl-backlog-ttl`, seconds: a master without replicas changes its replication ID after that long.
     var backlogTTL = 3600
     /// When a stopped master logged the loss of each replica that did not connect again, by the replica's address.
-    var disconnections: [String: Int] = [:]
+    var disconnections: [NodeName: Int] = [:]
     /// Whether a stopped server had synced its AOF to disk: it was shut down cleanly, or has `appendfsync always`.
     var hasSyncedAOF = false
 
@@ -137,7 +137,7 @@ package struct DataCopy: Sendable {
     }
 
     /// The dataset of a stopped node, or, without files, one that can't be examined.
-    package init(node: String, files: DataFiles = DataFiles()) {
+    package init(node: NodeName, files: DataFiles = DataFiles()) {
         self.node = node
         self.files = files
         place = files.place
@@ -158,7 +158,7 @@ package struct DataCopy: Sendable {
     /// - Parameters:
     ///   - info: its INFO, with the section commandstats.
     ///   - now: when it responded.
-    package init(node: String, info: InfoText, files: DataFiles = DataFiles(), at now: Int = 0) {
+    package init(node: NodeName, info: InfoText, files: DataFiles = DataFiles(), at now: Int = 0) {
         self.node = node
         self.files = files
         guard let link = ReplicationInfo(info) else {

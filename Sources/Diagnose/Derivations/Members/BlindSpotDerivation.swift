@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 package import GRDB
 
@@ -30,10 +31,10 @@ package enum BlindSpotDerivation: Derivation {
     }
 
     private struct Pair: Hashable {
-        let observer: String
-        let node: String
+        let observer: NodeName
+        let node: NodeName
 
-        init(_ observer: String, node: String) {
+        init(_ observer: NodeName, node: NodeName) {
             self.observer = observer
             self.node = node
         }

@@ -12,14 +12,14 @@ package enum MemberDerivation: Derivation {
 
     package static func derive(from db: Database) throws -> [MemberFact] {
         let nodes = try db.rows("SELECT node, id, state FROM node")
-            .reduce(into: [String: (id: String?, state: String)]()) { $0[$1["node"]] = ($1["id"], $1["state"]) }
+            .reduce(into: [NodeName: (id: String?, state: String)]()) { $0[$1["node"]] = ($1["id"], $1["state"]) }
         let nodeViews = try db.rows("SELECT * FROM node_view ORDER BY subject_id, observers DESC")
         let groups = Dictionary(grouping: nodeViews) { $0["subject_id"] as String }
         let silences = try silences(db)
         // Among predicted nodes, a member without files counts as alive like the rest.
         let isPredicted =
             try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')") ?? false
-        let addresses = groups.compactMapValues { $0.first?["subject"] as String? }
+        let addresses = groups.compactMapValues { $0.first?["subject"] as NodeName? }
         let members: [MemberFact] = groups.keys.sorted().compactMap { id in
             let rows = groups[id] ?? []
             // A handshake entry has a made-up ID that changes; it is not a member yet.
@@ -41,14 +41,14 @@ package enum MemberDerivation: Derivation {
     private static func member(
         _ id: String,
         nodeViews: [Row],
-        nodes: [String: (id: String?, state: String)],
-        silences: [String: Bool],
-        addresses: [String: String]
+        nodes: [NodeName: (id: String?, state: String)],
+        silences: [NodeName: Bool],
+        addresses: [String: NodeName]
     ) -> MemberFact? {
         let others = nodeViews.filter { $0["own"] == 0 }
         let own = nodeViews.first { $0["own"] == 1 }
         guard let consensus = others.first(where: { $0["is_consensus"] == 1 }) ?? own else { return nil }
-        let address: String = consensus["subject"]
+        let address: NodeName = consensus["subject"]
         let role = (own ?? consensus).role ?? .master
         let masterID: String? = role == .replica ? (own ?? consensus)["master_id"] : nil
         let slots: String = consensus["slots"]
@@ -76,12 +76,12 @@ package enum MemberDerivation: Derivation {
     }
 
     /// Nodes with a pending ping, and whether one has waited for longer than its node timeout plus a second.
-    private static func silences(_ db: Database) throws -> [String: Bool] {
+    private static func silences(_ db: Database) throws -> [NodeName: Bool] {
         let sql = """
             SELECT s.node, max(coalesce(s.ping_age_ms > o.node_timeout_ms + 1000, 0)) AS long
             FROM bus_silence AS s LEFT JOIN node AS o ON o.node = s.observer GROUP BY s.node
             """
-        return try db.rows(sql).reduce(into: [:]) { $0[$1["node"] as String] = $1["long"] as Bool }
+        return try db.rows(sql).reduce(into: [:]) { $0[$1["node"] as NodeName] = $1["long"] as Bool }
     }
 
     /// A node that is absent from its address, but that no other node flags PFAIL, runs at another address.

@@ -36,14 +36,14 @@ package enum PlacementDerivation: Derivation {
         // A stopped node with a loopback address ran on the examined host.
         let examined = hosts.values.min()
         return try db.rows(sql).compactMap { row -> PlacementFact? in
-            let node: String = row["node"]
-            guard let reached = row["host"] as String? ?? Endpoint(node)?.host else { return nil }
+            let node: NodeName = row["node"]
+            guard let reached = row["host"] as String? ?? node.endpoint?.host else { return nil }
             // Prefer the announced address: the scan may have reached the node over loopback.
             // A host name may resolve to loopback, too.
             let advertised: Endpoint? = announcements[row["id"] as String].flatMap { Endpoint($0) }
             let announced = advertised.flatMap { $0.hostIsAddress ? $0.host : nil } ?? reached
             let address = HostKind(reached) == .loopback ? announced : reached
-            let host = hosts[node]
+            let host = hosts[node.text]
             let zone: String? = row["zone"]
             return PlacementFact(
                 node: node,

@@ -12,21 +12,21 @@ struct ReplicationMembers {
 
     /// What others report about a server.
     private struct PeerReports {
-        var master: String?
+        var master: NodeName?
         var isReplica = false
         /// Replication flows between this server and another server.
         var isStreaming = false
         /// The observers that can reach the server, and those that can't.
-        var reachableFrom: Set<String> = []
-        var unreachableFrom: Set<String> = []
+        var reachableFrom: Set<NodeName> = []
+        var unreachableFrom: Set<NodeName> = []
     }
 
-    private let reports: [String: ReplicationInfo]
-    private let ids: [String: String]
-    private let states: [String: String]
+    private let reports: [NodeName: ReplicationInfo]
+    private let ids: [NodeName: String]
+    private let states: [NodeName: String]
     private let allReports: ReplicationReports
     private let hasSentinels: Bool
-    private var peerReports: [String: PeerReports] = [:]
+    private var peerReports: [NodeName: PeerReports] = [:]
 
     static func all(_ db: Database) throws -> [MemberFact] {
         let isNeeded = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE cluster_enabled = 0)")
@@ -42,14 +42,14 @@ struct ReplicationMembers {
         let own = nodes.filter {
             $0.number("cluster_enabled") == 0 && $0.role != .sentinel && $0.text("state") == "answered"
         }
-        let names = Set(own.map { $0["node"] as String })
+        let names = Set(own.map { $0["node"] as NodeName })
         reports = allReports.byNode.filter { names.contains($0.key) }
         for name in names { peerReports[name] = PeerReports() }
         for (node, report) in reports { consume(report, of: node) }
         try addSentinels(db)
     }
 
-    private mutating func consume(_ report: ReplicationInfo, of node: String) {
+    private mutating func consume(_ report: ReplicationInfo, of node: NodeName) {
         if report.role == .replica, let host = report.masterHost, let port = report.masterPort {
             let master = name(Endpoint(host: host, port: port), advertised: node)
             peerReports[node, default: PeerReports()].isReplica = true
@@ -82,17 +82,17 @@ struct ReplicationMembers {
             JOIN sentinel_master AS m ON m.node = r.node AND m.name = r.name ORDER BY r.node, r.name
             """
         for row in try db.rows(sql) {
-            let replica: String = row["replica"]
+            let replica: NodeName = row["replica"]
             // Skip a replica that announces its master's address by mistake.
-            guard replica != row.text("master") else { continue }
+            guard replica != row.nodeName("master") else { continue }
             record(observer: row["node"], of: replica, isReachable: row.number("down") == 0)
             guard reports[replica] == nil, peerReports[replica]?.isReplica != true else { continue }
             peerReports[replica, default: PeerReports()].isReplica = true
-            peerReports[replica, default: PeerReports()].master = row["master"] as String?
+            peerReports[replica, default: PeerReports()].master = row["master"] as NodeName?
         }
     }
 
-    private mutating func record(observer: String, of node: String, isReachable isHeard: Bool) {
+    private mutating func record(observer: NodeName, of node: NodeName, isReachable isHeard: Bool) {
         if isHeard {
             peerReports[node, default: PeerReports()].reachableFrom.insert(observer)
         } else {
@@ -100,8 +100,8 @@ struct ReplicationMembers {
         }
     }
 
-    private func name(_ address: Endpoint, advertised speaker: String) -> String {
-        allReports.name(at: Endpoint(speaker).map(address.advertised(by:)) ?? address)
+    private func name(_ address: Endpoint, advertised speaker: NodeName) -> NodeName {
+        allReports.name(at: speaker.endpoint.map(address.advertised(by:)) ?? address)
     }
 
     private var facts: [MemberFact] {
@@ -110,10 +110,10 @@ struct ReplicationMembers {
             let state = states[node] ?? "not_asked"
             let isSilent = Self.silent.contains(state)
             return MemberFact(
-                id: ids[node] ?? node,
+                id: ids[node] ?? node.text,
                 node: node,
                 role: reported.isReplica ? .replica : .master,
-                masterID: reported.master.map { ids[$0] ?? $0 },
+                masterID: reported.master.map { ids[$0] ?? $0.text },
                 master: reported.master,
                 slotCount: reported.isReplica ? 0 : 16_384,
                 slots: "",

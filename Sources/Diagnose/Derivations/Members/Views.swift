@@ -7,7 +7,7 @@ struct Views {
     struct NodeView {
         let number: Int
         let id: String
-        let subject: String
+        let subject: NodeName
         let role: Role
         let health: String
         let connected: Bool
@@ -20,15 +20,15 @@ struct Views {
     }
 
     /// Nodes that reported their view, by address, in order.
-    let observers: [String]
+    let observers: [NodeName]
     /// Each node's own view of itself, by ID.
     let own: [String: NodeView]
     /// The majority view of each node, by ID.
     let consensus: [String: NodeView]
     /// Observers that disagree, by subject ID.
-    let disagreements: [String: [(observer: String, nodeView: NodeView)]]
+    let disagreements: [String: [(observer: NodeName, nodeView: NodeView)]]
     /// Observers that don't know the subject, by subject ID.
-    let unaware: [String: Set<String>]
+    let unaware: [String: Set<NodeName>]
 
     init(_ db: Database) throws {
         var own: [String: NodeView] = [:]
@@ -44,14 +44,14 @@ struct Views {
                 consensus[nodeView.id] = nodeView
             }
         }
-        var disagreements: [String: [(observer: String, nodeView: NodeView)]] = [:]
+        var disagreements: [String: [(observer: NodeName, nodeView: NodeView)]] = [:]
         let disagreeing = try db.cursor("SELECT observer, subject_id, node_view FROM disagreement")
         while let row = try disagreeing.next() {
             guard let nodeView = nodeViews[row["node_view"]] else { continue }
             disagreements[row["subject_id"], default: []].append((row["observer"], nodeView))
         }
         unaware = try db.rows("SELECT observer, subject_id FROM unaware")
-            .reduce(into: [:]) { $0[$1["subject_id"] as String, default: []].insert($1["observer"] as String) }
+            .reduce(into: [:]) { $0[$1["subject_id"] as String, default: []].insert($1["observer"] as NodeName) }
         observers = own.values.map(\.subject).sorted()
         self.own = own
         self.consensus = consensus
@@ -59,7 +59,7 @@ struct Views {
     }
 
     /// Observers that share the consensus about a node: all except those that disagree or are unaware.
-    func agreeingObservers(about id: String) -> [String] {
+    func agreeingObservers(about id: String) -> [NodeName] {
         let others = Set((disagreements[id] ?? []).map(\.observer))
         let lacking = unaware[id] ?? []
         let subject = own[id]?.subject

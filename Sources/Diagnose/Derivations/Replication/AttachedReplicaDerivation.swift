@@ -9,11 +9,11 @@ package enum AttachedReplicaDerivation: ReplicationDerivation {
         reports: ReplicationReports
     ) throws -> [AttachedReplicaFact] {
         let members = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
-        let attachedReplicas = Dictionary(grouping: members) { ($0["master"] as String?) ?? "" }
-        let known = Set(try db.strings("SELECT node FROM member"))
+        let attachedReplicas = Dictionary(grouping: members) { $0.nodeName("master") }
+        let known = Set(try db.nodeNames("SELECT node FROM member"))
         return reports.byNode.sorted { $0.key < $1.key }.flatMap { master, report in
             report.replicas.map { replica in
-                let candidates = (attachedReplicas[master] ?? []).map { $0["node"] as String }
+                let candidates = (attachedReplicas[master] ?? []).map { $0["node"] as NodeName }
                 let node = reports.name(of: replica, known: known, candidates: candidates)
                 return AttachedReplicaFact(
                     node: master,

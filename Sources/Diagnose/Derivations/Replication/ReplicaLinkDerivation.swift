@@ -6,9 +6,9 @@ package import GRDB
 package enum ReplicaLinkDerivation: ReplicationDerivation {
     package static func derive(from db: Database, reports: ReplicationReports) throws -> [ReplicaLinkFact] {
         let masters = try db.rows("SELECT node, master FROM member WHERE role = 'replica'")
-            .reduce(into: [String: String]()) { $0[$1["node"]] = $1["master"] as String? }
-        let known = Set(try db.strings("SELECT node FROM member")).union(reports.byNode.keys)
-        let unasked = Set(try db.strings("SELECT node FROM node WHERE origin = 'predicted'"))
+            .reduce(into: [NodeName: NodeName]()) { $0[$1["node"]] = $1["master"] as NodeName? }
+        let known = Set(try db.nodeNames("SELECT node FROM member")).union(reports.byNode.keys)
+        let unasked = Set(try db.nodeNames("SELECT node FROM node WHERE origin = 'predicted'"))
         return reports.byNode.keys.sorted().compactMap { node in
             guard let own = reports.byNode[node], own.role == .replica, let host = own.masterHost,
                 let port = own.masterPort,

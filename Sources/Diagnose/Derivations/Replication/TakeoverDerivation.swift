@@ -9,10 +9,10 @@ package import GRDB
 package enum TakeoverDerivation: Derivation {
     package static func derive(from db: Database) throws -> [TakeoverFact] {
         let owners = try Int.fetchOne(db, sql: "SELECT count(*) FROM shard") ?? 0
-        let living = try Set(db.strings("SELECT master FROM shard WHERE master_alive"))
+        let living = try Set(db.nodeNames("SELECT master FROM shard WHERE master_alive"))
         let rows = try db.rows(facts)
         let candidates = rows.map { row in
-            let master: String = row["master"]
+            let master: NodeName = row["master"]
             let votes = living.count - (living.contains(master) ? 1 : 0)
             return candidate(row, votes: votes, needed: owners / 2 + 1)
         }

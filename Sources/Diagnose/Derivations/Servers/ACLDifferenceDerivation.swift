@@ -17,7 +17,7 @@ package enum ACLDifferenceDerivation: Derivation {
             """
         )
         let silent = try filesWithoutUsers(db)
-        return Dictionary(grouping: rows) { $0["node"] as String }.sorted { $0.key < $1.key }
+        return Dictionary(grouping: rows) { $0["node"] as NodeName }.sorted { $0.key < $1.key }
             .flatMap { node, users in differences(node, rows: users, silent: silent[node]) }
             + (try unsavedDefaultPasswords(db))
     }
@@ -36,7 +36,7 @@ package enum ACLDifferenceDerivation: Derivation {
         let credentials = try CredentialReader(db)
         let user = AccessControl.defaultUser
         return nodes.compactMap { row in
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             guard let running = credentials.running[node]?.access.users[user]?.passwords,
                 let saved = credentials.saved[node]?.access.users[user]?.passwords,
                 running != saved, !running.union(saved).contains(.incomparable)
@@ -46,7 +46,7 @@ package enum ACLDifferenceDerivation: Derivation {
     }
 
     /// Config files of nodes that have no aclfile: users not listed there are in memory only.
-    private static func filesWithoutUsers(_ db: Database) throws -> [String: String] {
+    private static func filesWithoutUsers(_ db: Database) throws -> [NodeName: String] {
         let sql = """
             SELECT r.node, r.origin FROM runs_from AS r
             JOIN config_file AS f ON f.node = r.node AND f.file = r.origin AND f.complete = 1
@@ -55,7 +55,7 @@ package enum ACLDifferenceDerivation: Derivation {
         return try db.rows(sql).reduce(into: [:]) { $0[$1["node"]] = $1["origin"] as String }
     }
 
-    private static func differences(_ node: String, rows: [Row], silent: String?) -> [ACLDifferenceFact] {
+    private static func differences(_ node: NodeName, rows: [Row], silent: String?) -> [ACLDifferenceFact] {
         let live = rows.filter { $0["origin"] == "live" }
         let written = rows.filter { $0["origin"] != "live" }
         // Without a file there is nothing to compare with.

@@ -27,7 +27,7 @@ package enum ConfigDifferenceDerivation: Derivation {
 
     /// A running node and its file.
     private struct Subject {
-        let node: String
+        let node: NodeName
         let origin: String
         let version: ServerVersion
         let isComplete: Bool
@@ -80,13 +80,13 @@ package enum ConfigDifferenceDerivation: Derivation {
     private static func settings(of subjects: [Subject], in db: Database) throws -> [Settings] {
         var settings = [Settings](repeating: Settings(), count: subjects.count)
         let places = Dictionary(grouping: subjects.indices) { subjects[$0].node }
-        var node: String = ""
+        var node: NodeName?
         var own: [Int] = []
         let sql = "SELECT node, origin, name, value, file, line FROM config ORDER BY rowid"
         let rows = try db.cursor(sql)
         while let row = try rows.next() {
             // Usually the same node as in the previous row.
-            let next: String = row[0]
+            let next: NodeName = row[0]
             if next != node {
                 node = next
                 own = places[next] ?? []

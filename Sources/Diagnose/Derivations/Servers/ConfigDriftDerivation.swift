@@ -22,9 +22,9 @@ package enum ConfigDriftDerivation: Derivation {
                 )
             ORDER BY c.name, c.node
             """
-        var settings: [Setting: [String: [String]]] = [:]
+        var settings: [Setting: [String: [NodeName]]] = [:]
         let groups = try groups(db)
-        let neverPromoted = try db.strings(
+        let neverPromoted = try db.nodeNames(
             """
             SELECT c.node FROM config AS c JOIN node AS n ON n.node = c.node AND n.cluster_enabled = 0
             WHERE c.origin = 'live' AND c.name = 'replica-priority' AND c.value = '0'
@@ -33,7 +33,7 @@ package enum ConfigDriftDerivation: Derivation {
         let rows = try db.cursor(sql)
         while let row = try rows.next() {
             let name: String = row["name"]
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             guard !SettingKind.isPerNode(name), !neverPromoted.contains(node) else { continue }
             let generation: String = name.hasPrefix("cluster-") ? "" : row["generation"]
             let setting = Setting(name: name, generation: generation, group: groups[node])
@@ -49,14 +49,14 @@ package enum ConfigDriftDerivation: Derivation {
     }
 
     /// The root master of each non-cluster server.
-    private static func groups(_ db: Database) throws -> [String: String] {
+    private static func groups(_ db: Database) throws -> [NodeName: NodeName] {
         let sql = """
             SELECT n.node, m.master FROM node AS n LEFT JOIN member AS m ON m.node = n.node WHERE n.cluster_enabled = 0
             """
         let rows = try db.rows(sql)
-        let masters = rows.reduce(into: [String: String]()) { $0[$1["node"]] = $1.text("master") }
+        let masters = rows.reduce(into: [NodeName: NodeName]()) { $0[$1["node"]] = $1.nodeName("master") }
         return rows.reduce(into: [:]) { groups, row in
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             var top = node
             // A replication cycle has no root.
             for _ in 0..<16 { top = masters[top] ?? top }
@@ -65,8 +65,8 @@ package enum ConfigDriftDerivation: Derivation {
     }
 
     /// The stopped cluster nodes that have a config file, grouped by setting and value.
-    private static func stopped(_ db: Database) throws -> [String: [String: [String]]] {
-        let nodes = try db.strings(
+    private static func stopped(_ db: Database) throws -> [String: [String: [NodeName]]] {
+        let nodes = try db.nodeNames(
             """
             SELECT f.node FROM config_file AS f
             WHERE f.cluster_enabled = 1 AND f.complete = 1 AND f.file NOT IN (SELECT coalesce(origin, '') FROM runs_from)
@@ -74,14 +74,14 @@ package enum ConfigDriftDerivation: Derivation {
             """
         )
         guard !nodes.isEmpty else { return [:] }
-        var lines: [String: [String: [String]]] = [:]
+        var lines: [String: [NodeName: [String]]] = [:]
         let rows = try db.cursor(
             "SELECT name, node, value FROM config WHERE origin <> 'live' AND shadowed IS NULL ORDER BY rowid"
         )
         while let row = try rows.next() {
             lines[row["name"], default: [:]][row["node"], default: []].append(row["value"])
         }
-        var settings: [String: [String: [String]]] = [:]
+        var settings: [String: [String: [NodeName]]] = [:]
         for (name, written) in lines where !SettingKind.isPerNode(name) {
             for node in nodes {
                 guard let values = written[node] ?? SettingDefaults.commonValue(of: name).map({ [$0] }) else {
@@ -96,10 +96,10 @@ package enum ConfigDriftDerivation: Derivation {
     private struct Setting: Hashable {
         let name: String
         let generation: String
-        var group: String?
+        var group: NodeName?
     }
 
-    private static func drift(_ name: String, values: [String: [String]]) -> [ConfigDriftFact] {
+    private static func drift(_ name: String, values: [String: [NodeName]]) -> [ConfigDriftFact] {
         let held = values.sorted { ($0.value.count, $1.key) > ($1.value.count, $0.key) }
         let nodes = held.reduce(0) { $0 + $1.value.count }
         return held.dropFirst().flatMap { value, holders in

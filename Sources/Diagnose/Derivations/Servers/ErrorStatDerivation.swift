@@ -9,7 +9,7 @@ package enum ErrorStatDerivation: Derivation {
     private static let prefix = "errorstat_"
 
     package static func derive(from db: Database) throws -> [ErrorStatFact] {
-        var uptimes: [String: Int] = [:]
+        var uptimes: [NodeName: Int] = [:]
         var facts: [ErrorStatFact] = []
         let rows = try db.cursor(
             """
@@ -18,7 +18,7 @@ package enum ErrorStatDerivation: Derivation {
             """
         )
         while let row = try rows.next() {
-            let node: String = row[0]
+            let node: NodeName = row[0]
             let field: String = row[1]
             let value: String = row[2]
             if field == "uptime_in_seconds" {

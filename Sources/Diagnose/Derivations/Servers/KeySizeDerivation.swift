@@ -13,7 +13,7 @@ package enum KeySizeDerivation: Derivation {
         }
     }
 
-    private static func facts(_ node: String, field: String, value: String) -> [KeySizeFact] {
+    private static func facts(_ node: NodeName, field: String, value: String) -> [KeySizeFact] {
         let nameParts = field.split(separator: "_")
         guard nameParts.count == 4, nameParts[0].hasPrefix("db"), let database = Int(nameParts[0].dropFirst(2)),
             nameParts[1] == "distrib"

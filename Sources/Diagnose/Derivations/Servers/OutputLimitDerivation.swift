@@ -9,7 +9,7 @@ package enum OutputLimitDerivation: Derivation {
         return try db.rows(sql).flatMap { row in limits(row["node"], text: row["value"]) }
     }
 
-    private static func limits(_ node: String, text: String) -> [OutputLimitFact] {
+    private static func limits(_ node: NodeName, text: String) -> [OutputLimitFact] {
         OutputBufferLimit.list(in: text).map { limit in
             OutputLimitFact(
                 node: node,

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import GRDB
 
 /// What a server's command counters reveal about changes since its start.
@@ -10,7 +11,7 @@ package struct RuntimeChanges {
     private let commands: Set<String>
 
     /// - Throws: a database error if the facts can't be read.
-    package init(of node: String, in db: Database) throws {
+    package init(of node: NodeName, in db: Database) throws {
         let sql = "SELECT command FROM command_stat WHERE node = ? AND calls > coalesce(failed, 0)"
         commands = try String.fetchSet(db, sql: sql, arguments: [node])
     }

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 package import GRDB
 
@@ -8,7 +9,7 @@ package enum SavePointDerivation: Derivation {
         return try db.rows(sql).flatMap { row in points(row["node"], text: row["value"]) }
     }
 
-    private static func points(_ node: String, text: String) -> [SavePointFact] {
+    private static func points(_ node: NodeName, text: String) -> [SavePointFact] {
         let numbers = text.split(separator: " ").map { Int($0) }
         return stride(from: 0, to: numbers.count - numbers.count % 2, by: 2).compactMap { start -> SavePointFact? in
             guard let seconds = numbers[start], let changes = numbers[start + 1] else { return nil }

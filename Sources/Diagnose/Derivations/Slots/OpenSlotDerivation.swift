@@ -20,12 +20,12 @@ package enum OpenSlotDerivation: Derivation {
             ORDER BY h.slot, h.node
             """
         let claims = try db.rows("SELECT subject, slots FROM node_view WHERE own AND slots <> ''")
-            .map { (node: $0["subject"] as String, slots: SlotText.set($0["slots"])) }
+            .map { (node: $0["subject"] as NodeName, slots: SlotText.set($0["slots"])) }
         let rows = try db.rows(sql)
         let views = rows.isEmpty ? nil : try Views(db)
         /// Whether the other side assigns the slot to this node.
         func isHandedOver(_ row: Row) -> Bool {
-            guard row.text("direction") == "importing", let peer = row.text("peer"), let id = row.text("own_id"),
+            guard row.text("direction") == "importing", let peer = row.nodeName("peer"), let id = row.text("own_id"),
                 let views
             else { return false }
             let disagreement = views.disagreements[id]?.first { $0.observer == peer }?.nodeView

@@ -5,7 +5,7 @@ import GRDB
 struct SlotClaims {
     struct Claim {
         let id: String
-        let node: String
+        let node: NodeName
         let epoch: Int
         let slots: SlotSet
     }
@@ -45,15 +45,15 @@ struct SlotClaims {
 
 /// Keys that were counted slot by slot.
 struct SlotKeyCounts {
-    private let counts: [String: [Int: Int]]
+    private let counts: [NodeName: [Int: Int]]
 
     init(_ db: Database) throws {
         counts = try db.rows("SELECT node, slot, keys FROM slot_keys")
-            .reduce(into: [:]) { $0[$1["node"] as String, default: [:]][$1["slot"] as Int] = $1["keys"] as Int }
+            .reduce(into: [:]) { $0[$1["node"] as NodeName, default: [:]][$1["slot"] as Int] = $1["keys"] as Int }
     }
 
     /// Keys of these slots at a node; nil unless every one of them was counted there.
-    func keys(of slots: SlotSet, at node: String) -> Int? {
+    func keys(of slots: SlotSet, at node: NodeName) -> Int? {
         guard let counted = counts[node] else { return nil }
         var sum = 0
         for slot in slots {

@@ -50,13 +50,13 @@ package enum SlotDisagreementDerivation: Derivation {
     }
 
     private struct Difference: Hashable {
-        let observer: String
-        let seen: String?
+        let observer: NodeName
+        let seen: NodeName?
         let seenEpoch: Int?
-        let owner: String
+        let owner: NodeName
         let ownerEpoch: Int
 
-        init(_ observer: String, seen: Views.NodeView?, owner: Views.NodeView) {
+        init(_ observer: NodeName, seen: Views.NodeView?, owner: Views.NodeView) {
             self.observer = observer
             self.seen = seen?.subject
             seenEpoch = seen?.epoch
@@ -69,7 +69,7 @@ package enum SlotDisagreementDerivation: Derivation {
     private static func record(
         _ slots: SlotSet,
         seen: Views.NodeView,
-        by observers: [String],
+        by observers: [NodeName],
         claims: SlotClaims,
         into found: inout [Difference: SlotSet]
     ) {
@@ -84,14 +84,14 @@ package enum SlotDisagreementDerivation: Derivation {
     }
 
     /// Observers that assign exactly these slots to this master, even if their views differ otherwise.
-    private static func agreeingObservers(_ said: Views.NodeView, views: Views) -> [String] {
+    private static func agreeingObservers(_ said: Views.NodeView, views: Views) -> [NodeName] {
         let sameSlots = (views.disagreements[said.id] ?? []).filter { $0.nodeView.slots == said.slots }.map(\.observer)
         return views.agreeingObservers(about: said.id) + sameSlots
     }
 
     /// For each observer all slots that it assigns against the consensus, or claims itself.
-    private static func assignedSlots(in views: Views) -> [String: SlotSet] {
-        var given: [String: SlotSet] = [:]
+    private static func assignedSlots(in views: Views) -> [NodeName: SlotSet] {
+        var given: [NodeName: SlotSet] = [:]
         for (observer, nodeView) in views.disagreements.values.joined() where !nodeView.slots.isEmpty {
             given[observer, default: SlotSet()].formUnion(SlotText.set(nodeView.slots))
         }

@@ -46,7 +46,7 @@ package enum SlotGapDerivation: Derivation {
     }
 
     private struct Owner {
-        var node: String
+        var node: NodeName
         var reason: String
         var keys = 0
     }
@@ -54,7 +54,7 @@ package enum SlotGapDerivation: Derivation {
     /// Evidence of ownership; only responding masters qualify.
     private struct Evidence {
         private let holders: [Int: Owner]
-        private let masters: [(node: String, slots: SlotSet)]
+        private let masters: [(node: NodeName, slots: SlotSet)]
         let hasKeyCounts: Bool
         /// The only master with keys that no per-slot count includes, as happens to keys in unassigned slots.
         let hiddenKeyOwner: Owner?
@@ -69,7 +69,7 @@ package enum SlotGapDerivation: Derivation {
                 ORDER BY k.keys
                 """
             )
-            let hidden = try db.strings("SELECT node FROM key_census WHERE hidden_keys > 0")
+            let hidden = try db.nodeNames("SELECT node FROM key_census WHERE hidden_keys > 0")
             hiddenKeyOwner = hidden.count == 1 ? Owner(node: hidden[0], reason: "hidden_keys") : nil
             hasKeyCounts = !keys.isEmpty && hidden.isEmpty
             // Ascending order: the master with the most keys of a slot is written last and stays.

@@ -6,7 +6,7 @@ package import GRDB
 package enum StrayKeysDerivation: Derivation {
     package static func derive(from db: Database) throws -> [StrayKeysFact] {
         let owned = try db.rows("SELECT node, slots FROM member WHERE role = 'master' AND slot_count > 0")
-            .map { row in (node: row["node"] as String, slots: SlotText.set(row["slots"])) }
+            .map { row in (node: row["node"] as NodeName, slots: SlotText.set(row["slots"])) }
         var importing: Set<SlotAt> = []
         var leaving: Set<SlotAt> = []
         for half in try db.rows("SELECT node, slot, direction FROM open_half") {
@@ -21,7 +21,7 @@ package enum StrayKeysDerivation: Derivation {
         )
         var strays: [Group: (slots: SlotSet, keys: Int)] = [:]
         for row in rows {
-            let node: String = row["node"]
+            let node: NodeName = row["node"]
             let slot: Int = row["slot"]
             let owner = owned.first { $0.slots.contains(slot) }?.node
             guard owner != node else { continue }
@@ -46,7 +46,9 @@ package enum StrayKeysDerivation: Derivation {
                 hidden: true
             )
         }
-        let visible = strays.sorted { ($0.key.node, $0.key.owner ?? "") < ($1.key.node, $1.key.owner ?? "") }.map {
+        let visible = strays.sorted {
+            ($0.key.node, $0.key.owner?.text ?? "") < ($1.key.node, $1.key.owner?.text ?? "")
+        }.map {
             group,
             found in
             StrayKeysFact(
@@ -62,13 +64,13 @@ package enum StrayKeysDerivation: Derivation {
     }
 
     private struct SlotAt: Hashable {
-        let node: String
+        let node: NodeName
         let slot: Int
     }
 
     private struct Group: Hashable {
-        let node: String
-        let owner: String?
+        let node: NodeName
+        let owner: NodeName?
         let importing: Bool
     }
 }

@@ -42,7 +42,10 @@ package enum SequenceDerivation: Derivation {
             loop.reason = reasons.count == 1 ? reasons.compactMap(\.self).first : nil
             if loop.reason == nil, run.last?.is(.synced) == true { loop.reason = "synced" }
             loop.text = current.last { $0.is(.failed) && $0.at >= loop.firstAt }?.text
-            if syncs[0].role == .master { (loop.node, loop.peer) = (peer, loop.node) }
+            if syncs[0].role == .master {
+                loop.peer = loop.node.text
+                loop.node = NodeName(peer)
+            }
             return loop
         }
     }

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 package import Foundation
 import RuleFormat
@@ -42,7 +43,7 @@ package enum DifferenceJSON {
             "rule": .string(finding.rule.id),
             "severity": .string(finding.severity.rawValue),
             "message": .string(finding.message),
-            "nodes": .strings(finding.nodes),
+            "nodes": .strings(finding.nodes.map(\.text)),
         ]
     }
 }

@@ -1,3 +1,4 @@
+import ClusterModel
 package import Diagnosis
 import Facts
 package import Foundation
@@ -100,7 +101,7 @@ package enum JSONReport {
             "observation": .string(finding.observation),
             "cause": finding.cause.map { .string($0) } ?? .null,
             "impact": .string(finding.impact),
-            "nodes": .strings(finding.nodes),
+            "nodes": .strings(finding.nodes.map(\.text)),
             "key": .facts(finding.key),
             "data": .facts(finding.row.cells),
             "evidence": .array(
@@ -169,7 +170,7 @@ package enum JSONReport {
 
     private static func collection(_ fact: CollectionFact) -> JSONValue {
         var entry: [String: JSONValue] = [
-            "node": .string(fact.node),
+            "node": .string(fact.node.text),
             "collector": .string(fact.collector.rawValue),
             "status": .string(fact.status.rawValue),
             "ms": fact.milliseconds.map { .number(($0 * 100).rounded() / 100) } ?? .null,

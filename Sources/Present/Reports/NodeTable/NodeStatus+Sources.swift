@@ -48,11 +48,11 @@ extension NodeStatus {
     static func all(in sample: LiveSample) -> [NodeStatus] {
         let members = members(in: sample)
         let addresses = Set(members.map(\.address))
-        return members + servers(sample.nodes.filter { !addresses.contains($0.name) }, names: NodeNames(sample))
+        return members + servers(sample.nodes.filter { !addresses.contains($0.name.text) }, names: NodeNames(sample))
     }
 
     private init(_ sample: NodeSample) {
-        self.init(address: sample.name)
+        self.init(address: sample.name.text)
         connection = sample.state
         info = sample.info
         role = sample.isSentinel ? .sentinel : info?.role
@@ -79,7 +79,7 @@ extension NodeStatus {
             }
         }
         let silent = Dictionary(grouping: sample.nodes.filter { $0.nodes == nil }, by: \.endpoint)
-        func address(of id: NodeID) -> String { samples[id]?.name ?? lines[id]?.endpoint?.description ?? id.short }
+        func address(of id: NodeID) -> String { samples[id]?.name.text ?? lines[id]?.endpoint?.description ?? id.short }
         return lines.map { id, line in
             let sample = samples[id] ?? line.endpoint.flatMap { silent[$0]?.first }
             var node = sample.map { NodeStatus($0) } ?? NodeStatus(address: address(of: id))
@@ -107,7 +107,7 @@ extension NodeStatus {
                     nodes[name]?.role = role
                     nodes[name]?.master = master
                 }
-                return name
+                return name.text
             }
             for group in sample.sentinel?.masters ?? [] {
                 let master = record(group.line.endpoint, as: .master)
@@ -116,7 +116,7 @@ extension NodeStatus {
             }
             guard let replication = sample.info.flatMap({ ReplicationInfo($0) }) else { continue }
             for replica in replication.replicas {
-                record(Endpoint(host: replica.ip, port: replica.port), as: .replica, of: sample.name)
+                record(Endpoint(host: replica.ip, port: replica.port), as: .replica, of: sample.name.text)
             }
             if let host = replication.masterHost, let port = replication.masterPort {
                 let master = record(Endpoint(host: host, port: port), as: .master)

@@ -33,7 +33,7 @@ package struct NodeTable: Sendable {
             let rows = try InfoRows(db, where: NodeStatus.infoCondition)
             return try NodeStatus.all(in: db).map { node in
                 var node = node
-                if node.connection != nil { node.info = try rows.info(of: node.address) }
+                if node.connection != nil { node.info = try rows.info(of: NodeName(node.address)) }
                 return node
             }
         }
@@ -55,7 +55,7 @@ package struct NodeTable: Sendable {
     package mutating func update(with sample: LiveSample, rates: [String: Double]) {
         let replies = Dictionary(grouping: sample.nodes, by: \.name)
         for (index, node) in nodes.enumerated() where node.connection != nil {
-            nodes[index].info = replies[node.address]?.first?.info
+            nodes[index].info = replies[NodeName(node.address)]?.first?.info
             nodes[index].measuredRate = rates[node.address].flatMap { Int(exactly: $0.rounded()) }
         }
         measureLags()

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import Foundation
@@ -86,7 +87,10 @@ package struct PrometheusReport {
             guard let seconds = finding.row["seconds_left"]?.integer, let resource = finding.row["resource"]?.text
             else { return nil }
             return (
-                [("node", String((finding.nodes.first ?? "").prefix(Self.longestLabel))), ("resource", resource)],
+                [
+                    ("node", String((finding.nodes.first?.text ?? "").prefix(Self.longestLabel))),
+                    ("resource", resource),
+                ],
                 Double(seconds)
             )
         }
@@ -101,7 +105,7 @@ package struct PrometheusReport {
         for finding in report.diagnosis.unmutedFindings where finding.causedBy == nil {
             let labels = [
                 ("rule", finding.rule.id), ("severity", finding.severity.rawValue),
-                ("node", String((finding.nodes.first ?? "").prefix(Self.longestLabel))),
+                ("node", String((finding.nodes.first?.text ?? "").prefix(Self.longestLabel))),
             ]
             if let place = counts.firstIndex(where: { $0.labels.map(\.1) == labels.map(\.1) }) {
                 counts[place].value += 1

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import Foundation
@@ -7,7 +8,7 @@ import Rules
 enum SARIFLocation {
     static func all(_ finding: Finding) -> [JSONValue] {
         let nodes = finding.nodes.map { node -> JSONValue in
-            let name = TerminalText.clean(node)
+            let name = TerminalText.clean(node.text)
             return ["name": .string(name), "fullyQualifiedName": .string("redis://\(name)"), "kind": "resource"]
         }
         var location: [String: JSONValue] = [:]

@@ -128,7 +128,7 @@ package struct AnswerReport {
             let detail = first.detail
         else { return "" }
         let hint = style.localized(" (set REDISCLI_AUTH, or use --askpass)")
-        let summary = (detail.contains(first.node) ? "" : "\(first.node): ") + detail
+        let summary = (detail.contains(first.node.text) ? "" : "\(first.node): ") + detail
         return entry(style.localized("error"), text: summary + (first.status == .denied ? hint : ""))
     }
 

@@ -27,7 +27,9 @@ package struct ProblemBlock {
     package var text: String {
         var text = problem.title(style)
         // Unlike an address, the name of a container may look like any other word.
-        let names = Set(problem.findings.flatMap(\.nodes).compactMap(report.labels.pod).flatMap(\.similarityKey))
+        let names = Set(
+            problem.findings.flatMap(\.nodes).map(\.text).compactMap(report.labels.pod).flatMap(\.similarityKey)
+        )
         let groups = problem.findings.grouped { $0.message.similarityKey.filter { !names.contains($0) } }
         for (index, alike) in groups.prefix(verbose ? .max : Self.shown).enumerated() {
             text += findings(alike, isFirst: index == 0)
@@ -62,9 +64,10 @@ package struct ProblemBlock {
 
     /// The file or the node that the message is about.
     private func place(_ finding: Finding) -> String? {
-        ([finding.row["file"]?.text].compactMap(\.self) + report.labels[finding.nodes] + finding.nodes).first {
-            finding.message.contains($0)
-        }
+        ([finding.row["file"]?.text].compactMap(\.self) + report.labels[finding.nodes] + finding.nodes.map(\.text))
+            .first {
+                finding.message.contains($0)
+            }
     }
 
     private func evidence(_ lines: ArraySlice<Evidence>) -> String {

@@ -1,3 +1,4 @@
+import ClusterModel
 import Diagnosis
 import Facts
 import Foundation
@@ -53,7 +54,7 @@ struct VerboseDetails {
     /// Time spent waiting for each node; nodes are queried in parallel.
     private var slowest: String {
         let times = report.diagnosis.collection.reduce(into: [String: Double]()) { times, fact in
-            if let milliseconds = fact.milliseconds { times[fact.node, default: 0] += milliseconds }
+            if let milliseconds = fact.milliseconds { times[fact.node.text, default: 0] += milliseconds }
         }
         let worst = times.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(Self.nodesShown)
         guard !worst.isEmpty else { return "" }

@@ -1,3 +1,4 @@
+package import ClusterModel
 import Foundation
 import Platform
 import RESP
@@ -15,7 +16,7 @@ package import RepairPlanning
 package struct BackupFile: Sendable {
     /// The node and cluster that the data came from.
     package struct Origin: Sendable, Codable {
-        package let node: String
+        package let node: NodeName
         package let cluster: ClusterIdentity
     }
 

@@ -27,13 +27,13 @@ package struct BackupRestore: Sendable {
         package var prefixed = 0
         package var expired = 0
         /// The masters that hold the keys counted in `different`.
-        package var differingNodes: Set<String> = []
+        package var differingNodes: Set<NodeName> = []
         /// Keys that have the same value but expire sooner than in the backup.
         package var expiringSooner = 0
         /// The state of each key that needs a write, by its position in the file.
         fileprivate var states: [Int: KeyState] = [:]
         /// The libraries that are missing or different, each with the code that it would replace.
-        fileprivate var libraries: [(node: String, code: [UInt8], present: [UInt8]?)] = []
+        fileprivate var libraries: [(node: NodeName, code: [UInt8], present: [UInt8]?)] = []
     }
 
     /// Counts of keys and libraries.
@@ -60,7 +60,7 @@ package struct BackupRestore: Sendable {
     private static let expiryTolerance = 2000
 
     private let connections: RepairConnections
-    private let masters: [String: SlotSet]
+    private let masters: [NodeName: SlotSet]
     private let cluster: ClusterIdentity
     private let file: BackupFile
     private let conflict: Conflict
@@ -73,7 +73,7 @@ package struct BackupRestore: Sendable {
         masters = Self.masters(in: examination)
     }
 
-    private static func masters(in examination: Examination) -> [String: SlotSet] {
+    private static func masters(in examination: Examination) -> [NodeName: SlotSet] {
         let single = examination.servers.filter { $0.nodes == nil && $0.info?.role == .master }
         let masters =
             examination.masters.map { ($0.name, $0.nodes?.myself?.slots ?? SlotSet()) }
@@ -185,7 +185,7 @@ package struct BackupRestore: Sendable {
     private typealias Batch = [Int: BackupFile.Key]
 
     private struct Place: Hashable {
-        let node: String
+        let node: NodeName
         let database: Int
     }
 
@@ -265,7 +265,7 @@ package struct BackupRestore: Sendable {
     }
 
     /// The code that a master has under the name of this library.
-    private func library(like code: [UInt8], at node: String) async throws -> [UInt8]? {
+    private func library(like code: [UInt8], at node: NodeName) async throws -> [UInt8]? {
         let list = try await send([RESPCommand("FUNCTION", "LIST", "WITHCODE")], to: Place(node: node, database: 0))[0]
         // The first line names the library: `#!lua name=NAME`.
         let name = String(decoding: code, as: UTF8.self).prefix { !$0.isNewline }.split(separator: " ").first {

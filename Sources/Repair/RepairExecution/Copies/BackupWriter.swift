@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 import Foundation
 import Localization
@@ -9,7 +9,7 @@ import Rules
 
 /// A backup that was saved before a step could overwrite the data.
 package struct SavedBackup: Sendable, Codable {
-    package let node: String
+    package let node: NodeName
     /// A file on this host or, for a stopped node, a directory on the node's host.
     package let path: String
     package let bytes: Int
@@ -39,7 +39,7 @@ struct BackupWriter {
     /// Renewed while the keys are read.
     var pause: WritePause?
 
-    private var node: String { origin.node }
+    private var node: NodeName { origin.node }
 
     /// - Parameter estimate: the size of the data in memory, in bytes, which serves as an upper bound for the file.
     func save(to path: String, estimate: Int) async throws(RepairError) -> SavedBackup {

@@ -109,7 +109,7 @@ private struct SavedDataFiles: Sendable {
     private func write(from server: String, to path: String) async throws {
         let file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
         let info = try await infoAfterLoading(of: server)
-        let origin = BackupFile.Origin(node: directory, cluster: ClusterIdentity(targets: [], members: []))
+        let origin = BackupFile.Origin(node: NodeName(directory), cluster: ClusterIdentity(targets: [], members: []))
         try file.write(contentsOf: RESPEncoder.encode([try BackupFile.start(origin)]))
         if (info.integer("number_of_libraries") ?? 0) > 0 {
             let json = Data(try await ask(server, "--json", "FUNCTION", "LIST", "WITHCODE"))

@@ -30,7 +30,7 @@ package struct FileRepair: Sendable {
         var entry = journal.entry(.begin)
         entry.step = number
         entry.rule = step.rule
-        entry.node = step.file
+        entry.node = NodeName(step.file)
         entry.run = step.summary
         let backup = Self.backupName(step.file)
         entry.restore = FileRestore(file: step.file, backup: backup)

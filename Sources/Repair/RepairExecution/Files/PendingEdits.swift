@@ -9,7 +9,7 @@ import RepairPlanning
 /// Each file is backed up on its host, so that `--resume` can put the file back if rcdoctor is killed.
 struct PendingEdits: Sendable {
     private struct File {
-        let node: String
+        let node: NodeName
         let path: String
         let suffix: String
 
@@ -99,7 +99,7 @@ struct PendingEdits: Sendable {
     }
 
     /// Nil if the node is a master.
-    private func master(of node: String) async throws(RepairError) -> Endpoint? {
+    private func master(of node: NodeName) async throws(RepairError) -> Endpoint? {
         let info = InfoText(try await connections.send(RESPCommand("INFO", "replication"), to: node).string ?? "")
         if info.role == .master { return nil }
         guard let host = info["master_host"], let port = info.integer("master_port") else {

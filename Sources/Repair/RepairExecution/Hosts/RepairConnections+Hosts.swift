@@ -15,7 +15,7 @@ extension RepairConnections {
     /// A server that still refuses connections this long after starting has exited.
     private static let noReplyTimeout: Duration = .seconds(3)
 
-    func execute(_ work: HostOperation, at node: String) async throws(RepairError) {
+    func execute(_ work: HostOperation, at node: NodeName) async throws(RepairError) {
         try await ClusterLock.current?.confirm()
         let shell = try shell(at: node)
         switch work {
@@ -82,11 +82,11 @@ extension RepairConnections {
         )
     }
 
-    func shell(at node: String) throws(RepairError) -> RepairShell {
+    func shell(at node: NodeName) throws(RepairError) -> RepairShell {
         guard let hosts = nodesOnThisHost.contains(node) ? .here : access.hosts else {
             throw RepairError("this step needs access to the host of \(node). Add --ssh or --via COMMAND")
         }
-        guard let endpoint = endpoints[node] ?? Endpoint(node) else {
+        guard let endpoint = endpoints[node] ?? node.endpoint else {
             throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
         }
         return RepairShell(access: hosts, node: endpoint, routes: access.routes)
@@ -94,7 +94,7 @@ extension RepairConnections {
 
     // MARK: - Starting
 
-    private func waitForStartup(of node: String) async -> Bool {
+    private func waitForStartup(of node: NodeName) async -> Bool {
         let deadline = clock.now + Self.startupTimeout
         var lastReplyTime = clock.now
         while clock.now < deadline {

@@ -59,12 +59,13 @@ package struct Journal: Sendable {
     var name: String { URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent }
 
     /// The name of the backup that a step saves for a node.
-    func copyName(step: Int, node: String) -> String {
-        "\(name)-\(step)-" + String(node.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
+    func copyName(step: Int, node: NodeName) -> String {
+        "\(name)-\(step)-"
+            + String(node.text.map { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == ".") ? $0 : "-" })
     }
 
     /// An unused path for the backup of a running node, so that an earlier backup is never overwritten.
-    func copyPath(step: Int, node: String) -> String {
+    func copyPath(step: Int, node: NodeName) -> String {
         let stem = backupDirectory.appending(path: copyName(step: step, node: node)).path
         let paths = (1...).lazy.map { $0 == 1 ? "\(stem).aof" : "\(stem)-\($0).aof" }
         return paths.first { access($0, F_OK) != 0 } ?? stem

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Examination
 package import RepairPlanning
 import RuleFormat
@@ -35,7 +36,7 @@ package struct JournalEntry: Codable, Sendable {
     package var at: String
     package var step: Int?
     package var rule: String?
-    package var node: String?
+    package var node: NodeName?
     package var run: String?
     /// The undo command; a password is named, never written.
     package var undo: [CommandWord]?
@@ -43,15 +44,15 @@ package struct JournalEntry: Codable, Sendable {
     /// The undo action on the host of `node`.
     package var undoMachine: HostOperation?
     /// The nodes that receive the undo command, if not `node`.
-    package var undoNodes: [String]?
+    package var undoNodes: [NodeName]?
     /// The predecessor of `undoNodes`, in journals up to version 0.1.
-    package var undoNode: String?
+    package var undoNode: NodeName?
     /// How a changed file is restored.
     package var restore: FileRestore?
     /// Whether this undo runs after all others, as CONFIG REWRITE must.
     package var undoLast: Bool?
     /// Nodes that must hold no keys before this step is undone.
-    package var undoNeedsEmpty: [String]?
+    package var undoNeedsEmpty: [NodeName]?
     /// For `undone`: the entries of the node's files that the undo may rewrite; see `Action.changedEntries`.
     package var reverted: [String]?
     package var detail: String?

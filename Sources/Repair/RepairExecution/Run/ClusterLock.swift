@@ -1,3 +1,4 @@
+import ClusterModel
 package import Examination
 import Foundation
 package import Nodes
@@ -24,13 +25,13 @@ package actor ClusterLock {
     private static let safeIdleTime: Duration = .seconds(20)
 
     private let connections: RepairConnections
-    private let nodes: [String]
+    private let nodes: [NodeName]
     private let me: LockHolder
     private var heartbeat: Task<Void, Never>?
     private var lastHeartbeat: ContinuousClock.Instant
     private var mayHaveExpired = false
 
-    private init(connections: RepairConnections, nodes: [String], me: LockHolder) {
+    private init(connections: RepairConnections, nodes: [NodeName], me: LockHolder) {
         self.connections = connections
         self.nodes = nodes
         self.me = me
@@ -136,7 +137,7 @@ package actor ClusterLock {
     }
 
     /// Prevents an idle timeout; each node has its own loop, so that a slow node does not delay the others.
-    private func keepAlive(_ node: String) async {
+    private func keepAlive(_ node: NodeName) async {
         // Use SETNAME rather than PING, because a reopened connection has no name.
         let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(.lock)))
         while await connections.clock.wait(for: Self.heartbeatInterval) {
@@ -149,7 +150,7 @@ package actor ClusterLock {
     }
 
     private func onAllNodes<Value: Sendable>(
-        _ work: @escaping @Sendable (String) async throws -> Value
+        _ work: @escaping @Sendable (NodeName) async throws -> Value
     ) async throws -> [Value] {
         try await withThrowingTaskGroup(of: Value.self) { group in
             for node in nodes { group.addTask { try await work(node) } }
@@ -166,7 +167,7 @@ package actor ClusterLock {
             + "expires within \(expiry.components.seconds) s. Nothing was changed."
     }
 
-    private static func permissionDenied(_ command: String, on node: String, error: RESPServerError) -> String {
+    private static func permissionDenied(_ command: String, on node: NodeName, error: RESPServerError) -> String {
         "\(node) rejected \(command), which rcdoctor needs to prevent concurrent repairs: \(error). Grant the "
             + "user +client|setname +client|list on that node. Nothing was changed."
     }

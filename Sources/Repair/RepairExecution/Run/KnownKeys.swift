@@ -6,7 +6,7 @@ import RESP
 /// Key counts alone can't show a loss while clients add and delete keys. The names stay in memory.
 struct KnownKeys: Sendable {
     /// Returns the master that serves a key to clients; nil if there is none.
-    typealias Router = @Sendable (_ key: [UInt8]) -> String?
+    typealias Router = @Sendable (_ key: [UInt8]) -> NodeName?
 
     private static let maxCount = 64
     private static let minTTLMilliseconds: Int64 = 3_600_000
@@ -19,7 +19,7 @@ struct KnownKeys: Sendable {
     private var names: [[UInt8]] = []
 
     /// Samples keys that will not expire soon; nil if the master refuses SCAN or does not reply.
-    init?(of master: String, database: Int, router: Router, connections: RepairConnections) async {
+    init?(of master: NodeName, database: Int, router: Router, connections: RepairConnections) async {
         self.connections = connections
         self.database = database
         let scan = RESPCommand("SCAN", "0", "COUNT", .number(Self.maxCount))
@@ -37,12 +37,12 @@ struct KnownKeys: Sendable {
         return VitalSigns.KeyLookup(sampled: names.count, slotsOfMissingKeys: missing.map { HashSlot.of(key: $0) })
     }
 
-    private func select(_ keys: [[UInt8]], at node: String, whereTTL matches: (Int64) -> Bool) async -> [[UInt8]] {
+    private func select(_ keys: [[UInt8]], at node: NodeName, whereTTL matches: (Int64) -> Bool) async -> [[UInt8]] {
         let replies = await ask(keys.map { RESPCommand("PTTL", .bytes($0)) }, at: node)
         return zip(keys, replies).compactMap { key, reply in reply.integer.map(matches) == true ? key : nil }
     }
 
-    private func ask(_ commands: [RESPCommand], at node: String) async -> [RESPValue] {
+    private func ask(_ commands: [RESPCommand], at node: NodeName) async -> [RESPValue] {
         let replies = try? await connections.sendAll(
             commands,
             to: node,

@@ -30,7 +30,7 @@ actor LiveGate {
         scanTime = examination.answeredAt ?? connections.clock.now
     }
 
-    func evaluate(_ action: Action, on node: String) async -> Gate.Verdict {
+    func evaluate(_ action: Action, on node: NodeName) async -> Gate.Verdict {
         var verdict = Gate.Verdict()
         // Nodes reply at different times, so query again if a node has just changed its role.
         for attempt in 0..<2 {
@@ -57,7 +57,7 @@ actor LiveGate {
     /// Throws if CLUSTER FORGET would leave slots without an owner in the node's view.
     ///
     /// - Parameter successor: see `RepairStep.successor`.
-    func requireNoSlots(of id: NodeID, at node: String, successor: String? = nil) async throws(RepairError) {
+    func requireNoSlots(of id: NodeID, at node: NodeName, successor: NodeName? = nil) async throws(RepairError) {
         var slots = try await connections.view(of: node)[id]?.slots ?? SlotSet()
         if let successor, !slots.isEmpty, let own = try await connections.view(of: successor).myself {
             slots = own.id == id ? SlotSet() : slots.subtracting(own.slots)
@@ -73,7 +73,7 @@ actor LiveGate {
     ///
     /// - Returns: false to skip the command, if the file has pending edits and already contains the repair's changes.
     /// - Throws: if the command is needed and would erase pending edits, or the file can no longer be read.
-    func permitsRewrite(by action: Action, on node: String, planned: FileRewrite) async throws(RepairError) -> Bool {
+    func permitsRewrite(by action: Action, on node: NodeName, planned: FileRewrite) async throws(RepairError) -> Bool {
         guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
             guard planned.wasRead else { return true }
             throw RepairError(
@@ -87,7 +87,7 @@ actor LiveGate {
         return false
     }
 
-    private func configEdits(of node: String) async throws(RepairError) -> ConfigEdits? {
+    private func configEdits(of node: NodeName) async throws(RepairError) -> ConfigEdits? {
         guard hosts.canAccessHost(of: node), let sources = await connections.sources(for: node) else {
             return nil
         }
@@ -100,9 +100,9 @@ actor LiveGate {
     }
 
     /// Records a completed action, since earlier steps determine which master a stopped node will sync from.
-    func apply(_ action: Action, on node: String) { gate.apply(action, on: node) }
+    func apply(_ action: Action, on node: NodeName) { gate.apply(action, on: node) }
 
-    private func affectedNodes(by action: Action, node: String) -> Set<String> {
+    private func affectedNodes(by action: Action, node: NodeName) -> Set<NodeName> {
         var nodes: Set = [node]
         switch action {
         case .rewriteConfig, .saveUsers, .forget: return []
@@ -111,7 +111,7 @@ actor LiveGate {
                 [move.source.node, move.target.node] + gate.copies.attachedReplicas(of: move.source.node).map(\.node)
             )
         case .replicaOf, .switchOver, .meet, .onHost(.edit):
-            if let other = action.address { nodes.insert(gate.copies.node(at: other.description)) }
+            if let other = action.address { nodes.insert(gate.copies.node(at: other)) }
         case .replicate(let id): nodes.formUnion([gate.name(of: id)].compactMap(\.self))
         case .addSlots, .addSlotRange, .deleteSlots, .assignSlot, .closeSlots, .bumpEpoch: return nodes.union(masters)
         default: break
@@ -136,9 +136,9 @@ actor LiveGate {
         return Set(answers.compactMap(\.integer)) == [0, 1]
     }
 
-    private var masters: [String] { gate.nodes.filter { $1.isMaster && $1.id != nil }.map(\.key) }
+    private var masters: [NodeName] { gate.nodes.filter { $1.isMaster && $1.id != nil }.map(\.key) }
 
-    private func refresh(_ nodes: Set<String>) async {
+    private func refresh(_ nodes: Set<NodeName>) async {
         let queries = [RESPCommand("INFO"), RESPCommand("INFO", "commandstats"), RESPCommand("CLUSTER", "NODES")]
         let silent = nodes.filter { [.unknown, .none].contains(gate.copies[$0].place) }
         let known = Array(nodes).filter { connections.endpoints[$0] != nil }
@@ -164,20 +164,20 @@ actor LiveGate {
         }
     }
 
-    private func master(of old: DataCopy, info: InfoText) -> String? {
+    private func master(of old: DataCopy, info: InfoText) -> NodeName? {
         guard let host = info["master_host"], let port = info.integer("master_port") else {
             // A replaced master may not have learned of its successor yet.
             return old.process?.isMaster == false ? nil : old.master
         }
         let advertised = Endpoint(host: host, port: port)
         let master = gate.copies.node(
-            at: (Endpoint(old.node).map(advertised.advertised(by:)) ?? advertised).description
+            at: old.node.endpoint.map(advertised.advertised(by:)) ?? advertised
         )
         return gate.copies.contains(master) ? master : old.master ?? master
     }
 
     /// Counts the keys in the slots that the action affects, and compares with DBSIZE to find hidden keys.
-    private func countKeys(for action: Action, on node: String) async {
+    private func countKeys(for action: Action, on node: NodeName) async {
         var slots = SlotSet()
         var nodes = masters
         switch action {

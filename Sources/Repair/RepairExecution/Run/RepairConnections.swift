@@ -35,7 +35,7 @@ actor RepairConnections {
     enum Lane: Hashable { case main, survey, handOver, lock, vitalSigns, login, gate, backup }
 
     private struct ConnectionKey: Hashable {
-        let node: String
+        let node: NodeName
         let lane: Lane
         let database: Int
     }
@@ -43,20 +43,20 @@ actor RepairConnections {
     let access: ClusterAccess
     nonisolated var clock: any MonotonicClock { access.clock }
     /// Nodes by name, with the address at which they were reached.
-    let endpoints: [String: Endpoint]
+    let endpoints: [NodeName: Endpoint]
     /// Local nodes that are known by a loopback address; only these nodes may be sent a loopback address.
-    private let localNodes: Set<String>
+    private let localNodes: Set<NodeName>
     /// Nodes whose files and processes are on this host.
-    let nodesOnThisHost: Set<String>
+    let nodesOnThisHost: Set<NodeName>
     private var vault: SecretVault
     /// Connections that are open or still connecting.
     private var connections: [ConnectionKey: Task<any RepairConnection, any Error>] = [:]
     private var lastReplies: [ConnectionKey: ContinuousClock.Instant] = [:]
     private let connect: Connector
     /// The password that each node last accepted, or that this repair has set since; empty if the node requires none.
-    private var passwords: [String: Secret] = [:]
+    private var passwords: [NodeName: Secret] = [:]
     private var lastMove: SlotMove?
-    private var evicting: [String: Bool] = [:]
+    private var evicting: [NodeName: Bool] = [:]
 
     init(access: ClusterAccess, examination: Examination, connect: @escaping Connector = network) {
         self.connect = connect
@@ -80,7 +80,7 @@ actor RepairConnections {
     /// Sends one command and returns its reply; error replies are returned, not thrown.
     func send(
         _ command: RESPCommand,
-        to node: String,
+        to node: NodeName,
         lane: Lane = .main,
         within: Duration = .seconds(10)
     ) async throws(RepairError) -> RESPValue {
@@ -90,7 +90,7 @@ actor RepairConnections {
     }
 
     /// The CLUSTER NODES of a node.
-    func view(of node: String) async throws(RepairError) -> ClusterNodes {
+    func view(of node: NodeName) async throws(RepairError) -> ClusterNodes {
         let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)
         guard let text = reply.string else {
             throw RepairError("CLUSTER NODES failed on \(node): \(reply.error?.description ?? "unexpected reply")")
@@ -105,7 +105,7 @@ actor RepairConnections {
     }
 
     /// Sends commands as a transaction and returns the last reply, or the first error.
-    func sendTransaction(_ commands: [RESPCommand], to node: String) async throws(RepairError) -> RESPValue {
+    func sendTransaction(_ commands: [RESPCommand], to node: NodeName) async throws(RepairError) -> RESPValue {
         guard commands.count > 1 else { return try await send(commands[0], to: node) }
         let replies = try await sendAll([RESPCommand("MULTI")] + commands + [RESPCommand("EXEC")], to: node)
         let results = replies.last?.array ?? []
@@ -117,7 +117,8 @@ actor RepairConnections {
     }
 
     /// Sends each command after ASKING, as a node that is importing the slot requires, and returns their replies.
-    func sendAsking(_ commands: [RESPCommand], to node: String, database: Int) async throws(RepairError) -> [RESPValue]
+    func sendAsking(_ commands: [RESPCommand], to node: NodeName, database: Int) async throws(RepairError)
+        -> [RESPValue]
     {
         let batch = commands.flatMap { [RESPCommand("ASKING"), $0] }
         let replies = try await sendAll(batch, to: node, database: database, within: .seconds(60))
@@ -127,7 +128,7 @@ actor RepairConnections {
     /// Pipelines commands and returns their replies.
     func sendAll(
         _ commands: [RESPCommand],
-        to node: String,
+        to node: NodeName,
         lane: Lane = .main,
         database: Int = 0,
         within: Duration = .seconds(10)
@@ -193,7 +194,7 @@ actor RepairConnections {
     }
 
     /// Keeps later connections from trying the old password, which the server would log as an authentication failure.
-    private func notePassword(setBy command: RESPCommand, at node: String) {
+    private func notePassword(setBy command: RESPCommand, at node: NodeName) {
         guard command.argv.count == 4, (0..<3).map(command.keyword) == ["CONFIG", "SET", "REQUIREPASS"],
             let endpoint = endpoints[node], access.username == nil
         else { return }
@@ -203,7 +204,7 @@ actor RepairConnections {
     }
 
     /// The sources for examining one node and its files, with the node's current password.
-    func sources(for node: String) -> Sources? {
+    func sources(for node: NodeName) -> Sources? {
         guard let endpoint = endpoints[node] else { return nil }
         var sources = Sources(seeds: [endpoint], access: access)
         if let password = passwords[node], !password.isEmpty { sources.access.nodePasswords[endpoint] = password }
@@ -221,7 +222,7 @@ actor RepairConnections {
         }
     }
 
-    private func failure(_ error: any Error, on node: String) -> RepairError {
+    private func failure(_ error: any Error, on node: NodeName) -> RepairError {
         guard let error = error as? ConnectionError else {
             return error as? RepairError ?? RepairError("\(node): \(error)")
         }
@@ -237,7 +238,7 @@ actor RepairConnections {
     /// Throws if the command would give a loopback address to a node on another host.
     ///
     /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
-    func refuseLocalAddress(in command: RESPCommand, to node: String) throws(RepairError) {
+    func refuseLocalAddress(in command: RESPCommand, to node: NodeName) throws(RepairError) {
         let hostArgument: (name: String, place: Int)? =
             switch (command.name, command.keyword(at: 1)) {
             case ("CLUSTER", "MEET"): ("CLUSTER MEET", 2)
@@ -256,7 +257,7 @@ actor RepairConnections {
     // MARK: - Queries
 
     /// Whether a replica reaches the offset that its master has now.
-    func catchesUp(_ replica: String, with master: String, until deadline: ContinuousClock.Instant)
+    func catchesUp(_ replica: NodeName, with master: NodeName, until deadline: ContinuousClock.Instant)
         async throws(RepairError) -> Bool
     {
         let query = RESPCommand("INFO", "replication")
@@ -306,7 +307,7 @@ actor RepairConnections {
     }
 
     /// The databases in which a node holds keys.
-    func databases(of node: String, lane: Lane = .main) async throws(RepairError) -> [Int] {
+    func databases(of node: NodeName, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
         guard let text = reply.string else {
             throw RepairError("INFO keyspace failed on \(node): \(reply.error?.description ?? "unexpected reply")")
@@ -315,7 +316,7 @@ actor RepairConnections {
     }
 
     /// How many keys a node holds in each of the slots, in all databases together.
-    func keyCounts(in slots: [Int], at node: String, lane: Lane = .main) async throws(RepairError) -> [Int] {
+    func keyCounts(in slots: [Int], at node: NodeName, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let queries = slots.map { RESPCommand("CLUSTER", "COUNTKEYSINSLOT", .number($0)) }
         var sums = slots.map { _ in 0 }
         for database in try await databases(of: node, lane: lane) {
@@ -331,7 +332,7 @@ actor RepairConnections {
     }
 
     /// The number of keys that DBSIZE counts but CLUSTER COUNTKEYSINSLOT does not, across all databases.
-    func hiddenKeyCount(at node: String, lane: Lane = .main) async throws(RepairError) -> Int {
+    func hiddenKeyCount(at node: NodeName, lane: Lane = .main) async throws(RepairError) -> Int {
         var sum = 0
         for database in try await databases(of: node, lane: lane) {
             let replies = try await sendAll(
@@ -350,7 +351,7 @@ actor RepairConnections {
     }
 
     /// Whether the node evicts keys at its maxmemory; the result is cached.
-    func evicts(_ node: String) async throws(RepairError) -> Bool {
+    func evicts(_ node: NodeName) async throws(RepairError) -> Bool {
         if let known = evicting[node] { return known }
         let info = InfoText(try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string ?? "")
         let evicts = info["maxmemory"] != "0" && info["maxmemory_policy"] != "noeviction"
@@ -359,7 +360,7 @@ actor RepairConnections {
     }
 
     /// Throws unless that many more bytes fit below the node's maxmemory.
-    func requireRoom(for bytes: Int, at node: String) async throws(RepairError) {
+    func requireRoom(for bytes: Int, at node: NodeName) async throws(RepairError) {
         guard bytes > 0, let text = try await send(RESPCommand("INFO", "memory"), to: node, lane: .gate).string else {
             return
         }
@@ -396,7 +397,7 @@ actor RepairConnections {
         return RESPCommand(name, arguments: resolved)
     }
 
-    private func code(of library: String, at node: String) async throws(RepairError) -> [UInt8] {
+    private func code(of library: String, at node: NodeName) async throws(RepairError) -> [UInt8] {
         let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
         let reply = try await send(query, to: node)
         guard let code = reply.array?.first?["library_code"]?.bytes else {
@@ -408,7 +409,7 @@ actor RepairConnections {
     }
 
     /// The rules after `user NAME` in ACL LIST; they hold hashes of passwords, so all of them are secret.
-    private func aclRules(of user: String, at node: String) async throws(RepairError) -> [RESPCommand.Argument] {
+    private func aclRules(of user: String, at node: NodeName) async throws(RepairError) -> [RESPCommand.Argument] {
         let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
         guard let lines = reply.array?.compactMap(\.string) else {
             throw RepairError("ACL LIST failed on \(node): \(reply.error?.description ?? "unexpected reply")")
@@ -428,7 +429,7 @@ actor RepairConnections {
     }
 
     /// How another server would authenticate to this node; empty if it requires no password.
-    func credentials(for node: String) -> [RESPCommand.Argument] {
+    func credentials(for node: NodeName) -> [RESPCommand.Argument] {
         if let username = access.username, let password = password(ofUserAt: node) {
             return ["AUTH2", .text(username), .secret(password.reveal(), named: "password")]
         }
@@ -436,8 +437,8 @@ actor RepairConnections {
         return password(ofUserAt: node).map { ["AUTH", .secret($0.reveal(), named: "password")] } ?? []
     }
 
-    private func password(ofUserAt node: String) -> Secret? {
-        access.password(for: endpoints[node] ?? Endpoint(node) ?? Endpoint(host: node, port: 0))
+    private func password(ofUserAt node: NodeName) -> Secret? {
+        access.password(for: endpoints[node] ?? node.endpoint ?? Endpoint(host: node.text, port: 0))
     }
 
     // MARK: - Connecting
@@ -446,7 +447,7 @@ actor RepairConnections {
         -> any RepairConnection
     {
         let node = line.node
-        guard let endpoint = endpoints[node] ?? Endpoint(node) else {
+        guard let endpoint = endpoints[node] ?? node.endpoint else {
             throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
         }
         var access = access
@@ -470,12 +471,12 @@ actor RepairConnections {
     /// Tries each possible password: the default user's may differ from requirepass, and a repair changes both.
     private func authenticate(
         _ connection: any RepairConnection,
-        at node: String,
+        at node: NodeName,
         until deadline: ContinuousClock.Instant
     )
         async throws
     {
-        let username = (endpoints[node] ?? Endpoint(node)).flatMap(access.user(for:))
+        let username = (endpoints[node] ?? node.endpoint).flatMap(access.user(for:))
         let requirepass = username == nil ? vault[node, "requirepass"] : nil
         let candidates =
             [passwords[node], password(ofUserAt: node), requirepass].compactMap(\.self) + access.fallbackPasswords

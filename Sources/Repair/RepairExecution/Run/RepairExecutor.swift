@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 import Examination
 import Facts
@@ -37,7 +37,7 @@ package struct RepairExecutor: Sendable {
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
         /// All steps are done, but this replica has not finished connecting.
-        case linkPending(replica: String)
+        case linkPending(replica: NodeName)
     }
 
     /// The result of a step.
@@ -85,7 +85,7 @@ package struct RepairExecutor: Sendable {
     /// Gives replicas ten seconds to connect: they may retry only once a second, and a full sync starts after five more.
     ///
     /// A link that takes longer is reported, but is not a failure: a large sync takes minutes.
-    func awaitLinks(of replicas: [String], report: (Event) -> Void) async {
+    func awaitLinks(of replicas: [NodeName], report: (Event) -> Void) async {
         let deadline = connections.clock.now + .seconds(10)
         for replica in replicas {
             let isUp = await connections.wait(
@@ -515,7 +515,7 @@ package struct RepairExecutor: Sendable {
 /// The datasets that this round has backed up, in their state at that time.
 private final class BackedUpDatasets: Sendable {
     private struct State: Hashable {
-        let node: String
+        let node: NodeName
         let keys: Int?
         /// The number of write commands; a master's offset also counts pings, and needs a backlog to advance at all.
         let writes: Int?

@@ -1,3 +1,4 @@
+package import ClusterModel
 package import Examination
 import Localization
 package import Nodes
@@ -10,7 +11,7 @@ package struct RepairUndo: Sendable {
     package let steps: [UndoStep]
     private let journal: Journal
     /// The entries that earlier runs have reverted on each node, and that a rewrite of its file may change.
-    private let reverted: [String: [String]]
+    private let reverted: [NodeName: [String]]
 
     /// Reads what is left to undo.
     ///
@@ -26,7 +27,10 @@ package struct RepairUndo: Sendable {
         cluster = ClusterIdentity(targets: targets, members: first.members ?? [])
         let done = Set(entries.filter { $0.event == .done }.compactMap(\.step))
         let undone = entries.filter { $0.event == .undone }
-        reverted = Dictionary(undone.map { ($0.node ?? "", $0.reverted ?? []) }, uniquingKeysWith: +)
+        reverted = Dictionary(
+            undone.compactMap { entry in entry.node.map { ($0, entry.reverted ?? []) } },
+            uniquingKeysWith: +
+        )
         // A resumed step has several attempts; it has changed nothing only if each of them was rejected.
         var attempts: [JournalEntry] = []
         for entry in entries {
@@ -105,7 +109,7 @@ package struct RepairUndo: Sendable {
         var reverted = reverted
         let edits = ConfigEdits(examination.store, language: .current)
         for var step in steps {
-            let node = step.nodes.first ?? ""
+            guard let node = step.nodes.first else { continue }
             step.rewrite.changes = reverted[node] ?? []
             let problem = await step.runUndo(connections, gate: gate, progress: progress)
             if problem == nil {
@@ -141,7 +145,7 @@ package struct RepairUndo: Sendable {
     }
 
     /// The entries that the step reverts, without those that have been edited since the repair persisted them.
-    private func uneditedEntries(of step: UndoStep, on node: String, in edits: ConfigEdits) -> [String] {
+    private func uneditedEntries(of step: UndoStep, on node: NodeName, in edits: ConfigEdits) -> [String] {
         let rewrites = steps.filter {
             $0.action.rewritesFile && $0.isKnownToHaveRun && $0.nodes == [node] && $0.number > step.number
                 && $0.planned?.stage == step.planned?.stage
@@ -154,10 +158,10 @@ package struct RepairUndo: Sendable {
 /// The undo of one step.
 package struct UndoStep: Sendable {
     package let number: Int
-    package let nodes: [String]
+    package let nodes: [NodeName]
     package let argv: [CommandWord]
     package let action: Action
-    private let nodesRequiredEmpty: [String]
+    private let nodesRequiredEmpty: [NodeName]
     /// Whether the step definitely ran.
     fileprivate let isKnownToHaveRun: Bool
     /// The step that is undone; nil if the journal has no plan.

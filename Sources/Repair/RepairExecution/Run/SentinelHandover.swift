@@ -13,7 +13,7 @@ struct SentinelHandover {
     private static let promotionTimeout: Duration = .seconds(20)
 
     let plan: RepairStep.Handover
-    let sentinel: String
+    let sentinel: NodeName
     let group: String
     let connections: RepairConnections
 

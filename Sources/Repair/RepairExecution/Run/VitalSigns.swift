@@ -42,19 +42,19 @@ struct VitalSigns: Sendable {
     private static let significantKeyCount = 8
 
     /// Nodes that responded, by name.
-    var nodes: [String: Node] = [:]
+    var nodes: [NodeName: Node] = [:]
     /// Slots that are served to a client using this node's slot map.
-    var served: [String: SlotSet] = [:]
+    var served: [NodeName: SlotSet] = [:]
     /// Members that this node knows.
-    var known: [String: Set<NodeID>] = [:]
+    var known: [NodeName: Set<NodeID>] = [:]
 
     /// The number of keys in each migrating slot, on the source and the target combined.
     var slotKeys: [Int: Int] = [:]
     /// By the master that had the keys before the step.
-    var lookups: [String: KeyLookup] = [:]
+    var lookups: [NodeName: KeyLookup] = [:]
 
     /// The master that serves a key now, given the master that served the key before.
-    func master(of key: [UInt8], formerly node: String) -> String? {
+    func master(of key: [UInt8], formerly node: NodeName) -> NodeName? {
         guard nodes[node]?.id != nil else { return nodes[node]?.isMaster == true ? node : nil }
         let slot = HashSlot.of(key: key)
         let owners = nodes.filter { $1.isMaster && $1.isServing && $1.slots.contains(slot) }
@@ -146,7 +146,7 @@ struct VitalSigns: Sendable {
         losses(at: nodes.filter { $1.isMaster || before.nodes[$0]?.isMaster == true }.keys, since: before)
     }
 
-    private func losses(at names: some Sequence<String>, since before: VitalSigns) -> KeyRemovalCounters {
+    private func losses(at names: some Sequence<NodeName>, since before: VitalSigns) -> KeyRemovalCounters {
         names.compactMap { nodes[$0]?.losses.since(before.nodes[$0]?.losses ?? KeyRemovalCounters()) }
             .reduce(KeyRemovalCounters(), +)
     }
@@ -175,9 +175,9 @@ struct VitalSigns: Sendable {
             .reduce(0) { $0.plus($1.keys) }
     }
 
-    private var linked: Set<String> { Set(nodes.filter { !$1.isMaster && $1.linkIsUp }.keys) }
+    private var linked: Set<NodeName> { Set(nodes.filter { !$1.isMaster && $1.linkIsUp }.keys) }
 
-    private static func list(_ names: Set<String>) -> String? {
+    private static func list(_ names: Set<NodeName>) -> String? {
         names.isEmpty ? nil : names.sorted().joined(separator: ", ")
     }
 }

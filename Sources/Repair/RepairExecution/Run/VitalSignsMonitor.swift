@@ -16,19 +16,19 @@ actor VitalSignsMonitor {
     private static let timeout: Duration = .seconds(15)
 
     private let connections: RepairConnections
-    private let nodes: [String]
+    private let nodes: [NodeName]
     /// Names of nodes by the address that the cluster has for them.
-    private let names: [String: String]
+    private let names: [NodeName: NodeName]
     private var last: VitalSigns?
-    private var knownKeys: [String: KnownKeys] = [:]
+    private var knownKeys: [NodeName: KnownKeys] = [:]
     /// These masters are not asked again, because each refusal would be counted in their ACL LOG.
-    private var unsampledMasters: Set<String> = []
+    private var unsampledMasters: Set<NodeName> = []
 
     init(connections: RepairConnections, examination: Examination) {
         let answered = examination.sample.nodes.filter { $0.state == .answered }
         self.connections = connections
         nodes = answered.map(\.name).sorted()
-        names = Dictionary(answered.map { ($0.nodes?.myself?.endpoint?.description ?? $0.name, $0.name) }) { $1 }
+        names = Dictionary(answered.map { ($0.nodes?.myself?.endpoint.map(NodeName.init) ?? $0.name, $0.name) }) { $1 }
     }
 
     /// Records the baseline that no step may worsen.
@@ -40,7 +40,7 @@ actor VitalSignsMonitor {
         last = signs
         last?.slotKeys = [:]
         knownKeys = [:]
-        await withTaskGroup(of: (String, KnownKeys?).self) { [connections] group in
+        await withTaskGroup(of: (NodeName, KnownKeys?).self) { [connections] group in
             for (name, node) in signs.nodes where node.isMaster && node.isServing && !unsampledMasters.contains(name) {
                 guard let database = node.largestDatabase else { continue }
                 let router: KnownKeys.Router = { signs.master(of: $0, formerly: name) }
@@ -55,12 +55,12 @@ actor VitalSignsMonitor {
         }
     }
 
-    private func lookUpKnownKeys(in signs: VitalSigns) async -> [String: VitalSigns.KeyLookup] {
-        await withTaskGroup(of: (String, VitalSigns.KeyLookup).self) { group in
+    private func lookUpKnownKeys(in signs: VitalSigns) async -> [NodeName: VitalSigns.KeyLookup] {
+        await withTaskGroup(of: (NodeName, VitalSigns.KeyLookup).self) { group in
             for (name, keys) in knownKeys {
                 group.addTask { (name, await keys.lookUp { signs.master(of: $0, formerly: name) }) }
             }
-            var lookups: [String: VitalSigns.KeyLookup] = [:]
+            var lookups: [NodeName: VitalSigns.KeyLookup] = [:]
             for await (name, lookup) in group { lookups[name] = lookup }
             return lookups
         }
@@ -124,9 +124,9 @@ actor VitalSignsMonitor {
 
     private func measure() async -> VitalSigns {
         var signs = VitalSigns()
-        var maps: [String: ClusterNodes] = [:]
+        var maps: [NodeName: ClusterNodes] = [:]
         let distance = max(1, nodes.count / Self.observerCount)
-        await withTaskGroup(of: (String, VitalSigns.Node?, ClusterNodes?).self) { group in
+        await withTaskGroup(of: (NodeName, VitalSigns.Node?, ClusterNodes?).self) { group in
             for (index, node) in nodes.enumerated() {
                 let observes = index.isMultiple(of: distance)
                 group.addTask { await self.ask(node, observes: observes) }
@@ -148,7 +148,7 @@ actor VitalSignsMonitor {
         return signs
     }
 
-    private func ask(_ node: String, observes: Bool) async -> (String, VitalSigns.Node?, ClusterNodes?) {
+    private func ask(_ node: NodeName, observes: Bool) async -> (NodeName, VitalSigns.Node?, ClusterNodes?) {
         let sections = ["keyspace", "replication", "stats", "commandstats"].map { RESPCommand("INFO", .text($0)) }
         let own = sections + [RESPCommand("CLUSTER", "MYID"), RESPCommand("CLUSTER", "INFO")]
         let queries = own + (observes ? [RESPCommand("CLUSTER", "NODES")] : [])
@@ -171,17 +171,17 @@ actor VitalSignsMonitor {
     // MARK: - The clients' view
 
     private struct NodeQuery: Hashable {
-        let address: String
+        let address: NodeName
         let slot: Int
     }
 
     /// Follows each slot map as a client would, and requests a key in each slot range.
-    private func served(_ maps: [String: ClusterNodes], refusing: Set<String>) async -> [String: SlotSet] {
-        var ranges: [String: [(query: NodeQuery, slots: ClosedRange<Int>)]] = [:]
+    private func served(_ maps: [NodeName: ClusterNodes], refusing: Set<NodeName>) async -> [NodeName: SlotSet] {
+        var ranges: [NodeName: [(query: NodeQuery, slots: ClosedRange<Int>)]] = [:]
         for (node, map) in maps {
             ranges[node] = map.nodes.filter { $0.isMaster && $0.flags.isDisjoint(with: [.fail, .pfail, .noaddr]) }
                 .flatMap { owner in
-                    let advertised = owner.endpoint?.description ?? node
+                    let advertised = owner.endpoint.map(NodeName.init) ?? node
                     let address = owner.isMyself ? node : names[advertised] ?? advertised
                     return owner.slots.ranges.map { (NodeQuery(address: address, slot: $0.lowerBound), $0) }
                 }
@@ -205,7 +205,7 @@ actor VitalSignsMonitor {
             switch error.code {
             case "MOVED":
                 guard let advertised = error.text.split(separator: " ").last.map(String.init) else { continue }
-                moved[query] = NodeQuery(address: names[advertised] ?? advertised, slot: query.slot)
+                moved[query] = NodeQuery(address: names[NodeName(advertised)] ?? NodeName(advertised), slot: query.slot)
             case "CLUSTERDOWN", "LOADING", "MASTERDOWN", "BUSY", "NOAUTH": continue
             // ASK counts as served; so does an error because the user may not read keys.
             default: answered.insert(query)

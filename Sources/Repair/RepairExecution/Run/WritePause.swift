@@ -9,7 +9,7 @@ import RepairPlanning
 actor WritePause {
     private static let lease: Duration = .seconds(10)
 
-    private let node: String
+    private let node: NodeName
     private let connections: RepairConnections
     private let limitText: String
     private let end: ContinuousClock.Instant

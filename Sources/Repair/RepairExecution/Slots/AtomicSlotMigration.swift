@@ -13,8 +13,8 @@ struct AtomicSlotMigration {
     let move: SlotMove
     let report: @Sendable (String) -> Void
 
-    private var source: String { move.source.node }
-    private var target: String { move.target.node }
+    private var source: NodeName { move.source.node }
+    private var target: NodeName { move.target.node }
 
     /// - Returns: whether the target now owns the slots; if not, nothing was changed.
     func run(_ slots: [Int]) async throws(RepairError) -> Bool {

@@ -1,3 +1,4 @@
+import ClusterModel
 import Keyspace
 import RESP
 
@@ -21,8 +22,8 @@ struct KeyComparison {
 
     let connections: RepairConnections
     let key: [UInt8]
-    let source: String
-    let target: String
+    let source: NodeName
+    let target: NodeName
     let database: Int
 
     /// - Parameter bytes: the estimated size of the key in memory.
@@ -138,14 +139,14 @@ struct KeyComparison {
         (try await ask([command], of: source)[0], try await ask([command], of: target)[0])
     }
 
-    private func ask(_ commands: [RESPCommand], of node: String) async throws(RepairError) -> [RESPValue] {
+    private func ask(_ commands: [RESPCommand], of node: NodeName) async throws(RepairError) -> [RESPValue] {
         let replies = try await replies(to: commands, from: node)
         guard let error = replies.lazy.compactMap(\.error).first else { return replies }
         // The rest of the error may quote the key.
         throw RepairError("\(node) rejected \(commands[0].name) with \(error.code)")
     }
 
-    private func replies(to commands: [RESPCommand], from node: String) async throws(RepairError) -> [RESPValue] {
+    private func replies(to commands: [RESPCommand], from node: NodeName) async throws(RepairError) -> [RESPValue] {
         try await connections.sendAsking(commands, to: node, database: database)
     }
 }

@@ -25,8 +25,8 @@ struct KeyMigrator {
     /// See `RepairOptions.keepsDuplicates`.
     var keepsDuplicates = false
 
-    private var source: String { move.source.node }
-    private var target: String { move.target.node }
+    private var source: NodeName { move.source.node }
+    private var target: NodeName { move.target.node }
 
     /// - Parameter known: an earlier survey of the slots, if any.
     func migrateKeys(in slots: [Int], known: KeySurvey? = nil) async throws(RepairError) -> MigratedKeys {
@@ -283,7 +283,7 @@ struct KeyMigrator {
     }
 
     /// The node that does not claim the slot; nil if both nodes claim it, since both may then have clients.
-    func importingNode(of slot: Int) async throws(RepairError) -> String? {
+    func importingNode(of slot: Int) async throws(RepairError) -> NodeName? {
         for node in [target, source] where try await connections.view(of: node).myself?.slots.contains(slot) == false {
             return node
         }
@@ -291,7 +291,7 @@ struct KeyMigrator {
     }
 
     /// Renames a key to `{TAG}rcdoctor-duplicate:UNIX-TIME:KEY`, where the tag keeps it in its slot.
-    private func rename(_ key: [UInt8], at node: String) async throws(RepairError) {
+    private func rename(_ key: [UInt8], at node: NodeName) async throws(RepairError) {
         let slot = HashSlot.of(key: key)
         let tag = (0...).first { HashSlot.of(key: Array(String($0).utf8)) == slot } ?? 0
         let name = Array("{\(tag)}\(Self.duplicateMark):\(Int(Date.now.timeIntervalSince1970)):".utf8) + key

@@ -19,8 +19,8 @@ struct SlotMigrator {
     var keepsDuplicates = false
     let report: @Sendable (String) -> Void
 
-    private var source: String { move.source.node }
-    private var target: String { move.target.node }
+    private var source: NodeName { move.source.node }
+    private var target: NodeName { move.target.node }
 
     /// - Returns: how many identical duplicate keys were merged.
     @discardableResult
@@ -195,7 +195,7 @@ struct SlotMigrator {
         return Array(move.slots.intersection(from.slots.union(set)).subtracting(settled))
     }
 
-    private func ownEntry(of node: String) async throws(RepairError) -> ClusterNode {
+    private func ownEntry(of node: NodeName) async throws(RepairError) -> ClusterNode {
         guard let own = try await connections.view(of: node).myself else {
             throw RepairError("CLUSTER NODES on \(node) has no myself entry")
         }
@@ -245,7 +245,7 @@ struct SlotMigrator {
 
     private func setSlots(
         _ slots: [Int],
-        node: String,
+        node: NodeName,
         state: String,
         id: NodeID?,
         lane: RepairConnections.Lane = .main,

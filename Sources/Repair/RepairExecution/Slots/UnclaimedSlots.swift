@@ -17,8 +17,8 @@ struct UnclaimedSlots {
     let connections: RepairConnections
     let move: SlotMove
 
-    private var source: String { move.source.node }
-    private var target: String { move.target.node }
+    private var source: NodeName { move.source.node }
+    private var target: NodeName { move.target.node }
 
     /// Clears the target's marks on the source's slots.
     ///
@@ -68,7 +68,7 @@ struct UnclaimedSlots {
     }
 
     /// MEET makes a node send a packet within 100 ms; where it is refused, the next ping does the same.
-    private func ping(from node: String, view: ClusterNodes) async {
+    private func ping(from node: NodeName, view: ClusterNodes) async {
         guard let known = view[move.target.id], let bus = known.busPort else { return }
         let arguments: [RESPCommand.Argument] = ["MEET", .text(known.host), .number(known.port), .number(bus)]
         _ = try? await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: node)

@@ -15,10 +15,10 @@ struct AdviceFacts {
     let examination: Examination
     let language: Language
     /// The addresses of all nodes, the seeds first.
-    private(set) var nodes: [String] = []
+    private(set) var nodes: [NodeName] = []
     /// The addresses of the nodes that responded.
-    private(set) var running: [String] = []
-    private var rows: [String: Row] = [:]
+    private(set) var running: [NodeName] = []
+    private var rows: [NodeName: Row] = [:]
     /// The rows of `sentinel_monitor`, if only files were examined.
     private var monitors: [Row] = []
 
@@ -31,7 +31,7 @@ struct AdviceFacts {
             }
         }
         for row in found ?? [] {
-            guard let node = String.fromDatabaseValue(row["node"]), ShellLine.accepts(node) else { continue }
+            guard let node = NodeName.fromDatabaseValue(row["node"]), ShellLine.accepts(node.text) else { continue }
             nodes.append(node)
             rows[node] = row
             if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
@@ -44,15 +44,16 @@ struct AdviceFacts {
     }
 
     /// A column of `query`; nil if it is NULL.
-    subscript(node: String?, column: String) -> String? {
+    subscript(node: NodeName?, column: String) -> String? {
         let value: FactValue? = node.flatMap { rows[$0]?[column] }
         return value.flatMap { !$0.isNull && ShellLine.accepts($0.description) ? $0.description : nil }
     }
 
-    func role(of node: String?) -> Role? { node.flatMap { rows[$0]?.role } }
+    func role(of node: NodeName?) -> Role? { node.flatMap { rows[$0]?.role } }
+    private func master(of node: NodeName?) -> NodeName? { self[node, "master"].map(NodeName.init) }
 
     var isCluster: Bool { examination.diagnosis.cluster.topology == .cluster }
-    var servers: [String] { running.filter { self.role(of: $0) != .sentinel } }
+    var servers: [NodeName] { running.filter { self.role(of: $0) != .sentinel } }
 
     /// A representative container, preferably a running one; nil unless Kubernetes or Docker was queried.
     var anyContainer: ServerContainer? {
@@ -60,59 +61,64 @@ struct AdviceFacts {
         return all.first { $0.state == .running } ?? all.first
     }
 
-    func container(of node: String?) -> ServerContainer? { node.flatMap { examination.hosts.containers[$0] } }
+    func container(of node: NodeName?) -> ServerContainer? { node.flatMap { examination.hosts.containers[$0] } }
 
-    func origin(of node: String?) -> SettingOrigin? {
+    func origin(of node: NodeName?) -> SettingOrigin? {
         (container(of: node) ?? anyContainer).map {
             SettingOrigin(of: $0, server: examination.member(node), language: language)
         }
     }
 
     /// Nil for a placeholder, and for a name that was made up for a server in pasted text.
-    func endpoint(of node: String?) -> Endpoint? {
-        node.flatMap { Endpoint($0) }.flatMap { Endpoint.isPlaceholder($0.host) ? nil : $0 }
+    func endpoint(of node: NodeName?) -> Endpoint? {
+        node.flatMap(\.endpoint).flatMap { Endpoint.isPlaceholder($0.host) ? nil : $0 }
     }
 
     /// `valkey` or `redis`; an unreachable node is assumed to match the others.
-    func flavour(of node: String?) -> String {
+    func flavour(of node: NodeName?) -> String {
         self[node, "flavour"] ?? self[running.first, "flavour"] == "valkey" ? "valkey" : "redis"
     }
 
     /// The value of a property, with spaces between the items of a list; nil or empty if it is not known.
-    func value(_ property: AdviceReference.Property, of node: String) -> String? {
-        func having(role: Role) -> [String] { running.filter { self.role(of: $0) == role } }
-        func replicas(of master: String) -> [String] { running.filter { self[$0, "master"] == master } }
+    ///
+    /// - Parameter node: nil if the finding is about no particular node.
+    func value(_ property: AdviceReference.Property, of node: NodeName?) -> String? {
+        func having(role: Role) -> [NodeName] { running.filter { self.role(of: $0) == role } }
+        func replicas(of master: NodeName?) -> [NodeName] {
+            running.filter { master != nil && self.master(of: $0) == master }
+        }
         switch property {
         case .host: return endpoint(of: node)?.host
-        case .port: return Endpoint(node).map { String($0.port) }
-        case .busPort: return self[node, "bus_port"] ?? Endpoint(node).map { String($0.port + NodePorts.busOffset) }
+        case .port: return node?.endpoint.map { String($0.port) }
+        case .busPort: return self[node, "bus_port"] ?? node?.endpoint.map { String($0.port + NodePorts.busOffset) }
         case .group where examination.kind == .files: return monitors.first { $0["server"] == node }?["name"]
         case .sentinels where examination.kind == .files:
-            return monitors.filter { node.isEmpty || $0["server"] == node }.map { $0["sentinel"] as String }
+            return monitors.filter { node == nil || $0["server"] == node }.map { $0["sentinel"] as String }
                 .withoutDuplicates.joined(separator: " ")
-        case .group: return examination.copies.sentinels.first { $0.members.contains(node) }?.group
+        case .group: return examination.copies.sentinels.first { node.map($0.members.contains) == true }?.group
         case .id, .pid, .dir, .configFile, .master: return self[node, property.rawValue]
         case .flavour: return flavour(of: node)
         case .cli: return CommandRenderer(facts: self).client(for: node)
         case .volumeAdvice: return origin(of: node)?.volumeAdvice
-        case .replica: return examination.copies.successors(among: replicas(of: node)).first?.node
+        case .replica: return examination.copies.successors(among: replicas(of: node)).first?.node.text
         case .peer:
-            return running.first { self[$0, "host"] != Endpoint(node)?.host } ?? running.first { $0 != node }
+            let onOtherHost = running.first { self[$0, "host"] != node?.endpoint?.host }
+            return (onOtherHost ?? running.first { $0 != node })?.text
         case .shard:
-            let master = self[node, "master"] ?? node
+            guard let master = master(of: node) ?? node else { return nil }
             let members = replicas(of: master) + (running.contains(master) ? [master] : [])
-            return members.isEmpty ? node : members.joined(separator: " ")
-        case .servers where !isCluster && !node.isEmpty:
+            return members.isEmpty ? node?.text : members.joined(separator: " ")
+        case .servers:
+            guard !isCluster, let node else { return servers.joined(separator: " ") }
             return examination.copies.shard(of: node).map(\.node).filter(servers.contains).joined(separator: " ")
-        case .servers: return servers.joined(separator: " ")
         case .masters: return having(role: .master).joined(separator: " ")
         case .sentinels: return having(role: .sentinel).joined(separator: " ")
-        case .seed: return running.first ?? (examination.kind == .capture ? nodes.first : nil)
+        case .seed: return running.first?.text ?? (examination.kind == .capture ? nodes.first?.text : nil)
         }
     }
 
     /// The failover options of a master as arguments of SENTINEL SET, from this Sentinel or else from another one.
-    func sentinelOptions(of group: String, preferring sentinel: String?) -> [String] {
+    func sentinelOptions(of group: String, preferring sentinel: NodeName?) -> [String] {
         let sql = """
             SELECT down_after_ms AS "down-after-milliseconds", failover_timeout_ms AS "failover-timeout",
                 parallel_syncs AS "parallel-syncs"

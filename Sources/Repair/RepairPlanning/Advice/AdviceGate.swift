@@ -128,7 +128,7 @@ struct AdviceGate {
         }
     }
 
-    private mutating func objection(to rewrite: Action, on node: String, changing entries: [String]) -> String? {
+    private mutating func objection(to rewrite: Action, on node: NodeName, changing entries: [String]) -> String? {
         if let origin = facts.origin(of: node), origin.isEphemeral(rewrite) { return origin.reminder(for: rewrite) }
         if rewrite == .rewriteConfig, facts[node, "config_file"] == "" {
             return facts.language.localized("The server has no config file, so a restart undoes this change.")
@@ -166,7 +166,7 @@ struct AdviceGate {
     }
 
     /// A hung replica has missed the loss of its master's data, and syncs as soon as it runs again.
-    private func warning(forHung replica: String) -> String? {
+    private func warning(forHung replica: NodeName) -> String? {
         let examination = facts.examination
         guard let master = gate.copies[replica].master,
             examination.absentMembers.contains(where: { $0.node == replica && $0.reason == Absence.hung.rawValue }),
@@ -186,7 +186,7 @@ struct AdviceGate {
     /// The verdicts for the nodes of an action, or for each node that the operator may pick; nil stands for unchecked.
     private func verdicts(on action: Instruction.Action) -> [Gate.Verdict?] {
         if action.changesNothing || action.kind == .set && facts.examination.kind == .files { return [] }
-        let named = action.nodes.filter { Endpoint($0) != nil }
+        let named = action.nodes.filter { $0.endpoint != nil }
         let running = named.isEmpty ? gate.copies.all.filter { $0.place == .memory }.map(\.node) : named
         let nodes = running.isEmpty ? [AdviceResolver.anyNode] : running
         switch (action.kind, action.operation) {
@@ -215,7 +215,7 @@ struct AdviceGate {
         }
     }
 
-    private func evaluate(_ step: Instruction.Action, on node: String) -> Gate.Verdict? {
+    private func evaluate(_ step: Instruction.Action, on node: NodeName) -> Gate.Verdict? {
         guard let action = step.serverAction else { return nil }
         var verdict = gate.evaluate(action, on: node)
         switch action {
@@ -251,7 +251,7 @@ struct AdviceGate {
     ]
 
     /// Kubernetes restarts a server by replacing its pod, which keeps only the files on a persistent volume.
-    private func evaluateRestart(of node: String) -> Gate.Verdict {
+    private func evaluateRestart(of node: NodeName) -> Gate.Verdict {
         let container = facts.container(of: node)
         let isOnVolume = container?.start.mount(of: (facts[node, "dir"] ?? "") + "/")?.isLasting == true
         var verdict = Gate.Verdict()
@@ -267,7 +267,9 @@ struct AdviceGate {
     /// `redis-cli --cluster` moves keys between any two masters, without looking at formats or hidden keys.
     private func evaluateClusterTool(_ argv: [String]) -> Gate.Verdict? {
         var verdict = Gate.Verdict()
-        if argv.count > 2, argv[0] == "add-node" { verdict.refusal = gate.lossByJoining(argv[1], to: argv[2]) }
+        if argv.count > 2, argv[0] == "add-node" {
+            verdict.refusal = gate.lossByJoining(NodeName(argv[1]), to: NodeName(argv[2]))
+        }
         guard ["fix", "rebalance", "reshard"].contains(argv.first) else {
             return ["add-node", "create", "set-timeout"].contains(argv.first) ? verdict : nil
         }

@@ -51,7 +51,7 @@ struct AdviceResolver {
         let values = template.columns.compactMap { name -> FactValue? in
             if let value = worded[name] ?? value(of: name).map(FactValue.text), !value.isNull { return value }
             let isKept = finding == nil && !name.contains(".") || step.isPlainText || AdviceReference(name).isInput
-            return isKept ? .text(Self.nodeColumns.contains(name) ? Self.anyNode : name.uppercased()) : nil
+            return isKept ? .text(Self.nodeColumns.contains(name) ? Self.anyNode.text : name.uppercased()) : nil
         }
         guard values.count == template.columns.count else { return nil }
         return template.filled(with: ResultRow(columns: template.columns, values: values), in: facts.language)
@@ -61,13 +61,14 @@ struct AdviceResolver {
     /// Nil if a value is missing that the operator can't supply.
     private func action(of step: AdviceStep) -> Instruction.Action? {
         let arguments = step.arguments.map { self.arguments(from: $0, isShell: step.kind == .shell) }
-        let names = [value(of: "node"), finding?.nodes.first, value(of: "machine")].compactMap(\.self)
+        let names = [value(of: "node"), finding?.nodes.first?.text, value(of: "machine")].compactMap(\.self)
         let subject = names.first { !$0.hasPrefix("node ") } ?? ""
         let target = step.nodes.map(argument) ?? (ShellLine.accepts(subject) ? subject : nil)
         guard let kind = step.kind, !arguments.contains(nil), let target else { return nil }
         // A finding about a host names none of its nodes.
-        let nodes = Self.items(in: target).filter { $0 != Self.anyNode }.map { name in
-            name.contains(":") ? name : facts.nodes.first { facts[$0, "machine"] == name } ?? name
+        let nodes = Self.items(in: target).filter { $0 != Self.anyNode.text }.map { name in
+            let nodeOnHost = name.contains(":") ? nil : facts.nodes.first { facts[$0, "machine"] == name }
+            return nodeOnHost ?? NodeName(name)
         }
         var action = Instruction.Action(kind, arguments: arguments.flatMap { $0 ?? [] }, on: nodes)
         action.place = step.place
@@ -97,7 +98,7 @@ struct AdviceResolver {
         if let value = value(of: name), ShellLine.accepts(value), !value.contains(NodeID.unknownDigits) {
             // Facts call a member without an address "node 8d8963ad", and commands take the ID alone.
             if value.hasPrefix("node ") { return String(value.dropFirst("node ".count)) }
-            return Endpoint(value).map { Endpoint.isPlaceholder($0.host) } == true ? Self.anyNode : value
+            return Endpoint(value).map { Endpoint.isPlaceholder($0.host) } == true ? Self.anyNode.text : value
         }
         let reference = AdviceReference(name)
         if finding != nil, reference.needsColumn, row[reference.column]?.isNull != false { return nil }
@@ -108,20 +109,20 @@ struct AdviceResolver {
             return nil
         }
         let isNode = reference.properties.last.map(Self.relations.contains) ?? Self.nodeColumns.contains(name)
-        return isNode ? Self.anyNode : ShellLine.variable(name.uppercased().replacing(".", with: "_"))
+        return isNode ? Self.anyNode.text : ShellLine.variable(name.uppercased().replacing(".", with: "_"))
     }
 
     private func value(of name: String) -> String? {
         let reference = AdviceReference(name)
         let cell = row[reference.isInput ? reference.column.lowercased() : reference.column]
         return reference.properties.reduce(cell?.isNull == false ? cell?.description : nil) { node, property in
-            facts.value(property, of: node ?? "").flatMap { $0.isEmpty ? nil : $0 }
+            facts.value(property, of: node.map(NodeName.init)).flatMap { $0.isEmpty ? nil : $0 }
         }
     }
 
     private static func items(in list: String) -> [String] { list.split { $0 == " " || $0 == "," }.map(String.init) }
 
-    static let anyNode = "HOST:PORT"
+    static let anyNode = NodeName("HOST:PORT")
     private static let nodeColumns = ["node", "seed", "owner", "address"]
     private static let relations: [AdviceReference.Property] = [
         .master, .replica, .peer, .shard, .servers, .masters, .sentinels, .seed,

@@ -16,7 +16,7 @@ struct CommandRenderer {
     private(set) var isIncomplete = false
     private let facts: AdviceFacts
     /// The passwords that earlier commands have set, by node.
-    private var newPasswords: [String?: String] = [:]
+    private var newPasswords: [NodeName?: String] = [:]
     private var variables: [String] = []
 
     private var language: Language { facts.language }
@@ -31,7 +31,7 @@ struct CommandRenderer {
             let batch = rest.prefix { $0.nodes == nodes }.map { withPlaceholders($0) }
             rest = rest.dropFirst(batch.count)
             let isForAll = batch.allSatisfy { $0.serverAction != nil } && isWholeCluster(nodes)
-            let targets: [String?] = nodes.isEmpty || isForAll ? [nodes.first] : nodes
+            let targets: [NodeName?] = nodes.isEmpty || isForAll ? [nodes.first] : nodes
             for node in targets {
                 for action in batch { write(action, on: node, isForAll: isForAll) }
                 // A Sentinel needs that time to discover the others again (Sentinel documentation).
@@ -57,7 +57,7 @@ struct CommandRenderer {
             action.arguments = [action.arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")]
         }
         let names = action.arguments.flatMap(ShellLine.variables)
-        variables += action.nodes.flatMap(ShellLine.variables) + (action.changesNothing ? [] : names)
+        variables += action.nodes.map(\.text).flatMap(ShellLine.variables) + (action.changesNothing ? [] : names)
         for name in names where action.changesNothing {
             let variable = ShellLine.variable(name)
             let written = action.kind == .shell ? ShellLine.joining([variable]) : variable
@@ -67,7 +67,7 @@ struct CommandRenderer {
     }
 
     /// Whether `redis-cli --cluster call` reaches exactly these nodes; it skips members that refuse connections.
-    private func isWholeCluster(_ nodes: [String]) -> Bool {
+    private func isWholeCluster(_ nodes: [NodeName]) -> Bool {
         nodes.count > 2 && nodes == facts.nodes.filter { facts[$0, "state"] != "refused" }
             && nodes.allSatisfy {
                 facts[$0, "known_nodes"] == String(facts.nodes.count) && facts[$0, "fail_votes"] == "0"
@@ -76,7 +76,7 @@ struct CommandRenderer {
                 || !nodes.compactMap(facts.endpoint).contains(where: connection.routes.isRemapped))
     }
 
-    private mutating func write(_ action: Instruction.Action, on node: String?, isForAll: Bool) {
+    private mutating func write(_ action: Instruction.Action, on node: NodeName?, isForAll: Bool) {
         let arguments = action.arguments
         let origin = facts.origin(of: node)
         let value = arguments.joined(separator: " ")
@@ -93,7 +93,7 @@ struct CommandRenderer {
         }
         switch action.kind {
         case .run, .set:
-            let call = isForAll ? ["--cluster", "call", node ?? ""] : []
+            let call = isForAll ? ["--cluster", "call", node?.text ?? ""] : []
             writeClient(call + withPeerPorts(action.command, from: node), on: node)
             if case .set("requirepass", let password) = action.serverAction { newPasswords[node] = password.shown }
             if let origin, let change = action.serverAction { notes += origin.notes(on: change) }
@@ -121,8 +121,8 @@ struct CommandRenderer {
         return ShellLine.variable(name)
     }
 
-    private func configNote(for node: String?) -> String {
-        let file = facts.origin(of: node)?.configSource ?? facts.value(.configFile, of: node ?? "") ?? ""
+    private func configNote(for node: NodeName?) -> String {
+        let file = facts.origin(of: node)?.configSource ?? facts.value(.configFile, of: node) ?? ""
         return file.isEmpty || facts.examination.kind == .files
             ? language.localized("Add this to the server's configuration, without the leading #.")
             : language.localized("Add this to \(file), without the leading #.")
@@ -131,7 +131,7 @@ struct CommandRenderer {
     // MARK: - Server commands
 
     /// The client with its options, to be run in a container if the servers are in containers.
-    func client(for node: String?, namingNode: Bool = true, isForSentinel: Bool = false) -> String {
+    func client(for node: NodeName?, namingNode: Bool = true, isForSentinel: Bool = false) -> String {
         let connection = isSentinel(node) || isForSentinel ? self.connection.forSentinels : self.connection
         var options = connection.options
         var password = newPasswords[node].map { ShellLine.joining([$0]) }
@@ -157,7 +157,11 @@ struct CommandRenderer {
             case .tcp(let address) where !options.isEmpty || address.host.contains(":"):
                 ["-h", address.host, "-p", String(address.port)]
             case .tcp(let address): ["-u", "redis://\(address)"]
-            case nil: ["-u", "redis://" + (node.flatMap { $0.hasPrefix("$") ? $0 : nil } ?? AdviceResolver.anyNode)]
+            case nil:
+                [
+                    "-u",
+                    "redis://" + (node.flatMap { $0.text.hasPrefix("$") ? $0 : nil } ?? AdviceResolver.anyNode).text,
+                ]
             }
         // Either client works with either server, so prefer the one that is installed.
         let installed = container == nil ? facts[node, "only_client"].map(ShellWord.quoted) : nil
@@ -166,12 +170,12 @@ struct CommandRenderer {
         return (password.map { "REDISCLI_AUTH=\($0) " } ?? "") + words.joined(separator: " ")
     }
 
-    private func isSentinel(_ node: String?) -> Bool {
+    private func isSentinel(_ node: NodeName?) -> Bool {
         facts.role(of: node) == .sentinel
             || facts.examination.lockedNodes.contains { $0.name == node && $0.isLockedSentinel }
     }
 
-    private mutating func writeClient(_ arguments: [String], on node: String?) {
+    private mutating func writeClient(_ arguments: [String], on node: NodeName?) {
         let container = facts.container(of: node).flatMap { $0.state == .running ? $0 : nil } ?? facts.anyContainer
         let exec = container.map { ShellLine.joining($0.execCommand(withTerminal: true)) + " " } ?? ""
         let client = client(
@@ -183,11 +187,11 @@ struct CommandRenderer {
     }
 
     /// Rules name a node by the port that was scanned, but a server may have to connect to its other port.
-    private func withPeerPorts(_ command: [String], from sender: String?) -> [String] {
+    private func withPeerPorts(_ command: [String], from sender: NodeName?) -> [String] {
         let addresses = zip(command, command.dropFirst()).compactMap { host, port in
             Int(port).map { Endpoint(host: host, port: $0) }
         }
-        guard let address = addresses.first, let peer = facts.examination.member(address.description) else {
+        guard let address = addresses.first, let peer = facts.examination.member(NodeName(address)) else {
             return command
         }
         if case .meet(_, nil) = Action(command.map { .text($0) }) {
@@ -200,20 +204,22 @@ struct CommandRenderer {
 
     // MARK: - Processes and logs
 
-    private mutating func write(_ operation: AdviceStep.Operation, on node: String?) {
+    private mutating func write(_ operation: AdviceStep.Operation, on node: NodeName?) {
         if let any = facts.anyContainer { return write(operation, in: facts.container(of: node), like: any) }
         let hasUnit = facts[node, "unit"] != nil
         switch operation {
         case .log, .previousLog: return writeLog(of: node, through: ["tail", "-n", "50"])
         case .resume: return writeOnHost(["kill", "-CONT", facts[node, "pid"] ?? variable("SERVER_PID")], of: node)
-        case .stop where !hasUnit && facts.running.contains(node ?? ""): return writeClient(["SHUTDOWN"], on: node)
+        case .stop where !hasUnit && node.map(facts.running.contains) == true:
+            return writeClient(["SHUTDOWN"], on: node)
         case .status where !hasUnit: return writeOnHost(["pgrep", "-a", "\(facts.flavour(of: node))-se"], of: node)
         case .start:
-            if let start = Startup.startCommand(of: node ?? "", in: facts.examination, copies: facts.examination.copies)
+            if let node,
+                let start = Startup.startCommand(of: node, in: facts.examination, copies: facts.examination.copies)
             {
                 return writeShell(start.shellCommand, on: node, in: .server)
             }
-            if !hasUnit, let file = facts.value(.configFile, of: node ?? ""),
+            if !hasUnit, let file = facts.value(.configFile, of: node),
                 let directory = facts[node, "start_folder"]
             {
                 let start = ServerStart(
@@ -236,9 +242,9 @@ struct CommandRenderer {
     }
 
     /// The real unit, or the one of Debian's package if the server has the default port.
-    private func unit(of node: String?) -> String? {
+    private func unit(of node: NodeName?) -> String? {
         facts[node, "unit"]?.split(separator: "/").last.map(String.init)
-            ?? [6379: "server", 26379: "sentinel"][Endpoint(node ?? "")?.port ?? 0].map {
+            ?? [6379: "server", 26379: "sentinel"][node?.endpoint?.port ?? 0].map {
                 "\(facts.flavour(of: node))-\($0)"
             }
     }
@@ -272,7 +278,7 @@ struct CommandRenderer {
         }
     }
 
-    private mutating func writeLog(of node: String?, through filter: [String]) {
+    private mutating func writeLog(of node: NodeName?, through filter: [String]) {
         if let container = facts.container(of: node) ?? facts.anyContainer {
             commands.append(ShellLine.joining(container.logsCommand) + " | " + ShellLine.joining(filter))
         } else if let file = facts[node, "logfile"], !file.isEmpty {
@@ -289,7 +295,7 @@ struct CommandRenderer {
     // MARK: - Hosts
 
     /// The cluster bus has no authentication, so a port is opened only to the hosts of the nodes.
-    private mutating func writeFirewallRule(port: String, on node: String?) {
+    private mutating func writeFirewallRule(port: String, on node: NodeName?) {
         guard facts.anyContainer == nil else {
             return notes.append(
                 language.localized("Check NetworkPolicies, the service mesh, and that the containers share a network.")
@@ -335,13 +341,13 @@ struct CommandRenderer {
         )
     }
 
-    private mutating func writeOnHost(_ arguments: [String], of node: String?) {
+    private mutating func writeOnHost(_ arguments: [String], of node: NodeName?) {
         writeShell(ShellLine.joining(arguments), on: node, in: .host)
     }
 
     private mutating func writeShell(
         _ line: String,
-        on node: String?,
+        on node: NodeName?,
         in place: AdviceStep.Place,
         isReadOnly: Bool = false
     ) {
@@ -351,10 +357,11 @@ struct CommandRenderer {
         case (.local, _): commands.append(line)
         case (_, nil):
             let endpoint =
-                facts.endpoint(of: node) ?? node.flatMap { $0.contains(":") ? nil : Endpoint(host: $0, port: 0) }
+                facts.endpoint(of: node)
+                ?? node.flatMap { $0.text.contains(":") ? nil : Endpoint(host: $0.text, port: 0) }
             let isHere =
                 facts.examination.kind == .files
-                || hosts.localNodes.contains(node ?? "") && !connection.hostOptions.contains("--via")
+                || node.map(hosts.localNodes.contains) == true && !connection.hostOptions.contains("--via")
                 || endpoint?.isOnlyLocal == true && !connection.hasRemoteShell
             let remote = endpoint.flatMap {
                 connection.shell.commandLine(line, on: $0, routes: connection.routes, joining: ShellLine.joining)
@@ -370,7 +377,7 @@ struct CommandRenderer {
             notes.append(language.localized("Run this on the Docker host."))
             commands.append(line)
         case (.server, _):
-            if let container, container.state == .running, hosts.canAccessHost(of: node ?? "") {
+            if let container, container.state == .running, let node, hosts.canAccessHost(of: node) {
                 return append(container.execCommand() + ["sh", "-c", line])
             }
             if isReadOnly { return }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Facts
 import GRDB
 package import Localization
@@ -10,7 +10,7 @@ import Platform
 /// command. In both cases, the `action` parameter selects the config file or the ACL file.
 package struct ConfigEdits: Sendable {
     private struct File: Hashable {
-        let node: String
+        let node: NodeName
         let action: Action
     }
 
@@ -45,7 +45,7 @@ package struct ConfigEdits: Sendable {
             mayBeEdited[file] = row["may_be_edited"] as Bool
             if row["is_as_old"] { asOldAsServer.insert(file) }
         }
-        var userFiles: [String: File] = [:]
+        var userFiles: [NodeName: File] = [:]
         for row in try Row.fetchAll(db, sql: Self.aclFiles) {
             let file = File(node: row["node"], action: .saveUsers)
             userFiles[file.node] = file
@@ -67,30 +67,30 @@ package struct ConfigEdits: Sendable {
         }
     }
 
-    package func hasReadFile(of node: String, for action: Action) -> Bool {
+    package func hasReadFile(of node: NodeName, for action: Action) -> Bool {
         mayBeEdited[File(node: node, action: action)] != nil
     }
 
-    func mayHaveEditedConfig(_ node: String) -> Bool { mayBeEdited[File(node: node, action: .rewriteConfig)] == true }
+    func mayHaveEditedConfig(_ node: NodeName) -> Bool { mayBeEdited[File(node: node, action: .rewriteConfig)] == true }
 
     /// The path of the node's config file, if that file may have pending edits other than the node's role.
-    func editedConfig(of node: String) -> String? {
+    func editedConfig(of node: NodeName) -> String? {
         possibleEdits(of: node, for: .rewriteConfig).first { $0.entry != "replicaof" }?.path
     }
 
     /// Whether the file has the running values of these entries already.
-    package func hasPersisted(_ entries: [String], on node: String, for action: Action) -> Bool {
+    package func hasPersisted(_ entries: [String], on node: NodeName, for action: Action) -> Bool {
         entries.allSatisfy(SettingText.isComparable)
             && differingEntries(of: node, for: action).isDisjoint(with: entries)
     }
 
     /// The entries in which the file differs from the running server.
-    package func differingEntries(of node: String, for action: Action) -> Set<String> {
+    package func differingEntries(of node: NodeName, for action: Action) -> Set<String> {
         Set(differences[File(node: node, action: action), default: []].map(\.entry))
     }
 
     /// Permits the action to change `entries`, and to add the entries that the file lacks now.
-    func rewrite(by action: Action, on node: String, changing entries: [String]) -> FileRewrite {
+    func rewrite(by action: Action, on node: NodeName, changing entries: [String]) -> FileRewrite {
         let missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)
         let defaultUser = missing.contains("requirepass") ? Action.defaultUserEntries : []
         return FileRewrite(
@@ -102,7 +102,7 @@ package struct ConfigEdits: Sendable {
     }
 
     /// Why the action must not run; nil if it changes only what `rewrite` permits.
-    package func objection(to action: Action, on node: String, permitting rewrite: FileRewrite) -> String? {
+    package func objection(to action: Action, on node: NodeName, permitting rewrite: FileRewrite) -> String? {
         // Two scans can judge a file differently if it was written just before the server's start.
         if rewrite.wasUnedited == true, asOldAsServer.contains(File(node: node, action: action)) { return nil }
         let edits = possibleEdits(of: node, for: action).filter {
@@ -127,14 +127,14 @@ package struct ConfigEdits: Sendable {
     }
 
     /// Describes the differences that a permitted action overwrites; nil if none of them can be a manual edit.
-    func note(on action: Action, at node: String) -> String? {
+    func note(on action: Action, at node: NodeName) -> String? {
         let edits = possibleEdits(of: node, for: action)
         return edits.first.map {
             language.localized("these entries in \($0.path) will be set to their running values: \(list(edits))")
         }
     }
 
-    private func possibleEdits(of node: String, for action: Action) -> [Difference] {
+    private func possibleEdits(of node: NodeName, for action: Action) -> [Difference] {
         let file = File(node: node, action: action)
         return mayBeEdited[file] == true ? differences[file, default: []] : []
     }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Examination
 package import RuleFormat
 
@@ -11,7 +11,7 @@ package struct ConfirmationRequest: Sendable, Hashable {
     /// - Parameters:
     ///   - target: the first address of the cluster; nil for config files.
     ///   - endangeredNodes: the nodes that may lose data.
-    package init(risk: Risk, target: String?, endangeredNodes: Set<String>) {
+    package init(risk: Risk, target: String?, endangeredNodes: Set<NodeName>) {
         self.risk = risk
         word =
             switch risk {

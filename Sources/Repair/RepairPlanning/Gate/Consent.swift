@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
@@ -9,11 +9,11 @@ import RuleFormat
 /// The actions that the operator has confirmed, and the state of the cluster at that time.
 package struct Consent {
     package let shown: Examination
-    private let actions: [(action: Action, node: String)]
+    private let actions: [(action: Action, node: NodeName)]
     /// The plan of the actions, if it was made from `shown`.
     private var plan: RepairPlan?
 
-    package init(to actions: [(action: Action, node: String)] = [], in shown: Examination) {
+    package init(to actions: [(action: Action, node: NodeName)] = [], in shown: Examination) {
         self.actions = actions
         self.shown = shown
     }

@@ -19,7 +19,7 @@ package enum WriteLoss: String, Sendable, Codable {
 package struct Gate: Sendable {
     /// A CLIENT PAUSE WRITE on a running master that is about to be replaced.
     package struct Pause: Sendable, Hashable, Codable {
-        package let node: String
+        package let node: NodeName
         /// How long writes may be paused before the step fails.
         package let limitMilliseconds: Int
 
@@ -38,7 +38,7 @@ package struct Gate: Sendable {
         /// be compared.
         var unverified: [DataCopy] = []
         /// The nodes in `endangered` that are known to have writes which the remaining dataset lacks.
-        var nodesWithUniqueWrites: Set<String> = []
+        var nodesWithUniqueWrites: Set<NodeName> = []
         /// One sentence for each dataset that describes its contents.
         package var reasons: [String] = []
         /// Why the action must not run, even with confirmation.
@@ -101,22 +101,22 @@ package struct Gate: Sendable {
     }
 
     package var copies: Copies
-    package var nodes: [String: NodeLimits] = [:]
+    package var nodes: [NodeName: NodeLimits] = [:]
     var language = Language.english
     /// See `Examination.lost`.
-    package private(set) var lost: Set<String>?
+    package private(set) var lost: Set<NodeName>?
     private var isRecovery: Bool { lost != nil }
     /// The credentials at the time of the scan; nil in a cluster.
     private var authentication: AuthenticationModel?
     /// The nodes on which earlier actions have changed the outgoing or the accepted credentials.
-    private var newLogins: (sent: Set<String>, accepted: Set<String>) = ([], [])
+    private var newLogins: (sent: Set<NodeName>, accepted: Set<NodeName>) = ([], [])
     /// The local ends of tunnels, which servers can't use to reach each other.
     private var tunnels: Set<Endpoint> = []
     /// The nodes on other hosts, where a loopback address means a different server than it does for rcdoctor.
-    private var remoteNodes: Set<String> = []
+    private var remoteNodes: Set<NodeName> = []
     private var unqueried = UnqueriedMembers()
     /// The replicas whose next sync an earlier action has evaluated, while the replication IDs still showed the order.
-    private var superseded: Set<String> = []
+    private var superseded: Set<NodeName> = []
 
     init(copies: Copies) {
         self.copies = copies
@@ -143,7 +143,7 @@ package struct Gate: Sendable {
     }
 
     /// Computes the verdict on running an action on a node; nothing is sent.
-    package func evaluate(_ action: Action, on node: String) -> Verdict {
+    package func evaluate(_ action: Action, on node: NodeName) -> Verdict {
         var verdict = Verdict()
         if let address = action.address, tunnels.contains(address) {
             verdict.refusal = language.localized(
@@ -208,7 +208,7 @@ package struct Gate: Sendable {
             verdict.risk = .disruptive
             evaluateReconnect(node, asMaster: true, into: &verdict)
         case .meet(let address, _):
-            let met = copies.node(at: address.description)
+            let met = copies.node(at: address)
             for (side, other) in [(node, met), (met, node)] {
                 evaluateReconnect(side, asMaster: true, onlyRunning: true, into: &verdict)
                 evaluateEpochConflict(side, meeting: other, into: &verdict)
@@ -239,10 +239,10 @@ package struct Gate: Sendable {
             }
         case .switchOver(let address):
             verdict.risk = .disruptive
-            let successor = copies.node(at: address.description)
+            let successor = copies.node(at: address)
             verdict.refusal = evictionAsMaster(successor) ?? refusedLogin(of: node, at: successor)
-        case .replicaOf(let address): evaluateFollow(node, master: copies.node(at: address.description), into: &verdict)
-        case .replicate(let id): evaluateFollow(node, master: name(of: id) ?? id.short, into: &verdict)
+        case .replicaOf(let address): evaluateFollow(node, master: copies.node(at: address), into: &verdict)
+        case .replicate(let id): evaluateFollow(node, master: name(of: id) ?? NodeName(id.short), into: &verdict)
         case .onHost(.start(let server)): evaluateStart(of: node, server: server, into: &verdict)
         case .onHost(.stop):
             evaluateStop(of: node, into: &verdict)
@@ -274,7 +274,7 @@ package struct Gate: Sendable {
         return refusingUnsaved(verdict)
     }
 
-    private func objection(toAddressIn action: Action, on node: String) -> String? {
+    private func objection(toAddressIn action: Action, on node: NodeName) -> String? {
         switch action {
         case .replicaOf, .sentinelMonitor, .onHost(.edit):
             guard let address = action.address, address.isOnlyLocal, remoteNodes.contains(node) else { return nil }
@@ -289,7 +289,7 @@ package struct Gate: Sendable {
     }
 
     /// Why the action must not decide which server outside a cluster is the master.
-    private func objection(toRoleChangeBy action: Action, on node: String) -> String? {
+    private func objection(toRoleChangeBy action: Action, on node: NodeName) -> String? {
         var server = node
         switch action {
         case .promote, .switchOver: break
@@ -309,20 +309,20 @@ package struct Gate: Sendable {
     }
 
     /// Whether a replica has a link to a running master.
-    private func isConnected(_ replica: String) -> Bool {
+    private func isConnected(_ replica: NodeName) -> Bool {
         guard let master = copies[replica].master else { return false }
         return copies[replica].process?.linkIsUp == true && copies[master].place == .memory
     }
 
-    private func evictionAsMaster(_ node: String) -> String? {
+    private func evictionAsMaster(_ node: NodeName) -> String? {
         nodes[node]?.evictionAsMaster(node, replacing: copies[node].master.flatMap { nodes[$0] })
     }
 
     /// Evaluates advice in which the operator fills in the new master of a node.
-    func evaluateNewMaster(of node: String) -> Verdict {
+    func evaluateNewMaster(of node: NodeName) -> Verdict {
         var verdict = Verdict()
         if copies[node].place == .memory {
-            evaluateFollow(node, master: language.localized("its new master"), into: &verdict)
+            evaluateFollow(node, master: NodeName(language.localized("its new master")), into: &verdict)
         }
         return refusingUnsaved(verdict)
     }
@@ -340,7 +340,7 @@ package struct Gate: Sendable {
     }
 
     /// Evaluates advice to start a server whose files can't be read: its running replicas sync whatever it loads.
-    func evaluateStart(of node: String) -> Verdict {
+    func evaluateStart(of node: NodeName) -> Verdict {
         var verdict = Verdict()
         for follower in copies.attachedReplicas(of: node) where follower.place == .memory && !follower.isEmpty {
             evaluateSync(follower, from: copies[node], into: &verdict)
@@ -352,7 +352,7 @@ package struct Gate: Sendable {
     /// Evaluates advice to restart a server, assuming that it is back before any replica can be promoted.
     ///
     /// - Parameter keepsFiles: false for a replaced container whose data directory is not on a volume.
-    func evaluateRestart(of node: String, keepsFiles: Bool) -> Verdict {
+    func evaluateRestart(of node: NodeName, keepsFiles: Bool) -> Verdict {
         var verdict = Verdict()
         let copy = copies[node]
         if copy.isEmpty || keepsFiles && (copy.process?.writesAOF == true || copy.hasSavePoints) { return verdict }
@@ -374,7 +374,7 @@ package struct Gate: Sendable {
     }
 
     /// Why advice must not promote this replica, given the other nodes of its shard.
-    func objection(toPromoting node: String) -> String? {
+    func objection(toPromoting node: NodeName) -> String? {
         // A server that two groups of Sentinels claim has to leave one of them.
         let groups = Set(copies.sentinels.filter { $0.members.contains(node) }.map(\.group))
         guard copies[node].process?.isMaster == false, groups.count < 2 else { return nil }
@@ -413,15 +413,15 @@ package struct Gate: Sendable {
     }
 
     /// Updates the model as if the action had run, so that later steps are evaluated against the resulting state.
-    package mutating func apply(_ action: Action, on node: String) {
+    package mutating func apply(_ action: Action, on node: NodeName) {
         if action.effects.contains(.access) { newLogins.accepted.insert(node) }
         if case .set("masterauth", _) = action { newLogins.sent.insert(node) }
         switch action {
         case .set(let name, let value): nodes[node]?.set(name, to: value.shown)
         case .failover: changeRoles(to: node)
         case .switchOver(let address):
-            changeRoles(to: copies.node(at: address.description))
-            for follower in copies.attachedReplicas(of: copies.node(at: address.description)) {
+            changeRoles(to: copies.node(at: address))
+            for follower in copies.attachedReplicas(of: copies.node(at: address)) {
                 copies[follower.node].process?.linkIsUp = true
             }
         case .sentinelFailover(let name):
@@ -433,12 +433,12 @@ package struct Gate: Sendable {
             superseded.remove(node)
         case .replicaOf(let address):
             if copies[node].master == nil { superseded.insert(node) }
-            copies[node].master = copies.node(at: address.description)
+            copies[node].master = copies.node(at: address)
             // The sync has been evaluated, and later steps wait for it.
             copies[node].process?.linkIsUp = true
         case .onHost(.edit):
             guard let address = action.address else { break }
-            let master = copies.node(at: address.description)
+            let master = copies.node(at: address)
             superseded.formUnion(datasets(behind: node, following: master).map(\.node))
             copies[node].master = master
         case .replicate(let id): copies[node].master = name(of: id)
@@ -453,7 +453,7 @@ package struct Gate: Sendable {
         }
     }
 
-    private mutating func changeRoles(to winner: String) {
+    private mutating func changeRoles(to winner: NodeName) {
         guard let old = copies[winner].master else { return }
         // After a failover to a connected replica, the old master is a connected replica too.
         let isLinked = copies[winner].process?.linkIsUp == true
@@ -464,21 +464,21 @@ package struct Gate: Sendable {
         if [.rdb, .aof].contains(copies[old].place) { superseded.insert(old) }
     }
 
-    package func name(of id: NodeID) -> String? { nodes.first { $0.value.id == id }?.key }
+    package func name(of id: NodeID) -> NodeName? { nodes.first { $0.value.id == id }?.key }
 
     // MARK: - Full syncs
 
     /// The datasets that survive only because they are disconnected from their master.
     ///
     /// - Parameter node: the node at which a change may reconnect them; a Sentinel may reconnect any of them.
-    func disconnectedDatasets(near node: String, asMaster: Bool = true) -> [DataCopy] {
+    func disconnectedDatasets(near node: NodeName, asMaster: Bool = true) -> [DataCopy] {
         let near =
             copies.contains(node) ? [copies[node]] + (asMaster ? copies.attachedReplicas(of: node) : []) : copies.all
         return near.filter { $0.master != nil && $0.process?.linkIsUp != true && $0.process?.isSyncing != true }
     }
 
     private func evaluateReconnect(
-        _ node: String,
+        _ node: NodeName,
         asMaster: Bool,
         onlyRunning: Bool = false,
         into verdict: inout Verdict
@@ -504,13 +504,13 @@ package struct Gate: Sendable {
 
     /// If the old master can't authenticate to its successor, FAILOVER waits forever, and neither server accepts
     /// writes.
-    private func refusedLogin(of node: String, at master: String) -> String? {
+    private func refusedLogin(of node: NodeName, at master: NodeName) -> String? {
         guard !newLogins.sent.contains(node), !newLogins.accepted.contains(master) else { return nil }
         return authentication?.check(.replication, from: node, to: master).refusal(in: language)
     }
 
     /// A Sentinel can promote a replica over an open connection with an outdated password, but not without permissions.
-    private func deniedPromotion(of replica: String, by sentinel: String) -> String? {
+    private func deniedPromotion(of replica: NodeName, by sentinel: NodeName) -> String? {
         guard !newLogins.accepted.contains(replica),
             let answer = authentication?.check(.sentinelServer, from: sentinel, to: replica),
             answer.result == .noPermission, answer.preventsFailover
@@ -519,7 +519,7 @@ package struct Gate: Sendable {
     }
 
     /// Records that the old master and the other replicas will sync from `node`, including those that are down now.
-    private func evaluateTakeover(_ node: String, isCoordinated: Bool, into verdict: inout Verdict) {
+    private func evaluateTakeover(_ node: NodeName, isCoordinated: Bool, into verdict: inout Verdict) {
         verdict.refusal = evictionAsMaster(node)
         guard let master = copies[node].master else {
             // Replicas that started while their master had no address know that master only by its ID.
@@ -542,7 +542,7 @@ package struct Gate: Sendable {
         }
     }
 
-    private func evaluateFollow(_ node: String, master: String, into verdict: inout Verdict) {
+    private func evaluateFollow(_ node: NodeName, master: NodeName, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         verdict.refusal = formatIncompatibility(from: master, at: node)
         // The data that a connected replica got from its master still exists on that master.
@@ -559,12 +559,12 @@ package struct Gate: Sendable {
     }
 
     /// A pause blocks a Sentinel's PUBLISH and the PINGs behind it, so it must end before down-after-milliseconds.
-    private func pause(of master: String) -> Pause {
+    private func pause(of master: NodeName) -> Pause {
         let limits = copies.sentinels.filter { $0.members.contains(master) }.map { $0.downAfterMilliseconds / 5 * 4 }
         return Pause(node: master, limitMilliseconds: limits.reduce(60_000, min))
     }
 
-    private func evaluate(_ edit: FileStep.Edit, on node: String, into verdict: inout Verdict) {
+    private func evaluate(_ edit: FileStep.Edit, on node: NodeName, into verdict: inout Verdict) {
         switch edit {
         case .startAsMaster: break
         case .set(let name, let value) where Action.set(name, .text(value)).effects.isEmpty: break
@@ -574,7 +574,7 @@ package struct Gate: Sendable {
                 verdict.refusal = language.localized("\(node) has been started as a master since the scan.")
             }
             // A supervisor may start the server at any time after the edit.
-            let master = copies[copies.node(at: Endpoint(host: host, port: port).description)]
+            let master = copies[copies.node(at: Endpoint(host: host, port: port))]
             for copy in datasets(behind: node, following: master.node) {
                 evaluateSync(copy, from: master, into: &verdict)
             }
@@ -583,11 +583,11 @@ package struct Gate: Sendable {
     }
 
     /// The datasets that are replaced if a node gets a new master: its own, and the readable ones of its replicas.
-    private func datasets(behind node: String, following master: String) -> [DataCopy] {
+    private func datasets(behind node: NodeName, following master: NodeName) -> [DataCopy] {
         [copies[node]] + copies.descendants(of: node).filter { $0.node != master && $0.place != .unknown }
     }
 
-    private func evaluateStart(of node: String, server: ServerStart, into verdict: inout Verdict) {
+    private func evaluateStart(of node: NodeName, server: ServerStart, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         let stored = copies[node]
         var loaded = stored
@@ -626,7 +626,7 @@ package struct Gate: Sendable {
     }
 
     /// - Parameter isErased: whether the node's files are replaced, too.
-    private func evaluateStop(of node: String, isErased: Bool = false, into verdict: inout Verdict) {
+    private func evaluateStop(of node: NodeName, isErased: Bool = false, into verdict: inout Verdict) {
         verdict.risk = .disruptive
         let copy = copies[node]
         if copy.isEmpty || copy.process?.writesAOF == true && !isErased || copy.process?.linkIsUp == true { return }
@@ -642,7 +642,7 @@ package struct Gate: Sendable {
     }
 
     /// A master that learns of a higher config epoch for its slots deletes its keys in them.
-    private func evaluateEpochConflict(_ node: String, meeting other: String? = nil, into verdict: inout Verdict) {
+    private func evaluateEpochConflict(_ node: NodeName, meeting other: NodeName? = nil, into verdict: inout Verdict) {
         guard let own = nodes[node]?.slots else { return }
         // An isolated node gets no gossip, unless it is the one being introduced.
         for (name, rival) in nodes.sorted(by: { $0.key < $1.key })
@@ -661,7 +661,7 @@ package struct Gate: Sendable {
 
     // MARK: - Slots and keys
 
-    private var masters: [(name: String, limits: NodeLimits)] {
+    private var masters: [(name: NodeName, limits: NodeLimits)] {
         nodes.filter { $0.value.id != nil && $0.value.isMaster }.map { ($0, $1) }.sorted { $0.name < $1.name }
     }
 
@@ -699,7 +699,7 @@ package struct Gate: Sendable {
     }
 
     /// Why adding a lone node may merge two clusters: a former cluster that still lists the node accepts its gossip.
-    func lossByJoining(_ node: String, to member: String) -> String? {
+    func lossByJoining(_ node: NodeName, to member: NodeName) -> String? {
         guard let lone = nodes[node], let id = lone.id, lone.hasBeenMember, !lone.knowsOthers,
             let memberID = nodes[member]?.id, !nodes.values.contains(where: { $0.knows(memberID) && $0.knows(id) })
         else { return nil }
@@ -713,7 +713,7 @@ package struct Gate: Sendable {
     }
 
     /// A replica deletes its keys in a slot on learning that its master has lost the slot, even with its link down.
-    private func evaluateClaim(_ slots: SlotSet, for owner: String, into verdict: inout Verdict) {
+    private func evaluateClaim(_ slots: SlotSet, for owner: NodeName, into verdict: inout Verdict) {
         for (name, master) in masters where name != owner && !master.slots.intersection(slots).isEmpty {
             for replica in disconnectedDatasets(near: name) {
                 evaluateSync(replica, from: copies[name], into: &verdict)
@@ -721,7 +721,7 @@ package struct Gate: Sendable {
         }
     }
 
-    private func objection(toGiving slots: SlotSet, to owner: String) -> String? {
+    private func objection(toGiving slots: SlotSet, to owner: NodeName) -> String? {
         // An isolated node does not learn of the new owner.
         for (name, other) in masters where name != owner && other.knowsOthers {
             let claimed = other.slots.intersection(slots)
@@ -745,7 +745,7 @@ package struct Gate: Sendable {
         }.first
     }
 
-    private func objection(toClosing slot: Int, at node: String) -> String? {
+    private func objection(toClosing slot: Int, at node: NodeName) -> String? {
         let isOwner = nodes[node]?.slots.contains(slot) == true
         for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
             if other.mayHideKeys(in: SlotSet(range: slot...slot)) { return Self.hiddenKeysMessage(other, name: name) }
@@ -795,7 +795,7 @@ package struct Gate: Sendable {
     }
 
     /// Why `reader` can't load the snapshots and MIGRATE payloads of `writer`; nil unless RDB versions rule it out.
-    func formatIncompatibility(from writer: String, at reader: String) -> String? {
+    func formatIncompatibility(from writer: NodeName, at reader: NodeName) -> String? {
         guard let written = nodes[writer]?.version?.rdbVersion, nodes[reader]?.version?.reads(rdb: written) == false
         else { return nil }
         return
@@ -803,7 +803,7 @@ package struct Gate: Sendable {
             + "on both first."
     }
 
-    private static func hiddenKeysMessage(_ node: NodeLimits, name: String) -> String {
+    private static func hiddenKeysMessage(_ node: NodeLimits, name: NodeName) -> String {
         "\(name) has \(keys(node.hiddenKeys)) that may belong to this slot (counted by DBSIZE, but not listed "
             + "in any slot)."
     }

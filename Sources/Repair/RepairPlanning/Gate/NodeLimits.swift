@@ -105,7 +105,7 @@ package struct NodeLimits: Sendable {
     // MARK: - Memory
 
     /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
-    package func memoryShortage(for bytes: Int, name: String) -> String? {
+    package func memoryShortage(for bytes: Int, name: NodeName) -> String? {
         guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
         return "\(name) has no room for about \(Self.size(bytes)) of additional data, and would "
             + "\(evicts ? "evict keys" : "reject the keys") (\(Self.size(used)) of \(Self.size(limit)) used). Raise "
@@ -113,12 +113,12 @@ package struct NodeLimits: Sendable {
     }
 
     /// Why the node might evict keys if it imports slots; one slot may hold nearly all of the source's data.
-    func eviction(byKeysOf other: NodeLimits, name: String) -> String? {
+    func eviction(byKeysOf other: NodeLimits, name: NodeName) -> String? {
         evicts && other.keys > 0 ? memoryShortage(for: other.dataset, name: name) : nil
     }
 
     /// Why a new value would make the node evict keys or reject writes; nil if the value is harmless.
-    func memoryShortage(bySetting setting: String, to value: String, name: String) -> String? {
+    func memoryShortage(bySetting setting: String, to value: String, name: NodeName) -> String? {
         if setting == "repl-backlog-size" {
             return evicts && isMaster
                 ? memoryShortage(for: (SettingText.bytes(value) ?? 0).minus(backlog), name: name) : nil
@@ -137,12 +137,12 @@ package struct NodeLimits: Sendable {
     ///
     /// The replica of a full cache is slightly above its limit, because of its buffers. That is tolerated unless the
     /// master is known to have more room.
-    func evictionAsMaster(_ name: String, replacing master: NodeLimits?) -> String? {
+    func evictionAsMaster(_ name: NodeName, replacing master: NodeLimits?) -> String? {
         let masterHasMoreRoom = master.map { !$0.evicts || $0.limit == 0 || $0.limit > limit } ?? false
         return eviction(name, above: masterHasMoreRoom ? limit : limit.plus(limit / 10))
     }
 
-    private func eviction(_ name: String, above mark: Int) -> String? {
+    private func eviction(_ name: NodeName, above mark: Int) -> String? {
         guard evicts, limit > 0, keys > 0, used > mark else { return nil }
         return "\(name) uses \(Self.size(used)), and would evict keys to stay below \(Self.size(limit)). Use a "
             + "higher maxmemory."

@@ -37,7 +37,7 @@ struct HandoverPlanner {
     }
 
     /// The steps that demote these nodes, preferring successors on the hosts with the fewest masters.
-    func drain(_ nodes: [String]) throws(PlanningError) -> [RepairStep] {
+    func drain(_ nodes: [NodeName]) throws(PlanningError) -> [RepairStep] {
         let masters = state.masters.compactMap(examination.member)
         var load = Dictionary(grouping: masters, by: examination.host).mapValues(\.count)
         var steps: [RepairStep] = []
@@ -91,15 +91,15 @@ struct HandoverPlanner {
 
     // MARK: - Which replica can be promoted
 
-    private func replicas(of master: NodeSample) -> [String] {
+    private func replicas(of master: NodeSample) -> [NodeName] {
         state.copies.attachedReplicas(of: master.name).map(\.node)
     }
 
     /// What a restarted replica is still waiting for: its sync, or discovery by the nodes that would elect it.
-    func delay(of replica: String) -> String? {
+    func delay(of replica: NodeName) -> String? {
         if let obstacle = state.syncObstacle(of: replica) { return obstacle }
         let master = state.copies[replica].master
-        let voter: String?
+        let voter: NodeName?
         if let own = examination.member(replica)?.nodes?.myself {
             voter = state.masters.first { voter in
                 let line = examination.member(voter)?.nodes?[own.id]
@@ -112,15 +112,15 @@ struct HandoverPlanner {
     }
 
     /// Nil unless the Sentinel considers the replica to be up.
-    private func entry(for replica: String, at sentinel: Copies.Sentinel) -> SentinelEntry? {
+    private func entry(for replica: NodeName, at sentinel: Copies.Sentinel) -> SentinelEntry? {
         guard let observer = examination.member(sentinel.node) else { return nil }
         return observer.sentinel?.masters.flatMap(\.replicas).first { entry in
-            let address = entry.endpoint?.advertised(by: observer.endpoint).description
+            let address = entry.endpoint?.advertised(by: observer.endpoint)
             return address.map(state.copies.node(at:)) == replica && !entry.hasFlag("s_down")
         }
     }
 
-    private func obstacle(toPromoting replica: String, over master: NodeSample) -> String? {
+    private func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> String? {
         if let service = master.service { return language.localized("\(service) manages the roles of these nodes.") }
         let versionNumber = gate.nodes[master.name]?.version?.number ?? 0
         if !state.isCluster, versionNumber < 60_200 {
@@ -164,7 +164,7 @@ struct HandoverPlanner {
     }
 
     /// What makes a replica a worse master than the current one, without ruling out its promotion.
-    private func caveats(of replica: String) -> [String] {
+    private func caveats(of replica: NodeName) -> [String] {
         var caveats: [String] = []
         if state.isVolatile(replica), state.copies[replica].master.map(state.isVolatile) == false {
             caveats.append(language.localized("\(replica) has no persistence, unlike the current master."))
@@ -177,7 +177,7 @@ struct HandoverPlanner {
 
     // MARK: - Steps
 
-    private func step(on node: String, title: String, action: Action, notes: [String] = []) -> RepairStep {
+    private func step(on node: NodeName, title: String, action: Action, notes: [String] = []) -> RepairStep {
         var step = RepairStep(rule: rule, findings: [finding], title: title, node: node, action: action, risk: .safe)
         step.checkWithin = 30_000
         step.loses = notes.isEmpty ? nil : language.sentences(notes)
@@ -189,7 +189,7 @@ struct HandoverPlanner {
         Condition(master.name, kind: isForUpgrade ? .isDemoted : .linkUp)
     }
 
-    private func persistRole(of node: String) -> RepairStep {
+    private func persistRole(of node: NodeName) -> RepairStep {
         step(on: node, title: language.localized("save the new role in the config file"), action: .rewriteConfig)
     }
 
@@ -248,13 +248,13 @@ struct HandoverPlanner {
     }
 
     /// The Sentinel chooses the successor, so each replica that it may choose must be ready.
-    private func sentinelHandover(from master: NodeSample, by sentinel: Copies.Sentinel, avoiding drained: [String])
+    private func sentinelHandover(from master: NodeSample, by sentinel: Copies.Sentinel, avoiding drained: [NodeName])
         throws(PlanningError) -> [RepairStep]
     {
         let files = ConfigEdits(examination.store, language: language)
-        var successors: [String: Endpoint] = [:]
+        var successors: [NodeName: Endpoint] = [:]
         var obstacles: [String] = []
-        var rewritten: [String] = []
+        var rewritten: [NodeName] = []
         for replica in sentinel.members where replica != master.name {
             guard let entry = entry(for: replica, at: sentinel) else { continue }
             rewritten.append(replica)
@@ -282,7 +282,7 @@ struct HandoverPlanner {
         }
         obstacles += rewritten.compactMap { obstacle(toRewritingFileOf: $0, files: files) }
         try PlanningError.requireNone(of: obstacles)
-        var editedFiles: [String: String] = [:]
+        var editedFiles: [NodeName: String] = [:]
         for node in [master.name] + rewritten where canEditFile(of: node) {
             editedFiles[node] = files.editedConfig(of: node)
         }
@@ -329,16 +329,16 @@ struct HandoverPlanner {
 
     // MARK: - Pending edits
 
-    private func canEditFile(of node: String) -> Bool {
+    private func canEditFile(of node: NodeName) -> Bool {
         examination.startsFromFile(node) && examination.hosts.canAccessHost(of: node)
     }
 
-    private func hasUnreadFile(_ node: String, files: ConfigEdits) -> Bool {
+    private func hasUnreadFile(_ node: NodeName, files: ConfigEdits) -> Bool {
         examination.startsFromFile(node) && !files.hasReadFile(of: node, for: .rewriteConfig)
     }
 
     /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
-    private func obstacle(toRewritingFileOf replica: String, files: ConfigEdits) -> String? {
+    private func obstacle(toRewritingFileOf replica: NodeName, files: ConfigEdits) -> String? {
         if hasUnreadFile(replica, files: files), examination.sample.commandLine.hasRemoteShell {
             return language.localized(
                 "rcdoctor could not read the config file of \(replica). Check access to the host, or add --sudo."

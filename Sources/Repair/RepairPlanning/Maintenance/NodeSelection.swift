@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Diagnosis
 package import Examination
 import Facts
@@ -16,7 +16,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
     /// The names as they were given.
     package let names: [String]
     /// The addresses of the matching nodes, sorted and never empty.
-    package let nodes: [String]
+    package let nodes: [NodeName]
 
     /// Finds the nodes with these names; host names are also looked up in the DNS.
     ///
@@ -24,7 +24,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
     package init(_ names: [String], in examination: Examination) async throws {
         let known = try await Self.identities(in: examination)
         let local = examination.hosts.localNodes.isEmpty ? [] : Set(FileTree().ownAddresses.map(String.init))
-        var selected: Set<String> = []
+        var selected: Set<NodeName> = []
         for name in names {
             let address = Endpoint(name) ?? Endpoint("127.0.0.1:\(name.trimmingPrefix(":"))")
             var hosts: Set = [(address?.host ?? name).lowercased()]
@@ -66,10 +66,10 @@ package struct NodeSelection: Sendable, Hashable, Codable {
         }
     }
 
-    private static func identities(in examination: Examination) async throws -> [String: Identity] {
-        var known: [String: Identity] = try examination.store.read { db in
+    private static func identities(in examination: Examination) async throws -> [NodeName: Identity] {
+        var known: [NodeName: Identity] = try examination.store.read { db in
             try Row.fetchAll(db, sql: knownNames).reduce(into: [:]) {
-                $0[$1["node"] as String, default: Identity()].add($1["name"] as String)
+                $0[$1["node"] as NodeName, default: Identity()].add($1["name"] as String)
             }
         }
         var addresses: [String: Set<String>] = [:]

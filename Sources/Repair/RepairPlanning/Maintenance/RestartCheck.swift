@@ -37,9 +37,9 @@ struct RestartCheck {
     private var language: Language { examination.language }
 
     /// - Throws: a database error if the facts can't be read.
-    init(_ nodes: [String], in examination: Examination, authentication: AuthenticationModel) throws {
-        func select(_ sql: String) throws -> [String] {
-            try examination.store.read { try String.fetchAll($0, sql: sql) }
+    init(_ nodes: [NodeName], in examination: Examination, authentication: AuthenticationModel) throws {
+        func select(_ sql: String) throws -> [NodeName] {
+            try examination.store.read { try NodeName.fetchAll($0, sql: sql) }
         }
         self.examination = examination
         files = ConfigEdits(examination.store, language: examination.language)
@@ -70,7 +70,7 @@ struct RestartCheck {
     }
 
     /// A restart closes the connections from and to these nodes, and each one has to authenticate again.
-    private mutating func checkLinks(of nodes: Set<String>, with authentication: AuthenticationModel) {
+    private mutating func checkLinks(of nodes: Set<NodeName>, with authentication: AuthenticationModel) {
         var reported: Set<AuthenticationPurpose> = []
         for link in authentication.links where !nodes.isDisjoint(with: [link.origin, link.target]) {
             let running = authentication.check(link)
@@ -150,7 +150,7 @@ struct RestartCheck {
     }
 
     /// Refuses the protective settings that may have been changed at runtime only, and returns their names.
-    private mutating func checkProtectiveSettings(of node: String) throws -> [String] {
+    private mutating func checkProtectiveSettings(of node: NodeName) throws -> [String] {
         // Unlike `files`, this table covers included files.
         let sql = "SELECT name, running, file FROM config_difference WHERE node = ? AND NOT secret ORDER BY name"
         let rows = try examination.store.read { try Row.fetchAll($0, sql: sql, arguments: [node]) }
@@ -204,13 +204,13 @@ struct RestartCheck {
     }
 
     /// Whether the action would save these entries without erasing an edit of another entry.
-    private func canSave(_ entries: [String], on node: String, by action: Action) -> Bool {
+    private func canSave(_ entries: [String], on node: NodeName, by action: Action) -> Bool {
         let rewrite = files.rewrite(by: action, on: node, changing: entries)
         return files.differingEntries(of: node, for: action).isSuperset(of: entries)
             && files.objection(to: action, on: node, permitting: rewrite) == nil
     }
 
-    private mutating func refuseUnread(_ reason: String, on node: String, savingBy action: Action) {
+    private mutating func refuseUnread(_ reason: String, on node: NodeName, savingBy action: Action) {
         let hint = language.localized("Add --ssh to check the file, which may have edits that saving would erase.")
         refuse(
             examination.startsFromFile(node) ? language.sentences([reason, hint]) : reason,
@@ -220,7 +220,7 @@ struct RestartCheck {
     }
 
     /// Adds a reason with the command that saves the running configuration, or with why there is no such command.
-    private mutating func refuse(_ reason: String, on node: String, savingBy action: Action) {
+    private mutating func refuse(_ reason: String, on node: NodeName, savingBy action: Action) {
         var gate = AdviceGate(AdviceFacts(examination))
         let save = Instruction.Action(.run, arguments: action.argv.map(\.shown), on: [node])
         let advice = gate.render([Instruction(reason, actions: [save])], for: nil)
@@ -231,7 +231,7 @@ struct RestartCheck {
     }
 
     /// Most differences are only noted, because a restart is how an edit of the file takes effect.
-    private mutating func compareFile(of node: String, except reported: [String]) {
+    private mutating func compareFile(of node: NodeName, except reported: [String]) {
         // A rule reports the passwords.
         let entries = files.differingEntries(of: node, for: .rewriteConfig)
             .subtracting(["masterauth", "requirepass"] + reported).filter { !$0.hasPrefix("user ") }
@@ -259,7 +259,7 @@ struct RestartCheck {
 
 extension Examination {
     /// False in a container, whose arguments or start script may override the file.
-    func startsFromFile(_ node: String) -> Bool {
+    func startsFromFile(_ node: NodeName) -> Bool {
         hosts.containers[node] == nil && member(node)?.info?["config_file"]?.isEmpty == false
     }
 }

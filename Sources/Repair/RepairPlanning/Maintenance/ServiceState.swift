@@ -25,14 +25,14 @@ struct ServiceState {
     let copies: Copies
     let authentication: AuthenticationModel
     /// The masters that own slots, or all masters outside of a cluster.
-    let masters: [String]
+    let masters: [NodeName]
     /// By the address of the replica.
-    let links: [String: Link]
+    let links: [NodeName: Link]
     /// For each replica, an enabled ACL user of its master that is missing or different on the replica, if any.
-    let differingUsers: [String: String]
+    let differingUsers: [NodeName: String]
     private let slotCount: Int
-    private let suspectedMasters: [String]
-    private let migratingNodes: [String]
+    private let suspectedMasters: [NodeName]
+    private let migratingNodes: [NodeName]
 
     var language: Language { examination.language }
     var isCluster: Bool { examination.sample.nodes.contains { $0.nodes != nil } }
@@ -51,10 +51,10 @@ struct ServiceState {
         suspectedMasters = owners.filter { $0["votes"] as Int > 0 }.map { $0["node"] }
         links = try rows("SELECT * FROM attached_replica WHERE state = 'online'").reduce(into: [:]) {
             let address = Endpoint(host: $1["host"], port: $1["port"])
-            $0[$1["replica"] as String] = Link(address: address, lagSeconds: $1["lag_seconds"] ?? .max)
+            $0[$1["replica"] as NodeName] = Link(address: address, lagSeconds: $1["lag_seconds"] ?? .max)
         }
         differingUsers = try rows(Self.userDifferences).reduce(into: [:]) {
-            $0[$1["node"] as String] = $1["user"] as String
+            $0[$1["node"] as NodeName] = $1["user"] as String
         }
         migratingNodes = try examination.migratingNodes()
     }
@@ -81,7 +81,7 @@ struct ServiceState {
     }
 
     /// Why a master that still responds is about to depend on its replicas.
-    private func departure(of master: String) -> String? {
+    private func departure(of master: NodeName) -> String? {
         let info = examination.member(master)?.info
         if info?["shutdown_in_milliseconds"] != nil {
             return language.localized("The master \(master) is shutting down, and is waiting for its replicas.")
@@ -119,19 +119,19 @@ struct ServiceState {
     }
 
     /// Whether the node's host has confirmed that the server is not running.
-    func isStopped(_ node: String) -> Bool {
+    func isStopped(_ node: NodeName) -> Bool {
         examination.absentMembers.contains {
             $0.node == node && [.stopped, .removed].contains(Absence(rawValue: $0.reason))
         } && examination.member(node) == nil
     }
 
     /// Whether a running server is known to have neither save points nor an AOF.
-    func isVolatile(_ node: String) -> Bool {
+    func isVolatile(_ node: NodeName) -> Bool {
         examination.member(node)?.config?["save"]?.text == "" && copies[node].process?.writesAOF == false
     }
 
     /// Why a node could not be examined; nil if the node has responded.
-    func failure(of node: String) -> String? {
+    func failure(of node: NodeName) -> String? {
         guard examination.member(node) == nil else { return nil }
         if isStopped(node) { return language.localized("\(node) is not running.") }
         let state = examination.sample.nodes.first { $0.name == node }?.state ?? .unreachable
@@ -139,7 +139,7 @@ struct ServiceState {
     }
 
     /// Why a replica is not fully synced with its master; nil if it is.
-    func syncObstacle(of replica: String) -> String? {
+    func syncObstacle(of replica: NodeName) -> String? {
         if let failure = failure(of: replica) { return failure }
         let copy = copies[replica]
         guard let master = examination.member(copy.master), let link = links[replica], copy.process?.linkIsUp == true,
@@ -157,7 +157,7 @@ struct ServiceState {
     }
 
     /// Why a synced replica may lack keys of its master: its own evictions leave no trace in the replication offset.
-    func contentObstacle(of replica: String) -> String? {
+    func contentObstacle(of replica: NodeName) -> String? {
         guard let own = examination.member(replica), let master = examination.member(copies[replica].master) else {
             return nil
         }
@@ -182,7 +182,7 @@ struct ServiceState {
     }
 
     /// Why `master` would refuse writes if it had only these replicas.
-    func writeObstacle(of master: NodeSample, replicas: some Sequence<String>) -> String? {
+    func writeObstacle(of master: NodeSample, replicas: some Sequence<NodeName>) -> String? {
         func setting(_ name: String) -> Int? { master.config?[name]?.text.flatMap { Int($0) } }
         // INFO has this field only while both settings are in effect.
         guard master.info?["min_slaves_good_slaves"] != nil else { return nil }
@@ -202,12 +202,12 @@ struct ServiceState {
 
 extension Examination {
     /// The nodes with an open slot or a running migration; between two slots, only the client list shows a reshard.
-    func migratingNodes() throws -> [String] {
+    func migratingNodes() throws -> [NodeName] {
         let sql = """
             SELECT node FROM open_half UNION SELECT node FROM slot_migration WHERE result = 'running'
             UNION SELECT node FROM client WHERE command = 'cluster|setslot' AND kind = 'normal' AND idle_seconds < 5
             """
-        return try store.read { try String.fetchAll($0, sql: sql) }
+        return try store.read { try NodeName.fetchAll($0, sql: sql) }
     }
 }
 

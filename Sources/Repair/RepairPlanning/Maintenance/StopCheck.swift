@@ -81,7 +81,7 @@ package struct StopCheck {
     }
 
     /// Checks a replica, a Sentinel or a master without slots.
-    private mutating func checkData(of node: String) {
+    private mutating func checkData(of node: NodeName) {
         if state.isStopped(node) { return notes.append(language.localized("\(node) is not running.")) }
         if let failure = state.failure(of: node) { return reasons.append(failure) }
         guard let sample = examination.member(node), !sample.isSentinel else { return }
@@ -133,7 +133,7 @@ package struct StopCheck {
 
     /// A failover needs both the quorum and the votes of most known Sentinels (`sentinelGetLeader` in `sentinel.c`).
     private mutating func checkQuorum(of group: String) {
-        func remains(_ node: String) -> Bool { examination.member(node) != nil && !selection.nodes.contains(node) }
+        func remains(_ node: NodeName) -> Bool { examination.member(node) != nil && !selection.nodes.contains(node) }
         let sentinels = state.copies.sentinels.filter { $0.group == group }.compactMap { examination.member($0.node) }
         var denials: [String] = []
         let counts = sentinels.compactMap { sentinel -> (votes: Int, needed: Int)? in
@@ -141,7 +141,7 @@ package struct StopCheck {
                 return nil
             }
             let peers = view.sentinels.filter { !$0.hasFlag("s_down") }.compactMap(\.endpoint).map {
-                state.copies.node(at: $0.advertised(by: sentinel.endpoint).description)
+                state.copies.node(at: $0.advertised(by: sentinel.endpoint))
             }
             let answers = peers.map { state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0) }
             denials += answers.filter(\.preventsFailover).compactMap { $0.refusal(in: language) }

@@ -93,11 +93,11 @@ extension RepairStep {
     /// Functions of rules/dependencies.yaml that must work on some nodes.
     fileprivate struct Need {
         let functions: [String]
-        let nodes: [String]
+        let nodes: [NodeName]
     }
 
     fileprivate func needs(in examination: Examination) -> [Need] {
-        let peers = [action.address?.description, move?.target.node].compactMap(\.self)
+        let peers = [action.address.map(NodeName.init), move?.target.node].compactMap(\.self)
         let parties = [node] + peers
         let stopped = (saves ?? []).filter { examination.member($0) == nil }
         let functions: [String] =

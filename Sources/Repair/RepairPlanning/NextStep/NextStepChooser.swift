@@ -259,7 +259,7 @@ extension Examination {
     /// synced. It is checked without the rules, except that a node with a muted finding is left out.
     package var unmetGoal: String? {
         let muted = Set(diagnosis.findings.filter(\.isMuted).flatMap(\.nodes))
-        func first(of nodes: [NodeSample], where condition: (NodeSample) -> Bool = { _ in true }) -> String? {
+        func first(of nodes: [NodeSample], where condition: (NodeSample) -> Bool = { _ in true }) -> NodeName? {
             nodes.first { !muted.contains($0.name) && condition($0) }?.name
         }
         if let handBack { return handBack.text }

@@ -207,8 +207,8 @@ struct OperatorRequests {
         let unreachable = members.filter { $0.absence == .hostUnreachable }
         let hosts =
             examination.hosts.allContainers.isEmpty
-            ? Set(unreachable.compactMap(\.address).compactMap { Endpoint($0)?.host }).sorted()
-            : unreachable.map(\.name)
+            ? Set(unreachable.compactMap(\.address).compactMap(\.endpoint?.host)).sorted()
+            : unreachable.map(\.name.text)
         if !hosts.isEmpty { sentences.append(language.localized("Bring \(language.names(hosts)) back online.")) }
         for member in members {
             switch member.absence {

@@ -60,7 +60,7 @@ struct PasswordAlignment {
     ///
     /// During a rotation the majority doesn't show the intent, so the operator's password wins. Otherwise most masters
     /// with slots must require the password.
-    var reference: (word: CommandWord, holder: String)? {
+    var reference: (word: CommandWord, holder: NodeName)? {
         if areAllOpen { return servers.first.map { (.text(""), $0.name) } }
         if let given = examination.vault.given,
             let holder = servers.filter({ $0.hasPassword(given, for: "default") }).map(\.name).min()
@@ -162,7 +162,7 @@ struct PasswordAlignment {
         }
     }
 
-    private func peers(of server: NodeSample) -> [String] {
+    private func peers(of server: NodeSample) -> [NodeName] {
         copies.shard(of: server.name).map(\.node).filter { $0 != server.name && examination.member($0) != nil }
     }
 

@@ -39,7 +39,7 @@ struct PasswordChange {
     }
 
     /// The condition that a new connection can authenticate with the new password.
-    func acceptance(at server: String) -> Condition {
+    func acceptance(at server: NodeName) -> Condition {
         Condition(server, kind: .acceptsLogin(user: user, password: word))
     }
 
@@ -188,7 +188,7 @@ struct PasswordChange {
         return step
     }
 
-    private func step(on node: String, title: String, action: Action) -> RepairStep {
+    private func step(on node: NodeName, title: String, action: Action) -> RepairStep {
         RepairStep(rule: rule, findings: [finding], title: title, node: node, action: action, risk: .safe)
     }
 }

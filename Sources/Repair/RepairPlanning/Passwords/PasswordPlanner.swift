@@ -55,7 +55,7 @@ struct PasswordPlanner {
         return user == "default" && Set(valid.map { examination.vault[$0] }).count == 1 ? valid.first : nil
     }
 
-    func saved(_ node: String) -> SavedCredentials? { examination.hosts.savedCredentials(of: node) }
+    func saved(_ node: NodeName) -> SavedCredentials? { examination.hosts.savedCredentials(of: node) }
 
     /// - Throws: if the change is not safe now; the description has one obstacle on each line.
     func plan() throws(PlanningError) -> RepairPlan {
@@ -163,7 +163,7 @@ struct PasswordPlanner {
     }
 
     /// Whether the action writes a file that the node will read at its next start.
-    func canSave(by action: Action, on node: String) -> Bool {
+    func canSave(by action: Action, on node: NodeName) -> Bool {
         SettingOrigin(of: node, examination: examination)?.isEphemeral(action) != true
             && (action == .saveUsers || examination.member(node)?.info?["config_file"]?.isEmpty != true)
     }

@@ -23,8 +23,12 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
         self.retires = retires
     }
 
-    var newWord: CommandWord { .secret(node: user, name: SecretVault.newPassword, shown: "new password") }
-    var oldWord: CommandWord { .secret(node: user, name: SecretVault.oldPassword, shown: "old password") }
+    var newWord: CommandWord {
+        .secret(node: SecretVault.key(forUser: user), name: SecretVault.newPassword, shown: "new password")
+    }
+    var oldWord: CommandWord {
+        .secret(node: SecretVault.key(forUser: user), name: SecretVault.oldPassword, shown: "old password")
+    }
 
     /// The options that name the password files, not quoted.
     package var fileArguments: [String] {

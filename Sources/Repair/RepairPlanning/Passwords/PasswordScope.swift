@@ -62,9 +62,9 @@ struct PasswordScope {
             SELECT node FROM rate WHERE name = 'cmdrejected_replconf' AND difference > 0
                 AND node NOT IN (SELECT master FROM replica_link WHERE status = 'down' AND master IS NOT NULL)
             """
-        let masters: Set<String>
+        let masters: Set<NodeName>
         do {
-            masters = try examination.store.read { try String.fetchSet($0, sql: sql) }
+            masters = try examination.store.read { try NodeName.fetchSet($0, sql: sql) }
         } catch {
             throw PlanningError(description: "The command counters can't be read: \(error)")
         }

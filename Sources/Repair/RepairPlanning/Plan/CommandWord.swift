@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 package import Nodes
 package import RESP
 
@@ -6,15 +6,15 @@ package import RESP
 package enum CommandWord: Sendable, Hashable, Codable {
     case text(String)
     /// The password called `name` of a node, shown as `<shown>`.
-    case secret(node: String, name: String, shown: String)
+    case secret(node: NodeName, name: String, shown: String)
     /// A password with a prefix, as ACL SETUSER takes it: `>password` adds it, `<password` removes it.
-    case marked(String, node: String, name: String, shown: String)
+    case marked(String, node: NodeName, name: String, shown: String)
     /// All rules of an ACL user as a node lists them, hashes of passwords included: read when the step runs.
-    case aclRules(node: String, user: String)
+    case aclRules(node: NodeName, user: String)
     /// The hashes of the passwords that an ACL user has on a node: read when the step runs.
-    case passwordHashes(node: String, user: String)
+    case passwordHashes(node: NodeName, user: String)
     /// The code of a function library as a node has it: read when the step runs.
-    case libraryCode(node: String, library: String)
+    case libraryCode(node: NodeName, library: String)
 
     /// The word as plans, journals and reports show it.
     package var shown: String {

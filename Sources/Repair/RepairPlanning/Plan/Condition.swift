@@ -13,7 +13,7 @@ package struct Condition: Sendable, Hashable, Codable {
         /// master_link_status is up.
         case linkUp
         /// The link is up, and the replica reaches the current offset of this master within a second.
-        case caughtUp(with: String)
+        case caughtUp(with: NodeName)
         /// The master no longer lists the replica at this port as syncing; the replica's link may be up earlier.
         case syncEnded(port: Int)
         /// The node reports role:master.
@@ -23,13 +23,13 @@ package struct Condition: Sendable, Hashable, Codable {
         /// The node is a replica and still has this replication ID, so no sync has replaced its data.
         case isReplica(replicationID: String)
         /// The Sentinel gives clients one of these addresses, as `host:port`, for the master of this group.
-        case announces(group: String, oneOf: [String])
+        case announces(group: String, oneOf: [Endpoint])
         /// The Sentinel runs no failover of this group, and needs at least this long to mark its master as down.
         case postponesFailover(group: String, milliseconds: Int?)
         /// The Sentinel is connected to the master of this group, and does not consider it down.
         case reachesMaster(group: String)
         /// The Sentinel has reconfigured the replicas, and no longer monitors the master at this address.
-        case failoverEnded(group: String, master: String)
+        case failoverEnded(group: String, master: Endpoint)
         /// Number of keys the node holds in these slots, in all databases.
         case keysInSlot(SlotSet, Int)
         /// The node holds no key in any database.
@@ -74,10 +74,10 @@ package struct Condition: Sendable, Hashable, Codable {
         }
     }
 
-    package var node: String
+    package var node: NodeName
     package var kind: Kind
 
-    package init(_ node: String, kind: Kind) {
+    package init(_ node: NodeName, kind: Kind) {
         self.node = node
         self.kind = kind
     }
@@ -95,7 +95,7 @@ extension Condition: CustomStringConvertible {
         case .isDemoted: "\(node) is a replica"
         case .isReplica: "\(node) is still a replica, and has not synced since the scan"
         case .announces(let group, let addresses):
-            "Sentinel \(node) reports the master \"\(group)\" at \(addresses.joined(separator: " or "))"
+            "Sentinel \(node) reports the master \"\(group)\" at \(addresses.map(\.description).joined(separator: " or "))"
         case .postponesFailover(let group, _): "Sentinel \(node) is not about to replace the master \"\(group)\""
         case .reachesMaster(let group): "Sentinel \(node) is connected to the master \"\(group)\""
         case .failoverEnded(let group, _): "Sentinel \(node) has completed the failover of the master \"\(group)\""
@@ -161,7 +161,7 @@ extension Condition {
             guard let parts = reply.array?.compactMap(\.string), parts.count == 2, let port = Int(parts[1]) else {
                 return false
             }
-            return addresses.contains(Endpoint(host: parts[0], port: port).description)
+            return addresses.contains(Endpoint(host: parts[0], port: port))
         case .postponesFailover(_, let margin):
             guard let entry = SentinelEntry(reply), !entry.hasFlag("failover_in_progress") else { return false }
             let timeLeft = (entry.integer("down-after-milliseconds") ?? 0).minus(
@@ -176,7 +176,7 @@ extension Condition {
             guard let host = reply["ip"]?.string, let port = reply["port"]?.string.flatMap({ Int($0) }) else {
                 return false
             }
-            return Endpoint(host: host, port: port).description != master
+            return Endpoint(host: host, port: port) != master
         case .keysInSlot(_, let count): return reply.integer == Int64(count)
         case .noKeys:
             guard let text = reply.string, text.contains("# Keyspace") else { return false }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 package import Diagnosis
 package import Examination
@@ -39,9 +39,9 @@ package struct RepairPlan: Sendable, Hashable, Codable {
     package struct DeclaredLoss: Sendable, Hashable, Codable {
         package let names: [String]
         /// The addresses of the lost nodes at which no server responds.
-        package let addresses: [String]
+        package let addresses: [NodeName]
         /// The replicas that were chosen with `--promote`.
-        package var promoted: [String]?
+        package var promoted: [NodeName]?
     }
 
     package var lost: DeclaredLoss?
@@ -111,7 +111,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
                 if let edit = $0.edit, $0.undo == nil {
                     return FixSummary.Step(on: edit.file, run: edit.summary, undo: nil)
                 }
-                return FixSummary.Step(on: $0.node, run: $0.run.shown, undo: $0.undo?.argv.shown)
+                return FixSummary.Step(on: $0.node.text, run: $0.run.shown, undo: $0.undo?.argv.shown)
             },
             advice: advice.flatMap(\.steps)
         )
@@ -176,7 +176,7 @@ extension RepairPlan {
         var gate = first
         var assessed = steps
         var reportedReasons = Set<String>()
-        var saved = Set<String>()
+        var saved = Set<NodeName>()
         for (index, step) in steps.enumerated() {
             let action = step.action
             let verdict = gate.evaluate(action, on: step.node)

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
@@ -63,7 +63,7 @@ package struct RepairPlanner: Sendable {
                 }
                 choices[finding.id] = result.offers(for: finding)
                 let commands =
-                    result.options.flatMap(\.steps).map { [.text($0.node)] + $0.run }
+                    result.options.flatMap(\.steps).map { [.text($0.node.text)] + $0.run }
                     + result.options.map { $0.arguments.map(CommandWord.text) }
                 if chosen?.steps.isEmpty != false, offered.insert(commands).inserted {
                     advice.insert(result.offer(for: finding, in: examination), at: 0)
@@ -133,7 +133,7 @@ package struct RepairPlanner: Sendable {
         _ examination: Examination,
         only selection: Selection?,
         lost: [String]?,
-        promoting: [String]?
+        promoting: [NodeName]?
     )
         throws(PlanningError) -> RepairPlan
     {
@@ -258,8 +258,8 @@ package struct RepairPlanner: Sendable {
     /// A replica has only one master, so the first finding that needs the replica wins, and the other findings are
     /// re-examined afterwards.
     private static func resolveReplicaConflicts(_ plan: inout RepairPlan, in examination: Examination) {
-        var taken: [String: RepairStep] = [:]
-        var waiting: [String: String] = [:]
+        var taken: [NodeName: RepairStep] = [:]
+        var waiting: [String: NodeName] = [:]
         for step in plan.steps where step.isReplicate {
             let first = taken[step.node] ?? step
             taken[step.node] = first
@@ -298,7 +298,7 @@ package struct RepairPlanner: Sendable {
                 guard examination.kind != .files else { break }
                 var step = step(command, for: finding)
                 // A rule leaves the node empty where its command would not help.
-                if step.node.isEmpty { return ProcedureResult() }
+                if step.node.text.isEmpty { return ProcedureResult() }
                 // Rerunning CONFIG REWRITE persists the restored settings; on its own it has no undo.
                 if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
                     step.undo = nil
@@ -352,10 +352,10 @@ package struct RepairPlanner: Sendable {
     private static func merged(_ steps: [RepairStep]) -> [RepairStep] {
         var result: [RepairStep?] = []
         // Step indexes per node, in order: a cluster-wide fault can have a step for each of a thousand nodes.
-        var indicesByNode: [String: [Int]] = [:]
+        var indicesByNode: [NodeName: [Int]] = [:]
         // Step indexes by node and command: one node can have a step for each of a thousand ghost nodes.
         var indicesByCommand: [[CommandWord]: [Int]] = [:]
-        func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node)] + step.run }
+        func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node.text)] + step.run }
         func append(_ step: RepairStep) {
             indicesByNode[step.node, default: []].append(result.count)
             indicesByCommand[key(step), default: []].append(result.count)
@@ -467,7 +467,7 @@ package struct RepairPlanner: Sendable {
     private static func step(_ command: RuleCommand, for finding: Finding) -> RepairStep {
         var step = RepairStep(
             finding,
-            on: finding.row[command.node]?.text ?? "",
+            on: finding.row[command.node]?.nodeName ?? NodeName(""),
             title: filled(command.title, for: finding),
             action: Action(command.run.flatMap { arguments($0, for: finding) }),
             risk: command.risk
@@ -492,7 +492,7 @@ package struct RepairPlanner: Sendable {
     private static func arguments(_ text: String, for finding: Finding) -> [CommandWord] {
         guard let template = try? Template(text) else { return [.text(text)] }
         if case .secret(let column, let name)? = template.parts.first, template.parts.count == 1,
-            let node = finding.row[column]?.text
+            let node = finding.row[column]?.nodeName
         {
             return [.secret(node: node, name: name, shown: name)]
         }

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import Diagnosis
 import Nodes
 package import RuleFormat
@@ -7,20 +7,20 @@ package import RuleFormat
 package struct RepairStep: Sendable, Hashable, Codable {
     /// The servers whose roles a SENTINEL FAILOVER exchanges while writes are paused.
     package struct Handover: Sendable, Hashable, Codable {
-        package let master: String
+        package let master: NodeName
         /// The replicas that the Sentinel may promote, each with the address that the Sentinel has for it.
-        package let successors: [String: String]
+        package let successors: [NodeName: String]
         /// The time allowed for catching up; a pause of down-after-milliseconds would make the master appear down.
         package let catchUpMilliseconds: Int
         /// The paths of the config files whose pending edits are put back after the failover, by server.
-        package var editedFiles: [String: String]?
+        package var editedFiles: [NodeName: String]?
     }
 
     package var rule: String
     /// IDs of the findings that the step repairs.
     package var findings: [String]
     package var title: String
-    package var node: String
+    package var node: NodeName
     package var action: Action
     package var risk: Risk
     /// Actions that run right before `action`, in the same transaction.
@@ -40,7 +40,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// Nil if undo is impossible or unnecessary.
     package var undo: Action?
     /// The nodes to run the undo on, if not the node itself.
-    package var undoNodes: [String]?
+    package var undoNodes: [NodeName]?
     /// CONFIG REWRITE is undone by running it once more, after all other steps were undone.
     package var undoLast = false
     /// The stage of a password change; an undo reverts and saves one stage at a time, the highest first.
@@ -53,13 +53,13 @@ package struct RepairStep: Sendable, Hashable, Codable {
     /// The gate's description of the datasets that the step endangers, except those that an earlier step describes.
     package var copies: String?
     /// The nodes whose data is saved before this step, except those that an earlier step saves.
-    package var saves: [String]?
+    package var saves: [NodeName]?
     /// The master whose writes are paused during this step.
     package var pause: Gate.Pause?
     /// For CONFIG REWRITE and ACL SAVE: what the step may change in the file.
     package var rewrite: FileRewrite?
     /// For CLUSTER FORGET of a slot owner: the node that now claims those slots, and that a later step adds with MEET.
-    package var successor: String?
+    package var successor: NodeName?
     /// Whether ``Recovery`` planned the step; such steps depend on their order, and run without a rescan in between.
     package var restoresNodes: Bool?
     /// For a backup of a running node: whether its data files are saved instead of its keys.
@@ -82,7 +82,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package var move: SlotMove? { if case .move(let move) = action { move } else { nil } }
     package var hostOperation: HostOperation? { if case .onHost(let work) = action { work } else { nil } }
 
-    package init(rule: String, findings: [String], title: String, node: String, action: Action, risk: Risk) {
+    package init(rule: String, findings: [String], title: String, node: NodeName, action: Action, risk: Risk) {
         self.rule = rule
         self.findings = findings
         self.title = title
@@ -187,7 +187,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
 
 extension RepairStep {
     /// A step for one finding, on one node.
-    init(_ finding: Finding, on node: String, title: String, action: Action, risk: Risk = .safe) {
+    init(_ finding: Finding, on node: NodeName, title: String, action: Action, risk: Risk = .safe) {
         self.init(rule: finding.rule.id, findings: [finding.id], title: title, node: node, action: action, risk: risk)
     }
 

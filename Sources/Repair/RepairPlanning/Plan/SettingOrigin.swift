@@ -17,7 +17,7 @@ struct SettingOrigin {
     private let language: Language
 
     /// Nil for a node whose container is not known.
-    init?(of node: String, examination: Examination) {
+    init?(of node: NodeName, examination: Examination) {
         guard let container = examination.hosts.containers[node] else { return nil }
         self.init(of: container, server: examination.member(node), language: examination.language)
     }

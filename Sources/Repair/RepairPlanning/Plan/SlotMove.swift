@@ -11,12 +11,12 @@ package struct SlotMove: Sendable, Hashable, Codable {
 
     /// A master, with the address at which the other master reaches it.
     package struct MigrationPeer: Sendable, Hashable, Codable {
-        package var node: String
+        package var node: NodeName
         package var id: NodeID
         package var host: String
         package var port: Int
 
-        package init(node: String, id: NodeID, host: String, port: Int) {
+        package init(node: NodeName, id: NodeID, host: String, port: Int) {
             self.node = node
             self.id = id
             self.host = host
@@ -29,9 +29,9 @@ package struct SlotMove: Sendable, Hashable, Codable {
     package var source: MigrationPeer
     package var target: MigrationPeer
     /// Other masters, which are sent the new owner directly so that they need not wait for gossip.
-    package var others: [String] = []
+    package var others: [NodeName] = []
 
-    package init(_ kind: Kind, slots: SlotSet, source: MigrationPeer, target: MigrationPeer, others: [String] = []) {
+    package init(_ kind: Kind, slots: SlotSet, source: MigrationPeer, target: MigrationPeer, others: [NodeName] = []) {
         self.kind = kind
         self.slots = slots
         self.source = source
@@ -44,6 +44,6 @@ package struct SlotMove: Sendable, Hashable, Codable {
 
     /// The pseudo-command that represents the migration in plans and journals.
     package var argv: [CommandWord] {
-        .plain("MOVE", kind == .slots ? "SLOTS" : "KEYS-OF-SLOTS", slots.description, "TO", target.node)
+        .plain("MOVE", kind == .slots ? "SLOTS" : "KEYS-OF-SLOTS", slots.description, "TO", target.node.text)
     }
 }

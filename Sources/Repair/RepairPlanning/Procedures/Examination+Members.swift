@@ -12,12 +12,14 @@ import RuleFormat
 /// Membership queries for procedures.
 extension Examination {
     /// The sample of the node with this name.
-    func member(_ name: String?) -> NodeSample? {
+    func member(_ name: NodeName?) -> NodeSample? {
         name.flatMap { nodeIndices[$0] }.map { sample.nodes[$0] }
     }
 
     /// Names of all nodes that reported a view of the cluster.
-    var namesWithClusterView: [String] { sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name) }
+    var namesWithClusterView: [NodeName] {
+        sample.nodes.filter { $0.state == .answered && $0.nodes != nil }.map(\.name)
+    }
 
     /// The nodes that responded and know at least one other node.
     var clusterMembers: [NodeSample] {
@@ -35,16 +37,16 @@ extension Examination {
     /// Known masters that did not report their own view; slot ownership is never decided from a partial view.
     ///
     /// A failed master that was replaced owns no slots, and returns as a replica of its successor.
-    var unseenMasters: [String] {
+    var unseenMasters: [NodeName] {
         let seen = Set(sample.nodes.compactMap(\.id))
         let claimed = claimedSlots
-        var missing: Set<String> = []
+        var missing: Set<NodeName> = []
         for view in sample.nodes.compactMap(\.nodes) {
             for line in view.nodes
             where line.isMaster && !seen.contains(line.id) && !line.flags.contains(.handshake)
                 && !(line.flags.contains(.fail) && line.slots.subtracting(claimed).isEmpty)
             {
-                missing.insert(line.endpoint?.description ?? line.id.text)
+                missing.insert(NodeName(line.endpoint?.description ?? line.id.text))
             }
         }
         return missing.sorted()
@@ -81,10 +83,10 @@ extension Examination {
     }
 
     /// Whether a node that does not respond is a Sentinel, according to its config file or to other Sentinels.
-    func isSentinel(_ node: String) -> Bool {
+    func isSentinel(_ node: NodeName) -> Bool {
         if hosts.stoppedServer(named: node)?.isSentinel == true { return true }
         return sample.nodes.flatMap { $0.sentinel?.masters.flatMap(\.sentinels) ?? [] }.contains {
-            $0.endpoint?.description == node
+            $0.endpoint.map(NodeName.init) == node
         }
     }
 
@@ -118,9 +120,9 @@ extension Examination {
     ///
     /// If rcdoctor has reached the server on loopback, this is an address that other hosts use for it. If there is no
     /// such address, the gate refuses to send the loopback address to another host.
-    func replicationAddress(of node: NodeSample, for receiver: String) -> Endpoint {
+    func replicationAddress(of node: NodeSample, for receiver: NodeName) -> Endpoint {
         let own = node.replicationEndpoint(from: member(receiver))
-        guard own.isOnlyLocal, Endpoint(receiver)?.isOnlyLocal != true else { return own }
+        guard own.isOnlyLocal, receiver.endpoint?.isOnlyLocal != true else { return own }
         let alias = sample.aliases.first { $0.node == node.name && !$0.address.isOnlyLocal }
         return alias.map { node.address($0.address, for: .replication, from: member(receiver)) } ?? own
     }
@@ -159,12 +161,12 @@ extension Examination {
     }
 
     /// The number of keys that a node holds in a slot; nil if they were not counted, or if some may be hidden.
-    func keyCount(in slot: Int, at node: String) -> Int? {
+    func keyCount(in slot: Int, at node: NodeName) -> Int? {
         hidesKeys(node, of: slot) ? nil : slotKeys[node]?[slot]
     }
 
     /// Whether a node has hidden keys, which may be in this slot.
-    func hidesKeys(_ node: String, of slot: Int) -> Bool {
+    func hidesKeys(_ node: NodeName, of slot: Int) -> Bool {
         let hiddenKeys = sample.censuses.filter { $0.node == node }.compactMap(\.hiddenKeys)
         guard hiddenKeys.contains(where: { $0 > 0 }),
             let own = member(node)?.nodes?.myself
@@ -225,7 +227,10 @@ extension Examination {
     package var awaitsSync: Bool {
         let replicas = unsyncedReplicas
         let authentication = replicas.isEmpty ? nil : authentication
-        return replicas.contains { authentication?.isRefused($0.name, by: copies[$0.name].master ?? "") != true }
+        return replicas.contains { replica in
+            guard let master = copies[replica.name].master else { return true }
+            return authentication?.isRefused(replica.name, by: master) != true
+        }
     }
 
     /// How long nodes may keep refusing clients after all masters are reachable again; nil if no node is in that state.
@@ -243,7 +248,7 @@ extension Examination {
     }
 
     /// The disconnected replicas for which these steps change the credentials, on the replica or on its master.
-    package func replicas(reconnectingAfter steps: [RepairStep]) -> [String] {
+    package func replicas(reconnectingAfter steps: [RepairStep]) -> [NodeName] {
         servers.filter { $0.info?["master_link_status"] == "down" }.map(\.name).filter { replica in
             steps.contains { step in
                 switch step.action {
@@ -264,7 +269,7 @@ extension Examination {
     }
 
     /// The replica to promote: the one that the user has chosen, else the first of `Copies.successors`.
-    func successor(among replicas: [NodeSample], chosen: [String] = []) -> NodeSample? {
+    func successor(among replicas: [NodeSample], chosen: [NodeName] = []) -> NodeSample? {
         replicas.first { chosen.contains($0.name) }
             ?? member(copies.successors(among: replicas.map(\.name)).first?.node)
     }

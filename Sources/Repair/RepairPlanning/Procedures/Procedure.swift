@@ -24,7 +24,7 @@ extension Procedure {
     func result(for finding: Finding, in examination: Examination) -> ProcedureResult {
         let finding = finding.restricted(to: Set(Self.columns.joined()))
         guard examination.kind == .files else { return plan(finding, in: examination) }
-        let node = finding.row["replica"]?.text ?? finding.nodes.first ?? ""
+        let node = finding.row["replica"]?.nodeName ?? finding.nodes.first ?? NodeName("")
         let hosts = examination.hosts
         let edits = edits(finding)
         // Settings in YAML, scripts and templates are left to a person.

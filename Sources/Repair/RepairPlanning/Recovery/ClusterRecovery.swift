@@ -23,7 +23,7 @@ struct ClusterRecovery {
     func plan() -> RepairPlan {
         var promotions = staleImports
         var masters = [RepairStep]()
-        var successors: [String: NodeID] = [:]
+        var successors: [NodeName: NodeID] = [:]
         for (master, remedy) in recovery.outages {
             switch remedy {
             case .promote(let name):
@@ -65,7 +65,7 @@ struct ClusterRecovery {
     }
 
     /// Says which bus links keep a replica from being elected; nil if none does.
-    func blockedVoters(of replica: String, replacing master: Member) -> String? {
+    func blockedVoters(of replica: NodeName, replacing master: Member) -> String? {
         guard let voters = voters(for: replica, replacing: master), !voters.areEnough, !voters.blocked.isEmpty else {
             return nil
         }
@@ -77,7 +77,7 @@ struct ClusterRecovery {
         )
     }
 
-    private func voters(for replica: String, replacing master: Member) -> Voters? {
+    private func voters(for replica: NodeName, replacing master: Member) -> Voters? {
         master.line.map {
             Voters(for: examination.member(replica), replacing: $0.id, among: recovery.members, in: examination)
         }
@@ -171,7 +171,7 @@ struct ClusterRecovery {
     /// CLUSTER FORGET of that owner would close the slot, and hide its keys. Seen on Redis 7.2.11 and 8.8.0.
     private func reopen(_ slots: SlotSet, from owner: Member, to importer: NodeSample) -> [RepairStep] {
         guard !slots.isEmpty, let source = owner.line?.id, let target = importer.id else { return [] }
-        let actions: [(String, Action)] =
+        let actions: [(NodeName, Action)] =
             slots.map { (importer.name, .assignSlot($0, source)) } + [
                 (importer.name, .openSlots(slots, isImporting: true, peer: source)),
                 (owner.name, .openSlots(slots, isImporting: false, peer: target)),
@@ -190,7 +190,7 @@ struct ClusterRecovery {
     /// Reassigns the slots whose data is lost, restores replicas, and forgets the lost nodes.
     ///
     /// - Parameter started: the servers that earlier steps start.
-    private func replaceLostNodes(started: [String]) -> [RepairStep] {
+    private func replaceLostNodes(started: [NodeName]) -> [RepairStep] {
         var steps: [RepairStep] = []
         var owners: [Owner] = []
         var orphans: [Member] = []
@@ -259,7 +259,7 @@ struct ClusterRecovery {
 
     /// A master that is running once the promotions and starts are done.
     private struct Owner {
-        let name: String
+        let name: NodeName
         let id: NodeID
         var replicas = 0
     }
@@ -342,7 +342,7 @@ struct ClusterRecovery {
         return [step]
     }
 
-    private func forget(on nodes: [String]) -> [RepairStep] {
+    private func forget(on nodes: [NodeName]) -> [RepairStep] {
         var steps = recovery.lost.flatMap { member -> [RepairStep] in
             guard let id = member.line?.id else { return [] }
             return nodes.map { node in

@@ -19,8 +19,8 @@ struct Election {
     /// The time allowed for a start, until the server replies to pings.
     static let startSeconds = 4
 
-    let master: String
-    let replica: String
+    let master: NodeName
+    let replica: NodeName
     /// The estimated time that is left.
     let seconds: Int
 
@@ -40,7 +40,7 @@ struct Election {
     }
 
     private static func byMasters(_ master: Member, among members: [Member], in examination: Examination)
-        -> (replica: String, milliseconds: Int)?
+        -> (replica: NodeName, milliseconds: Int)?
     {
         // Some versions never mark a node as failed once they have lost its address.
         guard let id = master.line?.id, !master.isGhost || master.line?.flags.contains(.fail) == true else {
@@ -61,7 +61,7 @@ struct Election {
     }
 
     private static func bySentinels(_ master: Member, in examination: Examination)
-        -> (replica: String, milliseconds: Int)?
+        -> (replica: NodeName, milliseconds: Int)?
     {
         let isBlocked = examination.diagnosis.findings.contains {
             $0.rule.breaks.contains("sentinel_failover") && $0.severity >= .error
@@ -95,7 +95,7 @@ struct Voters {
     /// Whether they are a majority of the masters with slots.
     let areEnough: Bool
     /// Running masters that have no working bus link with the replica.
-    let blocked: [String]
+    let blocked: [NodeName]
 
     /// - Parameter replica: nil for a replica that has yet to be started.
     init(for replica: NodeSample?, replacing master: NodeID, among members: [Member], in examination: Examination) {
@@ -132,19 +132,20 @@ extension Examination {
     }
 
     /// The condition that a Sentinel sends clients to one of these servers, at the address that it has for the server.
-    func announcement(of servers: [String], by sentinel: Copies.Sentinel) -> Condition {
+    func announcement(of servers: [NodeName], by sentinel: Copies.Sentinel) -> Condition {
         let observer = member(sentinel.node)
         let listed = (observer?.sentinel?.masters ?? []).flatMap { [$0.line] + $0.replicas }.compactMap(\.endpoint)
         let addresses = listed.filter { address in
-            servers.contains(copies.node(at: address.advertised(by: observer?.endpoint ?? address).description))
+            servers.contains(copies.node(at: address.advertised(by: observer?.endpoint ?? address)))
         }
-        let names = addresses.isEmpty ? servers : addresses.map(\.description)
-        return Condition(sentinel.node, kind: .announces(group: sentinel.group, oneOf: names))
+        let expected = addresses.isEmpty ? servers.compactMap(\.endpoint) : addresses
+        return Condition(sentinel.node, kind: .announces(group: sentinel.group, oneOf: expected))
     }
 
     /// The condition that a Sentinel has completed the failover from its current master.
     func endOfFailover(at sentinel: Copies.Sentinel) -> Condition {
-        let address = entry(of: sentinel)?.endpoint?.description ?? sentinel.master
+        // Without an address, the condition holds for any master.
+        let address = entry(of: sentinel)?.endpoint ?? sentinel.master.endpoint ?? Endpoint(host: "", port: 0)
         return Condition(sentinel.node, kind: .failoverEnded(group: sentinel.group, master: address))
     }
 }

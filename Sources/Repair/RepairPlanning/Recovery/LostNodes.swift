@@ -18,7 +18,7 @@ enum LostNodes {
     /// - Parameters:
     ///   - names: addresses, or node IDs of at least eight digits.
     ///   - chosen: addresses of the replicas that are to be promoted.
-    static func plan(lost names: [String], promoting chosen: [String] = [], in examination: Examination)
+    static func plan(lost names: [String], promoting chosen: [NodeName] = [], in examination: Examination)
         throws(PlanningError)
         -> RepairPlan
     {
@@ -30,8 +30,9 @@ enum LostNodes {
     }
 
     /// The replicas that a plan promotes although their settings forbid it, each with the options.
-    private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(node: String, text: String)]
-    {
+    private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(
+        node: NodeName, text: String
+    )] {
         let copies = examination.copies
         let language = examination.language
         return plan.steps.compactMap { step in
@@ -46,7 +47,7 @@ enum LostNodes {
                 anyway.
                 """
             )
-            let others = copies.attachedReplicas(of: copy.master ?? "").filter {
+            let others = (copy.master.map(copies.attachedReplicas) ?? []).filter {
                 $0.place == .memory && $0.noFailoverSetting == nil
             }
             if let other = copies.successors(among: others.map(\.node)).first {
@@ -58,7 +59,7 @@ enum LostNodes {
         }
     }
 
-    private static func draft(lost names: [String], promoting chosen: [String], in examination: Examination)
+    private static func draft(lost names: [String], promoting chosen: [NodeName], in examination: Examination)
         throws(PlanningError) -> RepairPlan
     {
         let members = Member.all(in: examination)
@@ -115,7 +116,7 @@ enum LostNodes {
     ///
     /// If that recovery would repeat a failed step, the result has no command, and says what to resolve first.
     static func offer(for members: [Member], in examination: Examination) -> NextStep? {
-        guard !members.isEmpty, var plan = try? draft(lost: members.map(\.name), promoting: [], in: examination),
+        guard !members.isEmpty, var plan = try? draft(lost: members.map(\.name.text), promoting: [], in: examination),
             !plan.steps.isEmpty
         else { return nil }
         if let failure = examination.failure(repeatedBy: plan) { return examination.manualStep(after: failure) }

@@ -10,7 +10,7 @@ struct Member: Equatable {
     /// Its entry in CLUSTER NODES; nil outside of a cluster, and for a target that has not joined.
     var line: ClusterNode?
     /// Nil if the cluster no longer has an address for it.
-    var address: String?
+    var address: NodeName?
     /// Nil if the member responds, or is unreachable only for rcdoctor.
     var absence: Absence?
     /// Why the member can't be declared lost, as a sentence.
@@ -19,11 +19,13 @@ struct Member: Equatable {
     var slots = SlotSet()
 
     /// Its address, or its ID if that address is lost or belongs to another server.
-    var name: String { (absence == .replaced ? nil : address) ?? line?.id.short ?? "" }
+    var name: NodeName { (absence == .replaced ? nil : address) ?? NodeName(line?.id.short ?? "") }
     /// Whether only its ID is left.
     var isGhost: Bool { absence == .replaced || absence == .addressLost }
 
-    func matches(name: String) -> Bool { name == address || name.count >= 8 && line?.id.text.hasPrefix(name) == true }
+    func matches(name: String) -> Bool {
+        name == address?.text || name.count >= 8 && line?.id.text.hasPrefix(name) == true
+    }
 
     static func all(in examination: Examination) -> [Member] {
         let language = examination.language
@@ -55,7 +57,7 @@ struct Member: Equatable {
         let claimed = examination.claimedSlots
         // A few views suffice: members that only some nodes list are rare, and reading all views is quadratic.
         let running = formed.compactMap { node in node.nodes?.myself.map { ($0, Optional(node.name)) } }
-        let listed = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }.map { ($0, $0.endpoint?.description) }
+        let listed = formed.prefix(16).flatMap { $0.nodes?.nodes ?? [] }.map { ($0, $0.endpoint.map(NodeName.init)) }
         var seen: Set<NodeID> = []
         let lines = (running + listed).filter { line, _ in
             !line.flags.contains(.handshake) && seen.insert(line.id).inserted

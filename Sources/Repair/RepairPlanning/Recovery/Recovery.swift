@@ -20,7 +20,7 @@ struct Recovery {
         /// The files of the master have the newest data.
         case startMaster
         /// The replica at this address is promoted; the old master is started only afterwards.
-        case promote(String)
+        case promote(NodeName)
         /// The master is declared lost, and has no replica.
         case reassignSlots
         /// Nothing can safely be done without the operator.
@@ -37,13 +37,13 @@ struct Recovery {
     /// The members that the operator has declared permanently lost.
     let lost: [Member]
     /// The replicas that the operator wants promoted.
-    let chosen: [String]
+    let chosen: [NodeName]
     /// The other members that don't respond, except those whose findings are muted or not selected.
     private(set) var absent: [Member] = []
     /// The masters of the shards that are down.
     private(set) var outages: [(master: Member, remedy: Remedy)] = []
     /// By the address of each stopped server.
-    private(set) var startups: [String: Startup] = [:]
+    private(set) var startups: [NodeName: Startup] = [:]
     let unqueried: UnqueriedMembers
     /// The findings that its steps are listed under.
     private let findings: [Finding]
@@ -58,7 +58,8 @@ struct Recovery {
     var unrestored: [Member] { outages.filter { if case .hold = $0.remedy { true } else { false } }.map(\.master) }
 
     /// - Parameter selected: limits the recovery to the members that these findings are about.
-    init(_ examination: Examination, lost: [Member] = [], promoting chosen: [String] = [], selected: [Finding]? = nil) {
+    init(_ examination: Examination, lost: [Member] = [], promoting chosen: [NodeName] = [], selected: [Finding]? = nil)
+    {
         self.examination = examination
         self.lost = lost
         self.chosen = chosen
@@ -86,10 +87,10 @@ struct Recovery {
     }
 
     /// The steps that start a server; empty if it runs, or can't be started.
-    func start(_ node: String) -> [RepairStep] { startups[node]?.steps ?? [] }
+    func start(_ node: NodeName) -> [RepairStep] { startups[node]?.steps ?? [] }
 
     /// The steps that start a stopped master as a replica of its successor; empty if that is not possible.
-    func start(_ master: Member, asReplicaOf successor: String) -> [RepairStep] {
+    func start(_ master: Member, asReplicaOf successor: NodeName) -> [RepairStep] {
         guard master.absence == .stopped else { return [] }
         return Startup(of: master.name, replacedBy: successor, ignoresFindings: isForced, in: examination).steps ?? []
     }
@@ -104,7 +105,7 @@ struct Recovery {
     /// A replica whose master stays down is left stopped: it might be elected with old data.
     var remainingServers: [Member] {
         var handled = Set(outages.map(\.master.name))
-        var down = Set<String>()
+        var down = Set<NodeName>()
         for (master, remedy) in outages {
             switch remedy {
             case .promote(let replica): handled.insert(replica)
@@ -221,7 +222,7 @@ struct Recovery {
     }
 
     /// Promotes a replica over a master that was not declared lost, if the known preconditions hold.
-    private func promotion(of replica: String, over master: Member) -> Remedy {
+    private func promotion(of replica: NodeName, over master: Member) -> Remedy {
         // Without Sentinels or a cluster, the replica hands the role back.
         let staysMaster = isCluster || copies.sentinels.contains { $0.master == master.name }
         guard examination.member(replica) != nil || !start(replica).isEmpty,
@@ -293,7 +294,7 @@ struct Recovery {
         return step
     }
 
-    static func step(on node: String, title: String, action: Action, risk: Risk = .disruptive) -> RepairStep {
+    static func step(on node: NodeName, title: String, action: Action, risk: Risk = .disruptive) -> RepairStep {
         var step = RepairStep(rule: label, findings: [label], title: title, node: node, action: action, risk: risk)
         step.checkWithin = 30_000
         return step
@@ -315,7 +316,7 @@ extension Finding {
     func isAbout(_ member: Member) -> Bool {
         guard let id = member.line?.id else { return nodes.contains(member.name) }
         // Findings name a member without an address by its ID.
-        return nodes.contains { $0 == member.address || $0 == "node \(id.short)" }
+        return nodes.contains { $0 == member.address || $0.text == "node \(id.short)" }
             || [row["id"]?.text, row["old_id"]?.text].contains(id.text)
     }
 }

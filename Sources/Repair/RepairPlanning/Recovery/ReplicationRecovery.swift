@@ -15,7 +15,7 @@ struct ReplicationRecovery {
     private let examination: Examination
     private let copies: Copies
     /// The replicas that the user wants promoted.
-    private let chosen: [String]
+    private let chosen: [NodeName]
     private let language: Language
 
     init(_ recovery: Recovery) {
@@ -70,7 +70,7 @@ struct ReplicationRecovery {
     }
 
     /// The stopped Sentinels whose config files record a failover that all running Sentinels have missed.
-    private var betterInformedSentinels: [String] {
+    private var betterInformedSentinels: [NodeName] {
         recovery.absent.map(\.name).filter { node in
             let saved = examination.hosts.config(ofStopped: node)?.monitoredLinks ?? []
             return saved.contains { group, epoch, _ in
@@ -96,7 +96,7 @@ struct ReplicationRecovery {
     }
 
     /// Changes the config file of a stopped master, promotes a replica, and only then starts the former master.
-    private func promote(_ replica: String, overStopped master: Member, for finding: Finding) -> ProcedureResult {
+    private func promote(_ replica: NodeName, overStopped master: Member, for finding: Finding) -> ProcedureResult {
         guard copies.sentinels.contains(where: { $0.master == master.name }) else {
             let swap = RoleSwap(replica: replica, master: master.name, for: finding, in: examination)
             return swap?.plan(starting: recovery.start(master, asReplicaOf: replica)) ?? ProcedureResult()
@@ -141,7 +141,7 @@ struct ReplicationRecovery {
     }
 
     /// Why Sentinels that don't list a replica can't be made to monitor it; nil if they list it, or can.
-    func objection(toMonitoring name: String, replacing master: String) -> String? {
+    func objection(toMonitoring name: NodeName, replacing master: NodeName) -> String? {
         let sentinels = copies.sentinels.filter { $0.master == master }
         guard let sentinel = sentinels.first, let replica = examination.member(name),
             !sentinels.contains(where: { $0.members.contains(name) })
@@ -161,12 +161,12 @@ struct ReplicationRecovery {
         )
     }
 
-    private func runningReplicas(of master: String) -> [NodeSample] {
+    private func runningReplicas(of master: NodeName) -> [NodeSample] {
         examination.servers.filter { $0.isReplica && copies[$0.name].master == master }
     }
 
     /// The replica with the newest data; of several, the one that a Sentinel would promote.
-    private func successor(of master: String) -> NodeSample? {
+    private func successor(of master: NodeName) -> NodeSample? {
         let replicas = runningReplicas(of: master)
         let candidates = copies.sentinels.filter { $0.master == master }.map(\.candidate)
         return candidates.first { isBest($0, among: replicas) }.flatMap(examination.member)
@@ -174,7 +174,7 @@ struct ReplicationRecovery {
     }
 
     /// Makes the best replica of a master that is down the new master, and points the others at it.
-    private func replace(_ master: String) -> ProcedureResult {
+    private func replace(_ master: NodeName) -> ProcedureResult {
         guard let best = successor(of: master) else { return ProcedureResult() }
         let replicas = runningReplicas(of: master)
         let sentinels = copies.sentinels.filter { $0.master == master }
@@ -207,7 +207,7 @@ struct ReplicationRecovery {
     }
 
     /// Promotes a replica that no Sentinel would choose, and then has the Sentinels switch.
-    private func promoteDirectly(_ best: NodeSample, replacing master: String, sentinels: [Copies.Sentinel])
+    private func promoteDirectly(_ best: NodeSample, replacing master: NodeName, sentinels: [Copies.Sentinel])
         -> ProcedureResult
     {
         let replicas = runningReplicas(of: master)
@@ -294,7 +294,7 @@ struct ReplicationRecovery {
         }
     }
 
-    private func isBest(_ candidate: String?, among replicas: [NodeSample]) -> Bool {
+    private func isBest(_ candidate: NodeName?, among replicas: [NodeSample]) -> Bool {
         guard let candidate, replicas.contains(where: { $0.name == candidate }) else { return false }
         if replicas.contains(where: { chosen.contains($0.name) }) { return chosen.contains(candidate) }
         return replicas.allSatisfy {
@@ -303,7 +303,7 @@ struct ReplicationRecovery {
     }
 
     /// SENTINEL FAILOVER needs no other Sentinel to agree.
-    private func failover(by sentinel: Copies.Sentinel, to replicas: [String], all: [Copies.Sentinel]) -> RepairStep {
+    private func failover(by sentinel: Copies.Sentinel, to replicas: [NodeName], all: [Copies.Sentinel]) -> RepairStep {
         var step = Recovery.step(
             on: sentinel.node,
             title: "fail over from \(sentinel.master)",
@@ -339,13 +339,13 @@ struct ReplicationRecovery {
         [Recovery.step(on: node.name, title: "persist the new role", action: .rewriteConfig, risk: .safe)]
     }
 
-    private func markDataLoss(of master: String, ifEmpty replica: NodeSample, in step: inout RepairStep) {
+    private func markDataLoss(of master: NodeName, ifEmpty replica: NodeSample, in step: inout RepairStep) {
         guard examination.hasNoCopy(replica) else { return }
         step.risk = .destructive
         step.loses = language.localized("no replica has the data of \(master), so the new master will start empty")
     }
 
-    private func redirectAdvice(from master: String, to successor: String) -> String {
+    private func redirectAdvice(from master: NodeName, to successor: NodeName) -> String {
         language.localized(
             """
             Point your clients at \(successor), which will be the new master. If \(master) returns, it will still act \

@@ -18,12 +18,12 @@ struct RoleSwap {
     private static let syncMilliseconds = 120_000
 
     private let replica: NodeSample
-    private let master: String
+    private let master: NodeName
     private let finding: Finding
     private let examination: Examination
 
     /// Nil unless the replica is running.
-    init?(replica: String, master: String, for finding: Finding, in examination: Examination) {
+    init?(replica: NodeName, master: NodeName, for finding: Finding, in examination: Examination) {
         guard let running = examination.member(replica) else { return nil }
         self.replica = running
         self.master = master
@@ -32,7 +32,7 @@ struct RoleSwap {
     }
 
     /// Whether the servers have the commands for a swap, and a stopped master can be given the replica's password.
-    static func isPossible(between master: String, and replica: String, in examination: Examination) -> Bool {
+    static func isPossible(between master: NodeName, and replica: NodeName, in examination: Examination) -> Bool {
         let hosts = examination.hosts
         guard examination.isOutsideCluster else { return true }
         if hosts.renamedCommands(of: replica).contains(where: ["replicaof", "failover"].contains) { return false }
@@ -61,7 +61,7 @@ struct RoleSwap {
     func plan(starting startup: [RepairStep] = []) -> ProcedureResult {
         let copies = examination.copies
         let directReplica = copies.chain(from: replica.name).last { copies[$0].master == master }
-        guard let address = examination.member(directReplica)?.masterAddress ?? Endpoint(master) else {
+        guard let address = examination.member(directReplica)?.masterAddress ?? master.endpoint else {
             return ProcedureResult()
         }
         var promote = step(on: replica.name, title: "promote the replica with the most recent data", action: .promote)
@@ -111,12 +111,12 @@ struct RoleSwap {
     }
 
     /// The steps that let one server authenticate to another; empty if no better credentials are known.
-    private func credentials(of node: String, for source: String) -> [RepairStep] {
+    private func credentials(of node: NodeName, for source: NodeName) -> [RepairStep] {
         let title = "set the credentials for replicating from \(source)"
         return credentialChanges(of: node, for: source).map { step(on: node, title: title, action: $0) }
     }
 
-    private func credentialChanges(of node: String, for source: String) -> [Action] {
+    private func credentialChanges(of node: NodeName, for source: NodeName) -> [Action] {
         let isStopped = examination.member(node) == nil
         // A master often has no credentials of its own, so it gets those that its replica would accept from itself.
         if isStopped, examination.authentication?.isRefused(source, by: source) == false,
@@ -166,7 +166,7 @@ struct RoleSwap {
         return ProcedureResult(options: [RepairOption(title: title, steps: steps)])
     }
 
-    private func step(on node: String, title: String, action: Action) -> RepairStep {
+    private func step(on node: NodeName, title: String, action: Action) -> RepairStep {
         RepairStep(finding, on: node, title: title, action: action)
     }
 }

@@ -28,7 +28,7 @@ enum Startup {
     /// - Parameters:
     ///   - successor: the replica that the plan promotes in place of this master.
     ///   - ignoresFindings: the operator, or an earlier step, has removed whatever made the server exit.
-    init(of node: String, replacedBy successor: String? = nil, ignoresFindings: Bool, in examination: Examination) {
+    init(of node: NodeName, replacedBy successor: NodeName? = nil, ignoresFindings: Bool, in examination: Examination) {
         let master = successor ?? examination.copies[node].master
         // A firewall or a wrong bind makes a running server refuse connections, too.
         let functions =
@@ -53,7 +53,7 @@ enum Startup {
         }
     }
 
-    private static func withoutCommand(_ node: String, in examination: Examination) -> Startup {
+    private static func withoutCommand(_ node: NodeName, in examination: Examination) -> Startup {
         let hosts = examination.hosts
         let language = examination.language
         guard hosts.allContainers.isEmpty else {
@@ -69,13 +69,18 @@ enum Startup {
                 )
             )
         }
-        guard examination.sample.commandLine.hasRemoteShell || Endpoint(node)?.isOnlyLocal == true else {
+        guard examination.sample.commandLine.hasRemoteShell || node.endpoint?.isOnlyLocal == true else {
             return .needsShell
         }
         return .manual(language.localized("rcdoctor can't start servers without access to their host."))
     }
 
-    private static func objection(to server: ServerStart, of node: String, isReplica: Bool, in examination: Examination)
+    private static func objection(
+        to server: ServerStart,
+        of node: NodeName,
+        isReplica: Bool,
+        in examination: Examination
+    )
         -> String?
     {
         let language = examination.language
@@ -100,15 +105,15 @@ enum Startup {
     // MARK: - Roles outside a cluster
 
     /// The config file that decides the server's role; nil for a Sentinel, and in cluster mode.
-    private static func roleConfig(of node: String, in examination: Examination) -> ConfigSample? {
+    private static func roleConfig(of node: NodeName, in examination: Examination) -> ConfigSample? {
         guard examination.isOutsideCluster, !examination.isSentinel(node) else { return nil }
         return examination.hosts.config(ofStopped: node)
     }
 
-    private static func objection(toRoleOf node: String, needsEdit: Bool, in examination: Examination) -> String? {
+    private static func objection(toRoleOf node: NodeName, needsEdit: Bool, in examination: Examination) -> String? {
         guard let config = roleConfig(of: node, in: examination) else { return nil }
         let language = examination.language
-        let isOwnFile = Endpoint(node).map { config.listens(on: $0.port) } ?? false
+        let isOwnFile = node.endpoint.map { config.listens(on: $0.port) } ?? false
         if needsEdit, !isOwnFile || config.clusterEnabled == nil {
             return language.localized(
                 """
@@ -133,7 +138,7 @@ enum Startup {
     }
 
     /// The address under which replicas know the same stopped server, for example its IP address instead of its name.
-    private static func otherName(of node: String, in examination: Examination) -> String? {
+    private static func otherName(of node: NodeName, in examination: Examination) -> NodeName? {
         let copies = examination.copies
         guard copies.attachedReplicas(of: node).isEmpty, let own = examination.hosts.stoppedServer(named: node) else {
             return nil
@@ -145,7 +150,7 @@ enum Startup {
     }
 
     /// The edits that make the server start as a replica of `master`, or as a master if that is nil.
-    private static func roleEdits(of node: String, following master: String?, in examination: Examination)
+    private static func roleEdits(of node: NodeName, following master: NodeName?, in examination: Examination)
         -> [RepairStep]
     {
         guard let config = roleConfig(of: node, in: examination) else { return [] }
@@ -153,13 +158,13 @@ enum Startup {
         guard let master else {
             return config.master == nil ? [] : [restoreMasterRole(of: node, in: config.file)]
         }
-        if let configured = config.listedPeers.first.map({ copies.node(at: $0.description) }),
+        if let configured = config.listedPeers.first.map({ copies.node(at: $0) }),
             configured == master || !copies.contains(configured)
         {
             return []
         }
         let running = examination.member(master).map { examination.replicationAddress(of: $0, for: node) }
-        guard let address = running ?? Endpoint(master) else { return [] }
+        guard let address = running ?? master.endpoint else { return [] }
         var edits: [RepairStep] = []
         if config.master == nil, config.text("replica-read-only")?.lowercased() == "no" {
             let change = FileStep.Edit.set(name: "replica-read-only", value: "yes")
@@ -171,18 +176,18 @@ enum Startup {
     }
 
     /// What a person must edit before starting a server; nil if its config file has the right role.
-    static func roleAdvice(for node: String, in examination: Examination) -> String? {
+    static func roleAdvice(for node: NodeName, in examination: Examination) -> String? {
         roleEdits(of: node, following: examination.copies[node].master, in: examination).last?.edit.map {
             examination.language.localized("Before you start \(node), correct its role in \($0.file) (\($0.summary)).")
         }
     }
 
     /// The step that removes `replicaof` from a config file.
-    static func restoreMasterRole(of node: String, in file: String) -> RepairStep {
+    static func restoreMasterRole(of node: NodeName, in file: String) -> RepairStep {
         edit(file, on: node, change: .startAsMaster, title: "make the server start as a master")
     }
 
-    private static func edit(_ file: String, on node: String, change: FileStep.Edit, title: String) -> RepairStep {
+    private static func edit(_ file: String, on node: NodeName, change: FileStep.Edit, title: String) -> RepairStep {
         let label = Recovery.label
         let edit = FileStep(rule: label, finding: label, title: title, file: file, edit: change, risk: .safe)
         return Recovery.step(on: node, title: title, action: .onHost(.edit(edit, backup: nil)), risk: .safe)
@@ -190,7 +195,7 @@ enum Startup {
 
     // MARK: - The command
 
-    private static func steps(_ server: ServerStart, on node: String) -> [RepairStep] {
+    private static func steps(_ server: ServerStart, on node: NodeName) -> [RepairStep] {
         var step = Recovery.step(
             on: node,
             title: "start the server the same way as before",
@@ -207,7 +212,7 @@ enum Startup {
     }
 
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
-    private static func missingSettings(of node: String, isSentinel: Bool, in examination: Examination) -> String? {
+    private static func missingSettings(of node: NodeName, isSentinel: Bool, in examination: Examination) -> String? {
         if let seen = examination.hosts.stoppedServer(named: node)?.unsavedSettings { return seen }
         // The server may never have been scanned, but its peers show whether it needs a password.
         let peers =
@@ -219,7 +224,7 @@ enum Startup {
     }
 
     /// How a stopped node is started, if that is known.
-    static func startCommand(of node: String, in examination: Examination, copies: Copies) -> ServerStart? {
+    static func startCommand(of node: NodeName, in examination: Examination, copies: Copies) -> ServerStart? {
         guard let server = examination.hosts.stoppedServer(named: node), let config = server.configFile,
             let directory = server.startDirectory
         else { return nil }

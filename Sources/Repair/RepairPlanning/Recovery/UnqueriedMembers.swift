@@ -11,9 +11,9 @@ import Nodes
 /// Such a Sentinel would revert a change of role, and such a server may have newer data or be a master itself.
 struct UnqueriedMembers: Sendable {
     /// The addresses of the members, without those that are seen to be stopped or are declared lost.
-    private var nodes: [String] = []
+    private var nodes: [NodeName] = []
     /// By server: the hosts of Sentinels that are connected to the server, and whose ports are unknown.
-    private var sentinelHosts: [String: Set<String>] = [:]
+    private var sentinelHosts: [NodeName: Set<String>] = [:]
     /// The datasets at the time of the scan.
     private var copies = Copies()
 
@@ -44,7 +44,7 @@ struct UnqueriedMembers: Sendable {
     }
 
     /// The addresses of those that may belong to the replication group of a server.
-    func names(beside server: String) -> [String] {
+    func names(beside server: NodeName) -> [NodeName] {
         nodes.filter { node in
             let group = copies.shard(of: node).map(\.node)
             return group.count == 1 || group.contains(server)
@@ -52,7 +52,7 @@ struct UnqueriedMembers: Sendable {
     }
 
     /// Why no role may change in the replication group of a server; nil if all of its members are accounted for.
-    func objection(toChangingRolesAt server: String, in language: Language) -> String? {
+    func objection(toChangingRolesAt server: NodeName, in language: Language) -> String? {
         let names = names(beside: server)
         if !names.isEmpty {
             return language.localized(

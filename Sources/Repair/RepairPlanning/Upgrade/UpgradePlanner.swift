@@ -24,7 +24,7 @@ package struct UpgradePlanner {
     private let servers: [UpgradeServer]
     private let sentinels: [Copies.Sentinel]
     /// The addresses under which replicas and Sentinels know the servers, by name.
-    private let addresses: [String: Endpoint]
+    private let addresses: [NodeName: Endpoint]
     private let files: ConfigEdits
     private let shell: UpgradeShell
     private let language: Language
@@ -67,7 +67,7 @@ package struct UpgradePlanner {
         self.executable = executable
     }
 
-    private mutating func addNotes(migratingNodes moving: [String]) {
+    private mutating func addNotes(migratingNodes moving: [NodeName]) {
         let unknown =
             plan.from.filter { !$0.isKnown }.map(\.description)
             + (plan.target.version.isKnown ? [] : ["\(plan.target)"])
@@ -103,7 +103,7 @@ package struct UpgradePlanner {
         for server in left.filter({ $0.role == .replica }).sorted(by: { depth($0) > depth($1) }) {
             let master = servers.first { $0.node == server.master }
             let followsNewer = master.map { plan.target.isReached(by: $0.version) } ?? false
-            try restart(server, reason: .replica(of: server.master ?? "?"), syncsInFull: followsNewer)
+            try restart(server, reason: .replica(of: server.master ?? NodeName("?")), syncsInFull: followsNewer)
         }
         for server in left where server.role == .master {
             if server.inCluster, !server.ownsSlots {
@@ -124,7 +124,7 @@ package struct UpgradePlanner {
     }
 
     /// Applies an action to the gate's model, or throws if the action is unsafe.
-    private mutating func checkAndApply(_ action: Action, on node: String) throws(PlanningError) {
+    private mutating func checkAndApply(_ action: Action, on node: NodeName) throws(PlanningError) {
         let verdict = gate.evaluate(action, on: node)
         var reason = verdict.mayLoseData ? verdict.warning : nil
         if action.rewritesFile {
@@ -203,7 +203,7 @@ package struct UpgradePlanner {
         plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
     }
 
-    private func isUpgraded(_ node: String) -> Check {
+    private func isUpgraded(_ node: NodeName) -> Check {
         let field = "\(plan.target.version.flavour.rawValue)_version:\(plan.target.number)"
         return shell.replyCheck(
             node,
@@ -217,7 +217,7 @@ package struct UpgradePlanner {
     private func preconditions(toStop server: UpgradeServer, reason: UpgradeStep.Reason) -> [Check] {
         let node = server.node
         /// Whether one of these servers still has the replication ID of `origin`, as it was at the scan.
-        func hasHistory(of origin: String, at nodes: [String], field: String) -> Check {
+        func hasHistory(of origin: NodeName, at nodes: [NodeName], field: String) -> Check {
             let id = gate.copies[origin].position?.id.prefix(8) ?? ""
             let commands = nodes.map {
                 "\(shell.client($0)) INFO replication | grep -q \(ShellWord.quoted("\(field):\(id)"))"
@@ -312,7 +312,7 @@ package struct UpgradePlanner {
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
         let candidates = gate.copies.successors(among: replicas.map(\.node), areCurrent: true)
-        guard let best = candidates.first, let address = addresses[best.node] ?? Endpoint(best.node) else {
+        guard let best = candidates.first, let address = addresses[best.node] ?? best.node.endpoint else {
             return false
         }
         if let setting = best.noFailoverSetting {
@@ -364,22 +364,22 @@ package struct UpgradePlanner {
     ///   - node: the node that the title of the step names.
     private mutating func addDrain(
         of master: UpgradeServer,
-        target: String,
-        listedAs node: String,
+        target: NodeName,
+        listedAs node: NodeName,
         reason: UpgradeStep.Reason
     ) {
         // Containers are selected by options, and redis-cli may have no route to them.
-        let targets = isInContainers ? [] : [target]
+        let targets = isInContainers ? [] : [target.text]
         let checks = isInContainers ? [] : previousChecks
         let timeout = ["--wait", "\(Self.handoverSeconds)s"]
         let drain = shell.rcdoctor(
             "fix",
-            arguments: targets + ["--drain", master.node, "--for-upgrade", "--apply", "--yes"] + timeout,
+            arguments: targets + ["--drain", master.node.text, "--for-upgrade", "--apply", "--yes"] + timeout,
             otherwise: "the failover from \(master.node) is not complete"
         )
         let canStop = shell.rcdoctor(
             "ok-to-stop",
-            arguments: targets + [master.node] + timeout,
+            arguments: targets + [master.node.text] + timeout,
             otherwise: "\(master.node) is not safe to stop"
         )
         let lines = (checks + [drain]).map(\.line)

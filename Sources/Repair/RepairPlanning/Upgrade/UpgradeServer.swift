@@ -4,9 +4,9 @@ import GRDB
 
 /// What the order of restarts depends on, for one server that responded.
 struct UpgradeServer {
-    let node: String
+    let node: NodeName
     let role: Role?
-    let master: String?
+    let master: NodeName?
     let version: ServerVersion
     let ownsSlots: Bool
     let isLinked: Bool

@@ -23,22 +23,22 @@ struct UpgradeShell {
     let connection: ConnectionArguments
 
     /// `redis-cli` for a node, with the options that rcdoctor was given.
-    func client(_ node: String) -> String {
+    func client(_ node: NodeName) -> String {
         var target = "-u redis://\(node)"
-        if let endpoint = Endpoint(node), case .tcp(let outside) = connection.routes.address(of: endpoint) {
+        if let endpoint = node.endpoint, case .tcp(let outside) = connection.routes.address(of: endpoint) {
             target = "-h \(ShellWord.quoted(outside.host)) -p \(outside.port)"
         }
         // The prompt of --askpass would be lost in the pipes; the plan requires REDISCLI_AUTH instead.
         return (["redis-cli"] + connection.options.filter { $0 != "--askpass" } + [target]).joined(separator: " ")
     }
 
-    func command(_ action: Action, on node: String) -> String {
+    func command(_ action: Action, on node: NodeName) -> String {
         let arguments = action.argv.map { if case .text(let text) = $0 { ShellWord.quoted(text) } else { $0.shown } }
         return ([client(node)] + arguments).joined(separator: " ")
     }
 
     /// Runs an action and checks for OK, because redis-cli exits with 0 even after an error reply.
-    func checked(_ action: Action, on node: String) -> Check {
+    func checked(_ action: Action, on node: NodeName) -> Check {
         Check(
             command: "\(command(action, on: node)) | grep -q ^OK",
             failure: "\(node) rejected \(action.argv.prefix(2).shown)"
@@ -46,19 +46,19 @@ struct UpgradeShell {
     }
 
     /// - Parameter answer: a pattern for grep, as the shell takes it.
-    func replyCheck(_ node: String, query: String, answer: String, otherwise failure: String) -> Check {
+    func replyCheck(_ node: NodeName, query: String, answer: String, otherwise failure: String) -> Check {
         Check(command: "\(client(node)) \(query) | grep -q \(answer)", failure: "\(node) \(failure)")
     }
 
-    func isMaster(_ node: String) -> Check {
+    func isMaster(_ node: NodeName) -> Check {
         replyCheck(node, query: "INFO replication", answer: "role:master", otherwise: "is not a master")
     }
 
-    func isReplica(_ node: String) -> Check {
+    func isReplica(_ node: NodeName) -> Check {
         replyCheck(node, query: "INFO replication", answer: "role:slave", otherwise: "is not a replica")
     }
 
-    func isLinked(_ node: String) -> Check {
+    func isLinked(_ node: NodeName) -> Check {
         replyCheck(
             node,
             query: "INFO replication",
@@ -77,7 +77,7 @@ struct UpgradeShell {
         )
     }
 
-    func step(_ kind: UpgradeStep.Kind, node: String, reason: UpgradeStep.Reason, lines: [String], wait: Check)
+    func step(_ kind: UpgradeStep.Kind, node: NodeName, reason: UpgradeStep.Reason, lines: [String], wait: Check)
         -> UpgradeStep
     {
         func subshell(_ lines: [String]) -> String {

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// One server at a time: what to run, and what to wait for before the next step.
 package struct UpgradeStep: Sendable, Hashable {
     package enum Kind: String, Sendable {
@@ -6,11 +8,11 @@ package struct UpgradeStep: Sendable, Hashable {
 
     /// The server's role in the upgrade, which determines its position in the order and the effect on clients.
     package enum Reason: Sendable, Hashable {
-        case replica(of: String)
+        case replica(of: NodeName)
         /// The server serves no data.
         case withoutSlots
         /// This replica replaces its master.
-        case takesOver(from: String)
+        case takesOver(from: NodeName)
         /// The drain chooses among several replicas of this master, and the cluster redirects the clients.
         case replacedInCluster
         /// A replica of this master is promoted, and clients must switch to the new master.
@@ -23,7 +25,7 @@ package struct UpgradeStep: Sendable, Hashable {
     }
 
     package let kind: Kind
-    package let node: String
+    package let node: NodeName
     package let reason: Reason
     /// One shell command of several lines, which fails without a change if the step is not safe now.
     package let run: String
@@ -32,7 +34,7 @@ package struct UpgradeStep: Sendable, Hashable {
     /// `run` and `wait` as one command.
     package let script: String
 
-    package init(kind: Kind, node: String, reason: Reason, run: String, wait: String, script: String) {
+    package init(kind: Kind, node: NodeName, reason: Reason, run: String, wait: String, script: String) {
         self.kind = kind
         self.node = node
         self.reason = reason

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// An unresponsive server or Sentinel, with the reason that rules and repairs use.
 package struct AbsentMemberFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
     /// Its address, or a prefix of its ID if the cluster has lost the address.
-    package var node: String
+    package var node: NodeName
     /// Its ID, as in `member`; NULL for a Sentinel, and for a server that no other node lists.
     package var id: String?
     /// The host in its address.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// An address that is announced for a node ID, with who announces it.
 package struct AddressClaimFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
@@ -5,7 +7,7 @@ package struct AddressClaimFact: Fact {
     /// Node ID.
     package var id: String
     /// Address at which rcdoctor reached it.
-    package var node: String
+    package var node: NodeName
     /// Address that is announced, host:port.
     package var address: String
     /// Bus port that is announced.

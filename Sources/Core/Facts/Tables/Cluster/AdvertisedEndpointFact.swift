@@ -9,7 +9,7 @@ package struct AdvertisedEndpointFact: Fact {
     /// Node ID of the endpoint; NULL in Redis 3.0.
     package var id: String?
     /// Address of that node as used elsewhere.
-    package var node: String?
+    package var node: NodeName?
     /// Host advertised to clients; empty for 'the host you asked', '?' or NULL for unknown.
     package var endpoint: String?
     /// Port advertised to clients that connect as rcdoctor did, with or without TLS; 0 for none.
@@ -31,5 +31,5 @@ package struct AdvertisedEndpointFact: Fact {
     /// How many nodes gave this reply.
     package var observers: Int
     /// One of them.
-    package var observer: String
+    package var observer: NodeName
 }

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Other addresses of a node: host names, addresses that other nodes use for it, and its second client port.
 package struct AliasFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
@@ -5,5 +7,5 @@ package struct AliasFact: Fact {
     /// The address.
     package var address: String
     /// Address that identifies the node in all other tables.
-    package var node: String
+    package var node: NodeName
 }

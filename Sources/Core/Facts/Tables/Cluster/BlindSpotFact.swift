@@ -1,11 +1,13 @@
+package import ClusterModel
+
 /// A pair of responding nodes, one of which has no working bus link to the other.
 package struct BlindSpotFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the node that does not see the other.
-    package var observer: String
+    package var observer: NodeName
     /// Address of the node that it does not see.
-    package var node: String
+    package var node: NodeName
     /// ok, pfail or fail, as the observer sees it.
     package var health: String
     /// 1 if the observer has a bus link to it.

@@ -1,14 +1,16 @@
+package import ClusterModel
+
 /// A connection of the cluster bus, as CLUSTER LINKS shows it (7.0+).
 package struct BusLinkFact: Fact {
     static let filledBy: [CollectorName] = [.busLinks]
     static let columnNames: ColumnNames = [\.ageMilliseconds: "age_ms"]
 
     /// Address of the node that shows it.
-    package var observer: String
+    package var observer: NodeName
     /// Node ID of the other end.
     package var peerID: String
     /// Address of the other end; NULL if the node ID is unknown.
-    package var peer: String?
+    package var peer: NodeName?
     /// to (made by the observer) or from (accepted by it).
     package var direction: String
     /// 1 once established, 0 while the observer waits for a response to its SYN.

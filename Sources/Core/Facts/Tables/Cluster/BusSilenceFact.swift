@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A ping on the cluster bus that has waited for its pong for a second or longer.
 package struct BusSilenceFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
@@ -7,9 +9,9 @@ package struct BusSilenceFact: Fact {
     ]
 
     /// Node that sent the ping.
-    package var observer: String
+    package var observer: NodeName
     /// Node that has not replied.
-    package var node: String
+    package var node: NodeName
     /// Age of the unanswered ping, by the observer's clock.
     package var pingAgeMilliseconds: Int
     /// Age of the last pong, rounded to the second by the server.

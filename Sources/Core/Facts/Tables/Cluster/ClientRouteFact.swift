@@ -8,9 +8,9 @@ package struct ClientRouteFact: Fact {
     /// seed, CLUSTER SLOTS or CLUSTER SHARDS; the latter only for addresses that CLUSTER SLOTS lacks.
     package var source: String
     /// The node that responded at the seed.
-    package var observer: String
+    package var observer: NodeName
     /// The node that the address stands for; NULL if unknown.
-    package var node: String?
+    package var node: NodeName?
     /// The host exactly as a client gets it; NULL if the reply has none.
     package var endpoint: String?
     /// The port that a client gets.

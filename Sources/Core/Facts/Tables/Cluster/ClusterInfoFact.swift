@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// CLUSTER INFO: each node's own view of the cluster.
 package struct ClusterInfoFact: Fact {
     static let filledBy: [CollectorName] = [.clusterInfo]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// ok or fail.
     package var state: String
     /// Slots that have an owner in its view.

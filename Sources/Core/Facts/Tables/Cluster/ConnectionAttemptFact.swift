@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The results of attempts to connect to and use a node.
 ///
 /// Each row is one observation about one layer, from any source.
@@ -53,7 +55,7 @@ package struct BrokenConnectionFact: Fact {
     /// Highest layer that is known to work; NULL if none is.
     package var holds: ConnectionLayer?
     /// The end whose host has a firewall that drops these packets; NULL if none is known.
-    package var filterNode: String?
+    package var filterNode: NodeName?
     /// The firewall rule.
     package var filter: String?
     /// The node and command, or other source, that reported it.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Nodes whose view differs from the consensus.
 ///
 /// Nodes that agree have no row here.
@@ -5,7 +7,7 @@ package struct DisagreementFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the node with the differing view.
-    package var observer: String
+    package var observer: NodeName
     /// Node ID that it refers to.
     package var subjectID: String
     /// Number of the node view.

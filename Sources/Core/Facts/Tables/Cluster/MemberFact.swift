@@ -8,13 +8,13 @@ package struct MemberFact: Fact {
     /// Node ID; outside a cluster the run ID, or the address if the server did not respond.
     package var id: String
     /// Its address.
-    package var node: String
+    package var node: NodeName
     /// master or replica, as self-reported or by consensus.
     package var role: Role
     /// ID of its master, for a replica.
     package var masterID: String?
     /// Address of its master, for a replica.
-    package var master: String?
+    package var master: NodeName?
     /// Slots it owns by consensus; a master outside a cluster serves all 16384.
     package var slotCount: Int
     /// Slots it owns by consensus, as ranges; empty outside a cluster.

@@ -11,7 +11,7 @@ package struct NodeFact: Fact {
     ]
 
     /// Address that rcdoctor used, host:port: the name of the node in every table.
-    package var node: String
+    package var node: NodeName
     /// Host part of the address.
     package var host: String
     /// Client port.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// The network partition of each node; no rows while all nodes can reach each other.
 package struct PartitionFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Number of its partition, 1 for the one with the most slot owners.
     package var part: Int
     /// Nodes in this partition.

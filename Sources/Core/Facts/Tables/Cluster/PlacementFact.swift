@@ -6,7 +6,7 @@ package struct PlacementFact: Fact {
     static let columnNames: ColumnNames = [\.host: "machine"]
 
     /// Address of the member.
-    package var node: String
+    package var node: NodeName
     /// Name of the host: its host name if it was examined locally or has a loopback address here, else the host of its
     /// address; loopback if no host was examined.
     package var host: String

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A master that owns slots, or runs outside a cluster, with its replicas.
 package struct ShardFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes, .info]
 
     /// Address of the master.
-    package var master: String
+    package var master: NodeName
     /// ID of the master.
     package var masterID: String
     /// Its slots, as ranges.

@@ -1,3 +1,5 @@
+import ClusterModel
+
 /// What the rules found, stored with the underlying facts.
 package struct FindingFact: Fact {
     /// Stable fingerprint.

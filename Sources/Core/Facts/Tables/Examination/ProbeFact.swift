@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Probes run from here: bus ports, announced addresses, and whether a master accepts its replica's password.
 package struct ProbeFact: Fact {
     static let filledBy: [CollectorName] = [.busProbe, .authenticationProbe, .addressProbe]
@@ -10,9 +12,9 @@ package struct ProbeFact: Fact {
     /// replication, based on the files of stopped servers).
     package var kind: ProbeKind
     /// For replication-login: the node whose password was tried.
-    package var origin: String?
+    package var origin: NodeName?
     /// Node that was tried.
-    package var node: String
+    package var node: NodeName
     /// Address and port that were tried.
     package var target: String
     /// 1 if it worked.

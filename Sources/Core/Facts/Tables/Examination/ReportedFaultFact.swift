@@ -1,7 +1,9 @@
+package import ClusterModel
+
 /// A fault reported in pasted text or a log, for a server that was not queried.
 package struct ReportedFaultFact: Fact {
     /// The server that it refers to: its address if that is known, else a name from the text.
-    package var node: String
+    package var node: NodeName
     /// A kind of log_event that no later line shows to be resolved; or exits, master-failed, replica-failed,
     /// node-suspected, node-unreachable, master-down and sentinel-down (reported by a Sentinel), no-quorum,
     /// lone-sentinel, lone-master, no-replicas, no-majority, identity-lost, id-replaced, follows-itself,

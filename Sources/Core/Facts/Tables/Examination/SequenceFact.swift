@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A series of related timeline events that no later event has resolved.
 package struct SequenceFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog, .captureReplication]
@@ -6,7 +8,7 @@ package struct SequenceFact: Fact {
     /// that it discovers).
     package var kind: String
     /// The replica, or the Sentinel.
-    package var node: String
+    package var node: NodeName
     /// Its master, the shared ID, or the first of the other Sentinels.
     package var peer: String?
     /// How many full syncs, TILTs or Sentinels.

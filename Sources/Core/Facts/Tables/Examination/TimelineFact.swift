@@ -5,7 +5,7 @@ package struct TimelineFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog, .captureReplication]
 
     /// Address of the server.
-    package var node: String
+    package var node: NodeName
     /// master, replica or sentinel: the role at that time.
     package var role: Role
     /// started, stopped, crashed, demoted, promoted, full-sync, synced, link-lost, login-refused, save-failed, saved,

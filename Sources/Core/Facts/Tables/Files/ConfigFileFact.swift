@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The config file of each node, with what it includes: one row for each file that a server is started with.
 package struct ConfigFileFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
@@ -10,7 +12,7 @@ package struct ConfigFileFact: Fact {
     ]
 
     /// Address that the node would have: host:port.
-    package var node: String
+    package var node: NodeName
     /// Path of the file that the server is started with; else what starts it, and its name there.
     package var file: String
     /// Directory of that file, assumed to be the server's working directory.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Each port that a node is configured to listen on.
 package struct ConfigPortFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
     /// Address that the node would have.
-    package var node: String
+    package var node: NodeName
     /// Path of the file that the server is started with.
     package var file: String
     /// Host, see config_file.

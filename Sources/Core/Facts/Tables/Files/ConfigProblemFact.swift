@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Errors in config files, by line.
 package struct ConfigProblemFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
     /// Address that the node would have.
-    package var node: String
+    package var node: NodeName
     /// Path of the file that the server is started with.
     package var origin: String
     /// File with the line: that one or one that it includes.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// The container of each server that a compose file, a manifest or `docker run` starts.
 package struct ContainerFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
     /// Address that the node would have.
-    package var node: String
+    package var node: NodeName
     /// The deployment, see config_file.
     package var deployment: String
     /// Name of the service or workload, which all its replicas share.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A file of a node's persistence.
 package struct DataFileFact: Fact {
     static let filledBy: [CollectorName] = [.dataFiles]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// rdb, aof, aof-manifest, aof-base, aof-incr, temp, or other-rdb: one that the node does not use, in its directory
     /// or where its config file points.
     package var kind: String

@@ -5,7 +5,7 @@ package struct LogEntryFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Path of the log.
     package var file: String
     /// Time, RFC 3339 as far as the log allows; the zone is the server's.

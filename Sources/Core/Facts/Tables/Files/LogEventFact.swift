@@ -1,11 +1,11 @@
-import ClusterModel
+package import ClusterModel
 
 /// A kind of line in a node's log: one row for all occurrences.
 package struct LogEventFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog]
 
     /// Address of the node.
-    package var node: String?
+    package var node: NodeName?
     /// Path of the log.
     package var file: String
     /// Event type: \(LogEventKind.glossary).

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Lines of a log that are not known to be harmless: one row for all that differ only in numbers, IDs and quoted text.
 package struct LogWarningFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Path of the log.
     package var file: String
     /// See log_event; other if the wording is not known.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// The nodes.conf of each node that a config file puts in cluster mode.
 package struct NodesConfFact: Fact {
     static let filledBy: [CollectorName] = [.nodesConf]
 
     /// Address that the node would have.
-    package var node: String
+    package var node: NodeName
     /// Path of the config file that names it.
     package var origin: String
     /// Path as the server would open it.

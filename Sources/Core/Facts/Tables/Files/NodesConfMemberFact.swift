@@ -5,7 +5,7 @@ package struct NodesConfMemberFact: Fact {
     static let filledBy: [CollectorName] = [.nodesConf]
 
     /// Address that the file's owner would have.
-    package var node: String
+    package var node: NodeName
     /// Path of the file.
     package var file: String
     /// Node ID.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Which running node was started from which config file.
 package struct RunsFromFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
     /// Address of the running node.
-    package var node: String
+    package var node: NodeName
     /// Path of the file as the node reports it; NULL if it runs without one.
     package var file: String?
     /// Path under which config, secret and config_file list its contents: that one, or that of the copy that was given;

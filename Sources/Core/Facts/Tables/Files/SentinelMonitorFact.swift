@@ -1,7 +1,9 @@
+package import ClusterModel
+
 /// Each master that the config file of a Sentinel monitors, where that Sentinel was not queried.
 package struct SentinelMonitorFact: Fact {
     /// Address that the Sentinel would have.
-    package var node: String
+    package var node: NodeName
     /// The deployment, see config_file.
     package var deployment: String
     /// Name under which it monitors the master; unnamed-master if the content of its config file is unknown.

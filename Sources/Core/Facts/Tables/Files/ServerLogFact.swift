@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A log that was read.
 package struct ServerLogFact: Fact {
     static let filledBy: [CollectorName] = [.serverLog]
 
     /// Address of the node.
-    package var node: String?
+    package var node: NodeName?
     /// Path of the log.
     package var file: String
     /// Size.

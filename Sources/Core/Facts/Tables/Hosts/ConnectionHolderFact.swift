@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The client with the most connections to a server at its limit, according to the kernel, because CLIENT LIST is
 /// unavailable.
 package struct ConnectionHolderFact: Fact {
@@ -8,7 +10,7 @@ package struct ConnectionHolderFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Host from which most connections come.
     package var clientHost: String
     /// Name of the process that holds them; NULL if it runs on another host or is not visible.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// The file system with a node's data.
 package struct DiskFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Data directory.
     package var path: String
     /// Size of the file system.

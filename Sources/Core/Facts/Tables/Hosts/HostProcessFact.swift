@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The process of a node that runs on an examined host.
 package struct HostProcessFact: Fact {
     static let filledBy: [CollectorName] = [.host]
@@ -9,7 +11,7 @@ package struct HostProcessFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the host.
     package var host: String
     /// Process ID.

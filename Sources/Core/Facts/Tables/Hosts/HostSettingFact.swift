@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A setting or state of a node's host that is normally the same on all hosts of a cluster.
 package struct HostSettingFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// nat, route, netmask, sysctl, resolver, unit-limit, start-error, cpu-hog, io-limit, memory-high or disk-wait.
     package var kind: String
     /// The setting, as the host shows it.

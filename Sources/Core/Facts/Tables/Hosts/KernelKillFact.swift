@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A process that was OOM-killed, according to the kernel log.
 package struct KernelKillFact: Fact {
     static let filledBy: [CollectorName] = [.host]
@@ -13,7 +15,7 @@ package struct KernelKillFact: Fact {
     /// Name of the process.
     package var executable: String
     /// Address of the killed node; NULL for another process, or if unknown.
-    package var node: String?
+    package var node: NodeName?
     /// How long ago, if the line has a timestamp.
     package var ageSeconds: Int?
     /// Source of the line: dmesg or a file.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A TCP port on which something listens on an examined host.
 package struct ListenerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
@@ -17,7 +19,7 @@ package struct ListenerFact: Fact {
     /// Name of the process.
     package var executable: String?
     /// Address of the node whose process it is; NULL for other processes.
-    package var node: String?
+    package var node: NodeName?
     /// Longest queue of connections that are not accepted yet.
     package var backlog: Int?
     /// Connections in that queue now.

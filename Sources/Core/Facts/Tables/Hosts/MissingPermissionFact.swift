@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A file permission that the user of a stopped server lacks.
 package struct MissingPermissionFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// User that the server runs as.
     package var user: String
     /// Path of the file or directory.

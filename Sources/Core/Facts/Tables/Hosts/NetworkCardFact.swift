@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// The network interface with the address of a node, on its host.
 package struct NetworkCardFact: Fact {
     static let filledBy: [CollectorName] = [.host]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the interface.
     package var device: String
     /// Largest packet that it sends.

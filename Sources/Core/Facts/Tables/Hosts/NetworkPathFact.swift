@@ -1,10 +1,12 @@
+package import ClusterModel
+
 /// The network path from one node's host to another node, according to its kernel.
 package struct NetworkPathFact: Fact {
     static let filledBy: [CollectorName] = [.host]
     static let columnNames: ColumnNames = [\.roundTrip: "round_trip_ms"]
 
     /// Address of the node whose host was queried.
-    package var node: String
+    package var node: NodeName
     /// Address of the other node.
     package var peer: String
     /// Interface that packets to it take; NULL if there is no route.

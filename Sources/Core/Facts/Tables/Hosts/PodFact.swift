@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The pod of a node according to Kubernetes, or its container according to Docker.
 package struct PodFact: Fact {
     static let filledBy: [CollectorName] = [.host]
@@ -7,7 +9,7 @@ package struct PodFact: Fact {
     ]
 
     /// Address of the node; the name and port of a container that has none, and is not a known member.
-    package var node: String
+    package var node: NodeName
     /// Name of the pod or the Docker container.
     package var pod: String
     /// Its namespace or Compose project; empty for a container without a project.

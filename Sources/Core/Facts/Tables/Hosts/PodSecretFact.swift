@@ -1,10 +1,12 @@
+package import ClusterModel
+
 /// The Kubernetes Secret that holds the password of a node, compared with the running server.
 ///
 /// No row if the Secret was not read, or the server requires no password.
 package struct PodSecretFact: Fact {
     static let filledBy: [CollectorName] = [.host]
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the Secret.
     package var secretName: String
     /// Key of the password in it.

@@ -1,8 +1,10 @@
+package import ClusterModel
+
 /// An address that a node announces, and the Kubernetes Service that has it.
 package struct PodServiceFact: Fact {
     static let filledBy: [CollectorName] = [.host]
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// The announced address, of the client port or the bus port.
     package var address: String
     /// Name of the Service; NULL if the address is in the range of Services, and none has it.

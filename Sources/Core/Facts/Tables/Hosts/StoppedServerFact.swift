@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A node that is not running, on a host that could be examined.
 package struct StoppedServerFact: Fact {
     static let filledBy: [CollectorName] = [.host]
@@ -9,7 +11,7 @@ package struct StoppedServerFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the host.
     package var host: String
     /// Config file that it was started with, from --server-config, the last scan that saw it alive, or a search.

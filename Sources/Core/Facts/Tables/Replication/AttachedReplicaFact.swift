@@ -1,11 +1,13 @@
+package import ClusterModel
+
 /// A replica as its master lists it in INFO replication.
 package struct AttachedReplicaFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the master.
-    package var node: String
+    package var node: NodeName
     /// Address that the master gives for it; the node's address as used elsewhere when that is a known member.
-    package var replica: String
+    package var replica: NodeName
     /// Host as the master writes it.
     package var host: String
     /// Client port that the replica announced.

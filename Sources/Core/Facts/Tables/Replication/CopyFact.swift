@@ -1,11 +1,13 @@
+package import ClusterModel
+
 /// The dataset of a node, in memory or in the files of a stopped node, compared with its master's.
 package struct CopyFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Address of the master whose data replaces this dataset at the next full sync; NULL for that master itself.
-    package var master: String?
+    package var master: NodeName?
     /// memory, rdb, aof, none (a stopped node without data), or unknown (it can't be examined).
     package var place: String
     /// Keys in memory; NULL for files.

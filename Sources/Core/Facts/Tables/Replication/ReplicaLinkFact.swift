@@ -1,12 +1,14 @@
+package import ClusterModel
+
 /// A replica's link to its master, as the replica reports it.
 package struct ReplicaLinkFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the replica.
-    package var node: String
+    package var node: NodeName
     /// Address of the master it replicates from; the node's address as used elsewhere when that master is a known
     /// member.
-    package var master: String
+    package var master: NodeName
     /// up or down (master_link_status); NULL for a server that is known only from its files.
     package var status: String?
     /// Seconds since the link broke; NULL if unknown or never up since this process started.

@@ -1,11 +1,13 @@
+package import ClusterModel
+
 /// What would currently prevent each replica from being promoted.
 package struct TakeoverFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the replica.
-    package var replica: String
+    package var replica: NodeName
     /// Address of its master.
-    package var master: String
+    package var master: NodeName
     /// 1 if nothing prevents it.
     package var eligible: Bool
     /// The first obstacle: not-answering, failed-in-view, failover-disabled, syncing, no-data, too-old, no-majority,

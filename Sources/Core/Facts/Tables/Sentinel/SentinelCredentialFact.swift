@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The credentials that a Sentinel is configured to send to the servers of a group, or to other Sentinels.
 ///
 /// No command shows auth-user and auth-pass, but a Sentinel writes each change to its config file at once.
@@ -5,7 +7,7 @@ package struct SentinelCredentialFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel, .configFile]
 
     /// Address of the Sentinel.
-    package var node: String
+    package var node: NodeName
     /// live, or the path of the config file.
     package var origin: String
     /// Name of the monitored master for auth-user and auth-pass; NULL for sentinel-user and sentinel-pass.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Each Sentinel's own status.
 package struct SentinelFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
 
     /// Address of the Sentinel.
-    package var node: String
+    package var node: NodeName
     /// ID by which the other Sentinels know it.
     package var id: String?
     /// How many masters it monitors.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Each master as each Sentinel sees it.
 package struct SentinelMasterFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
@@ -10,11 +12,11 @@ package struct SentinelMasterFact: Fact {
     ]
 
     /// Address of the Sentinel.
-    package var node: String
+    package var node: NodeName
     /// Name under which it monitors the master.
     package var name: String
     /// Address of the master, as used in other tables.
-    package var master: String
+    package var master: NodeName
     /// Host as the Sentinel has it.
     package var host: String
     /// Port as the Sentinel has it.

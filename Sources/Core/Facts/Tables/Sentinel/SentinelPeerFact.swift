@@ -1,14 +1,16 @@
+package import ClusterModel
+
 /// Each other Sentinel as a Sentinel sees it.
 package struct SentinelPeerFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
     static let columnNames: ColumnNames = [\.helloAgeMilliseconds: "hello_age_ms"]
 
     /// Address of the Sentinel.
-    package var node: String
+    package var node: NodeName
     /// Name under which both monitor the master.
     package var name: String
     /// Address of the other one, as used in other tables.
-    package var peer: String
+    package var peer: NodeName
     /// Its ID.
     package var peerID: String?
     /// 1 if this Sentinel reports that the other one is down.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Each replica as each Sentinel sees it.
 package struct SentinelReplicaFact: Fact {
     static let filledBy: [CollectorName] = [.sentinel]
@@ -8,13 +10,13 @@ package struct SentinelReplicaFact: Fact {
     ]
 
     /// Address of the Sentinel.
-    package var node: String
+    package var node: NodeName
     /// Name under which it monitors the master.
     package var name: String
     /// Address of the replica, as used in other tables.
-    package var replica: String
+    package var replica: NodeName
     /// Address of the master that the replica replicates from, as self-reported.
-    package var master: String?
+    package var master: NodeName?
     /// 1 if this Sentinel reports that the replica is down.
     package var down: Bool
     /// ok or err: the replica's link to its master.

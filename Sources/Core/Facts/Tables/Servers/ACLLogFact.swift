@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// An entry of ACL LOG: a denied command or a failed authentication.
 package struct ACLLogFact: Fact {
     static let filledBy: [CollectorName] = [.aclLog]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// auth, command, key or channel.
     package var reason: String
     /// toplevel, multi, lua or module.

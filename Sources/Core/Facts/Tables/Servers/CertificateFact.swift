@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// The certificate that a node presented when rcdoctor connected to it over TLS.
 package struct CertificateFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Expiry time, RFC 3339 in UTC.
     package var validUntil: String
     /// Days until expiry at the time of the scan; negative once it has expired.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A connection to a node, as CLIENT LIST shows it.
 package struct ClientFact: Fact {
     static let filledBy: [CollectorName] = [.clientList]
@@ -7,7 +9,7 @@ package struct ClientFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Number of the connection, unique per node and run; NULL before 2.8.12.
     package var clientID: Int?
     /// Host that it comes from.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The clock of a node (TIME) compared with that of the host that the scan ran on.
 package struct ClockFact: Fact {
     static let filledBy: [CollectorName] = [.connect]
@@ -7,7 +9,7 @@ package struct ClockFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Unix time of the node when it responded.
     package var unixSeconds: Int
     /// How far it is ahead of this host's clock, milliseconds; negative if behind.

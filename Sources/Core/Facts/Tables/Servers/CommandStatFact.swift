@@ -1,10 +1,12 @@
+package import ClusterModel
+
 /// How often a command was called since the start or CONFIG RESETSTAT.
 package struct CommandStatFact: Fact {
     static let filledBy: [CollectorName] = [.info]
     static let columnNames: ColumnNames = [\.durationMicroseconds: "duration_us"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Command, lower case; subcommands as config|get (7.0+).
     package var command: String
     /// How often it ran.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A consumer group of a stream in database 0, on a master whose clients use groups (6.0+).
 ///
 /// Large keyspaces are sampled. Names and entries are not kept.
@@ -5,7 +7,7 @@ package struct ConsumerGroupFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Hash slot of the stream.
     package var slot: Int
     /// Entries in the stream.

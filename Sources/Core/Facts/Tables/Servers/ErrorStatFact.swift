@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// How often a node responded with an error, by its first word (6.2+).
 package struct ErrorStatFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// First word of the error: MOVED, NOAUTH, OOM and so on.
     package var error: String
     /// How often since the start or CONFIG RESETSTAT.

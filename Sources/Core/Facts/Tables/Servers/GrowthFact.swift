@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Memory or connections of a node that grow steadily, over the scans of a watch or a measurement of `why`.
 ///
 /// A rise that slows down, as in a warm-up, and one that stays below an earlier peak, as in a sawtooth, give no row.
@@ -5,7 +7,7 @@ package struct GrowthFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// memory, connections or buffer (the largest output buffer of one connection).
     package var resource: String
     /// Bytes or connections now.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// INFO of each node, field by field, as the server wrote it.
 package struct InfoFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Section title, lower case, for example replication.
     package var section: String
     /// Field name.

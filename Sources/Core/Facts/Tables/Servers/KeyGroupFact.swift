@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The keys with a common name prefix that take the most memory on a master that is nearly full.
 ///
 /// Large keyspaces are sampled; the prefix is not kept.
@@ -5,7 +7,7 @@ package struct KeyGroupFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// The application or library that is known to use this prefix.
     package var writer: String?
     /// Sampled keys of the group.

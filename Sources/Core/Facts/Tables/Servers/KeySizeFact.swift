@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Histogram of key sizes, in powers of two (INFO keysizes, Redis 8.0+).
 package struct KeySizeFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Number of the database.
     package var database: Int
     /// strings, lists, sets, zsets or hashes.

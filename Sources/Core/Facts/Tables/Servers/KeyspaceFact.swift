@@ -1,10 +1,12 @@
+package import ClusterModel
+
 /// Keys of a database of a node.
 package struct KeyspaceFact: Fact {
     static let filledBy: [CollectorName] = [.info]
     static let columnNames: ColumnNames = [\.averageTtlMilliseconds: "average_ttl_ms"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Number of the database.
     package var database: Int
     /// Keys in it.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The largest key of a master that is nearly full, or has a lot of data in few keys.
 ///
 /// Other masters are not searched. Large keyspaces are sampled; the name of the key is not kept.
@@ -5,7 +7,7 @@ package struct LargestKeyFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Number of the database.
     package var database: Int
     /// string, list, set, zset, hash or stream.

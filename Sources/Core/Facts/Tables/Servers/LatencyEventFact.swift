@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// An event that the latency monitor recorded; empty where latency-monitor-threshold is 0.
 package struct LatencyEventFact: Fact {
     static let filledBy: [CollectorName] = [.latency]
@@ -7,7 +9,7 @@ package struct LatencyEventFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// command, fast-command, fork, aof-write, expire-cycle and so on.
     package var event: String
     /// How long ago the last one was, by the node's clock.

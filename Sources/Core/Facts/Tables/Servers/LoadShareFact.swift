@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A breakdown of a node's time, memory, traffic and connections during a measurement, with the responsible clients.
 ///
 /// Only `rcdoctor why` measures. Its own commands and connections are excluded.
@@ -6,7 +8,7 @@ package struct LoadShareFact: Fact {
     static let columnNames: ColumnNames = [\.longestMilliseconds: "longest_ms"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// time (of the main thread), memory, output (bytes sent), commands (calls), connections or opened (new ones).
     package var resource: String
     /// The part of that resource.

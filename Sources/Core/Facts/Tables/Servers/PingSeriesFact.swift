@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// The latency of a series of PINGs, which only `rcdoctor why` sends.
 ///
 /// Time during which rcdoctor itself was paused is excluded.
@@ -13,7 +15,7 @@ package struct PingSeriesFact: Fact {
     ]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// How many were sent.
     package var pings: Int
     /// Median time to the reply, milliseconds.

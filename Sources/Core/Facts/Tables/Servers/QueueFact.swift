@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// A list or a stream's consumer group, as measured by `why`.
 ///
 /// Covers the ten longest lists and streams sampled on each master.
@@ -5,7 +7,7 @@ package struct QueueFact: Fact {
     static let filledBy: [CollectorName] = [.info]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Number of the database.
     package var database: Int
     /// Name of the key; only with --include-user-data.

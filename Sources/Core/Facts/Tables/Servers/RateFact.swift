@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Current rate of an INFO counter, from two samples: a few milliseconds apart, or seconds after a second scan and in
 /// a watch.
 package struct RateFact: Fact {
@@ -5,7 +7,7 @@ package struct RateFact: Fact {
     static let columnNames: ColumnNames = [\.windowMilliseconds: "window_ms"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Field of INFO, for example evicted_keys, used_cpu_user_main_thread, errorstat_MOVED; cmdfailed_get and
     /// cmdrejected_get are the failed_calls and rejected_calls of GET.
     ///

@@ -1,10 +1,12 @@
+package import ClusterModel
+
 /// An entry of SLOWLOG or COMMANDLOG: a command that was slow or large.
 package struct SlowEntryFact: Fact {
     static let filledBy: [CollectorName] = [.slowlog]
     static let columnNames: ColumnNames = [\.durationMicroseconds: "duration_us"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// slow, large-request or large-reply.
     package var kind: String
     /// Number of the entry.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// An ACL user that differs between a running node and the file that it loads users from at startup.
 package struct ACLDifferenceFact: Fact {
     static let filledBy: [CollectorName] = [.aclFile, .configFile]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the user.
     package var user: String
     /// What differs: only-running, only-written, state, password, keys, channels, databases, commands or selectors.

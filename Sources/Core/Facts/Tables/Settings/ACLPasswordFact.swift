@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Each password that an ACL user accepts, as a number that stands for its hash.
 ///
 /// requirepass does not show what is accepted: that setting keeps its value when ACL SETUSER removes the password.
@@ -5,7 +7,7 @@ package struct ACLPasswordFact: Fact {
     static let filledBy: [CollectorName] = [.aclUsers, .aclFile, .configFile]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// live, or the path of the aclfile or config file.
     package var origin: String
     /// Name of the user.

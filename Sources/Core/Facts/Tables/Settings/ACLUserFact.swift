@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// An ACL user, from the running node or its aclfile.
 ///
 /// Passwords and their hashes are not here.
@@ -5,7 +7,7 @@ package struct ACLUserFact: Fact {
     static let filledBy: [CollectorName] = [.aclUsers, .aclFile, .configFile]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// live, or the path of the aclfile or config file.
     package var origin: String
     /// Line in that file, NULL for live.

@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Whether a connection would be accepted if it were opened now, and may run the commands that it needs.
 ///
 /// An open connection proves nothing, because it survives any change of its user except ACL DELUSER. Among more than 16
@@ -6,9 +8,9 @@ package struct AuthenticationFact: Fact {
     static let filledBy: [CollectorName] = [.config, .aclUsers, .sentinel, .configFile]
 
     /// Address of the node that connects; the host of a Sentinel that was not queried; or "clients".
-    package var origin: String
+    package var origin: NodeName
     /// Address of the node that receives the connection.
-    package var target: String
+    package var target: NodeName
     /// replication, sentinel_server, sentinel_peer, migration (CLUSTER MIGRATESLOTS of Valkey), or client (a client
     /// with the password that most masters accept for the default user).
     package var purpose: AuthenticationPurpose

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A setting whose runtime value differs from the config file.
 package struct ConfigDifferenceFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Directive.
     package var name: String
     /// Runtime value; NULL for a password.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A setting that is not the same on all nodes of the cluster.
 package struct ConfigDriftFact: Fact {
     static let filledBy: [CollectorName] = [.config, .configFile]
 
     /// Address of the node whose value is not the usual one.
-    package var node: String
+    package var node: NodeName
     /// Directive.
     package var name: String
     /// Its value there.

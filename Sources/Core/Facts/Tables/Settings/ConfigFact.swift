@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Settings of each node.
 ///
 /// Passwords are not here: see secret.
@@ -6,7 +8,7 @@ package struct ConfigFact: Fact {
     static let index = ["name", "node"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Directive, under its modern name (replica-*, not slave-*).
     package var name: String
     /// Value as CONFIG GET gives it.

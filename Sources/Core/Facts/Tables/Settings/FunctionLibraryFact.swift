@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A function library of a node (7.0+).
 package struct FunctionLibraryFact: Fact {
     static let filledBy: [CollectorName] = [.functions]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the library.
     package var name: String
     /// Engine, for example LUA.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A module that a node has loaded.
 package struct ModuleFact: Fact {
     static let filledBy: [CollectorName] = [.modules]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the module.
     package var name: String
     /// Its version number.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A directive in a config file that not every server version supports.
 package struct RecentDirectiveFact: Fact {
     static let filledBy: [CollectorName] = [.configFile]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Path of the file that the server is started with.
     package var origin: String
     /// File with the line: that one or one that it includes.

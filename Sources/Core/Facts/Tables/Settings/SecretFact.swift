@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Which passwords a node has.
 ///
 /// The values are never stored.
@@ -6,7 +8,7 @@ package struct SecretFact: Fact {
     static let columnNames: ColumnNames = [\.valueNumber: "value_no"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// requirepass, masterauth, tls-key-file-pass and the like.
     package var name: String
     /// 1 if it has a value.

@@ -1,7 +1,9 @@
+package import ClusterModel
+
 /// A setting that the version of `rcdoctor upgrade --to` does not support.
 package struct UpgradeSettingFact: Fact {
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Directive, under its modern name.
     package var name: String
     /// File that sets it; NULL if no config file of the node could be read, and the node only reports that it has the

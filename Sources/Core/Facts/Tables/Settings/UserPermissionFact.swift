@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Whether the user of --as-user may run a command that its library needs to start, by ACL DRYRUN (7.0+).
 package struct UserPermissionFact: Fact {
     static let filledBy: [CollectorName] = [.aclUsers]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Name of the user.
     package var user: String
     /// The command as in ACL rules: cluster|slots.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A master's total key count, compared with the keys in its own slots.
 package struct KeyCensusFact: Fact {
     static let filledBy: [CollectorName] = [.slotKeys]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// Keys in database 0; the smaller of two counts if it changed meanwhile.
     package var keys: Int
     /// Keys in the slots that it owns.

@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// A slot that a node shows as migrating or importing.
 package struct OpenSlotFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Node that shows it open.
-    package var node: String
+    package var node: NodeName
     /// The slot.
     package var slot: Int
     /// migrating (leaves this node) or importing (comes to it).
@@ -11,7 +13,7 @@ package struct OpenSlotFact: Fact {
     /// ID of the other side.
     package var peerID: String
     /// Address of the other side; NULL if no member has that ID.
-    package var peer: String?
+    package var peer: NodeName?
     /// 1 if the other side shows the matching half, 0 if not, NULL if it could not be queried.
     package var partnerOpen: Bool?
     /// 1 if the other side, from which this node imports the slot, names this node as its owner already.
@@ -21,5 +23,5 @@ package struct OpenSlotFact: Fact {
     /// Keys of the slot on the other side; NULL if not counted.
     package var keysThere: Int?
     /// Master that claims the slot.
-    package var owner: String?
+    package var owner: NodeName?
 }

@@ -1,11 +1,13 @@
+package import ClusterModel
+
 /// Slots that two masters claim, each in its own view.
 package struct SlotConflictFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the master with the lower config epoch.
-    package var node: String
+    package var node: NodeName
     /// Address of the master with the higher config epoch.
-    package var other: String
+    package var other: NodeName
     /// The slots, as ranges.
     package var slots: String
     /// Slot count.

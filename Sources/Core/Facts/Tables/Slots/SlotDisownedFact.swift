@@ -1,9 +1,11 @@
+package import ClusterModel
+
 /// Slots that a master does not claim itself, though the others assign them to it.
 package struct SlotDisownedFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
 
     /// Address of the master.
-    package var node: String
+    package var node: NodeName
     /// The slots, as ranges.
     package var slots: String
     /// Slot count.

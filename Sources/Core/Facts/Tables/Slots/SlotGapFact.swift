@@ -1,3 +1,5 @@
+package import ClusterModel
+
 /// Slots that are unassigned in every view, with the owner that the evidence suggests.
 package struct SlotGapFact: Fact {
     static let filledBy: [CollectorName] = [.clusterNodes]
@@ -11,7 +13,7 @@ package struct SlotGapFact: Fact {
     /// How many slots.
     package var slotCount: Int
     /// Master that should own them; NULL if nothing names one.
-    package var owner: String?
+    package var owner: NodeName?
     /// keys (it holds keys of these slots), neighbours (it owns the slots on both sides), one_neighbour, or
     /// fewest_slots.
     package var ownerReason: String?

@@ -1,11 +1,11 @@
-import ClusterModel
+package import ClusterModel
 
 /// A server-managed slot migration (Valkey 9.0+ and Redis 8.4+), as one of its two ends records it.
 package struct SlotMigrationFact: Fact {
     static let filledBy: [CollectorName] = [.slotMigrations]
 
     /// Address of the reporting node.
-    package var node: String
+    package var node: NodeName
     /// Name of the migration, the same at both ends.
     package var name: String
     /// export or import.

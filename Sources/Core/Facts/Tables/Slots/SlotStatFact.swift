@@ -1,10 +1,12 @@
+package import ClusterModel
+
 /// The busiest and the fullest slots of a node, from CLUSTER SLOT-STATS (Redis 8.2+, Valkey 8.0+).
 package struct SlotStatFact: Fact {
     static let filledBy: [CollectorName] = [.slotStats]
     static let columnNames: ColumnNames = [\.cpuMicroseconds: "cpu_us"]
 
     /// Address of the node.
-    package var node: String
+    package var node: NodeName
     /// The slot.
     package var slot: Int
     /// Keys in it.

@@ -13,7 +13,7 @@ struct BackUpRDBFile: Procedure {
     static let columns = [["node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = finding.row["node"]?.text, examination.hosts.canAccessHost(of: node),
+        guard let node = finding.row["node"]?.nodeName, examination.hosts.canAccessHost(of: node),
             examination.copies[node].onDisk.place == .rdb
         else { return ProcedureResult() }
         var step = RepairStep(

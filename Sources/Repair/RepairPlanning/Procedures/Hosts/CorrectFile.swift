@@ -12,7 +12,7 @@ struct CorrectFile: Procedure {
     static let columns: [[String]] = [["node", "file", "line", "text", "nearest"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = finding.row["node"]?.text, examination.hosts.canAccessHost(of: node),
+        guard let node = finding.row["node"]?.nodeName, examination.hosts.canAccessHost(of: node),
             let edit = edits(finding).first
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node, title: edit.title, action: .onHost(.edit(edit, backup: nil)))
@@ -20,7 +20,7 @@ struct CorrectFile: Procedure {
         step.resolvedWithin = 10_000
         // A file may have several such lines: the server starts when the last one is correct.
         let last = examination.diagnosis.findings.last { other in
-            other.rule.id == finding.rule.id && other.row["node"]?.text == node
+            other.rule.id == finding.rule.id && other.row["node"]?.nodeName == node
         }
         let start = last?.id == finding.id ? Recovery(examination, selected: [finding]).plan().steps : []
         return ProcedureResult(steps: [step] + start)

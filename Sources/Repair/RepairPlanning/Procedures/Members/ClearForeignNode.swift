@@ -17,7 +17,7 @@ struct ClearForeignNode: Procedure {
     static let columns: [[String]] = [["keys", "node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself else {
+        guard let node = examination.member(finding.row["node"]?.nodeName), let own = node.nodes?.myself else {
             return ProcedureResult()
         }
         guard node.info?.entries(in: "keyspace").isEmpty == false else {

@@ -19,7 +19,7 @@ struct FormCluster: Procedure {
         let samples = Dictionary(nodes.map { ($0.endpoint, $0) }) { first, _ in first }
         let ids = nodes.compactMap(\.id)
         let names = nodes.map(\.name)
-        let base = { (title: String, node: String, action: Action) in
+        let base = { (title: String, node: NodeName, action: Action) in
             RepairStep(finding, on: node, title: title, action: action, risk: .disruptive)
         }
         var steps: [RepairStep] = []

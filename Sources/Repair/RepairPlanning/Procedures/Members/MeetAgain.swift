@@ -13,7 +13,7 @@ struct MeetAgain: Procedure {
     static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
+        guard let node = examination.member(finding.row["node"]?.nodeName), let id = node.id else {
             return ProcedureResult()
         }
         let observers = examination.clusterMembers.filter { observer in

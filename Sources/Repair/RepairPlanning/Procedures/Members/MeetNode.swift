@@ -15,7 +15,7 @@ struct MeetNode: Procedure {
     static let columns: [[String]] = [["node"], ["node", "id"], ["node", "id", "master", "old_id", "slot_count"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), let id = node.id else {
+        guard let node = examination.member(finding.row["node"]?.nodeName), let id = node.id else {
             return ProcedureResult(steps: forgetStaleID(finding, in: examination))
         }
         // Meeting a member also introduces all the nodes that it knows.
@@ -177,7 +177,9 @@ struct MeetNode: Procedure {
     /// The node's former master if it is still a master; else the owner with the fewest replicas, if replicas exist.
     private func master(for finding: Finding, in examination: Examination) -> NodeSample? {
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
-        if let old = finding.row["master"]?.text, let master = owners.first(where: { $0.name == old }) { return master }
+        if let old = finding.row["master"]?.nodeName, let master = owners.first(where: { $0.name == old }) {
+            return master
+        }
         let counted = owners.map { owner in (owner, owner.id.map { examination.liveReplicas(of: $0).count } ?? 0) }
         guard counted.contains(where: { $0.1 > 0 }) else { return nil }
         return counted.min { ($0.1, $0.0.name) < ($1.1, $1.0.name) }?.0

@@ -15,7 +15,7 @@ struct AddReplica: Procedure {
     static let columns: [[String]] = [["master"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["master"]?.text), let masterID = master.id,
+        guard let master = examination.member(finding.row["master"]?.nodeName), let masterID = master.id,
             master.nodes?.myself?.isMaster == true
         else { return ProcedureResult() }
         let own = examination.liveReplicas(of: masterID).count

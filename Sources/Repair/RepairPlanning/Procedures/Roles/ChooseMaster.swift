@@ -15,7 +15,7 @@ struct ChooseMaster: Procedure {
     static let columns = [["one"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = finding.row["one"]?.text else { return ProcedureResult() }
+        guard let node = finding.row["one"]?.nodeName else { return ProcedureResult() }
         let copies = examination.copies
         let language = finding.rule.language
         let shard = copies.shard(of: node)
@@ -66,7 +66,7 @@ struct ChooseMaster: Procedure {
             steps.append(step)
         }
         steps += steps.map { RepairStep(finding, on: $0.node, title: "persist the new role", action: .rewriteConfig) }
-        let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node
+        let name = best.noFailoverSetting.map { "\(best.node) (\($0))" } ?? best.node.text
         let title =
             !masters.isEmpty && unattached.count == 1
             ? language.localized("make \(node) a replica of the current master \(name)")

@@ -17,7 +17,7 @@ struct ForceFullSync: Procedure {
     static let columns: [[String]] = [["evicts", "replica"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.text),
+        guard finding.row["evicts"]?.integer == 1, let replica = examination.member(finding.row["replica"]?.nodeName),
             replica.nodes == nil, let master = replica.masterAddress
         else { return ProcedureResult() }
         let modern = "replica-ignore-maxmemory"

@@ -16,7 +16,7 @@ struct PromoteNewestReplica: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let copies = examination.copies
-        guard let replica = finding.row["replica"]?.text, let master = finding.row["master"]?.text else {
+        guard let replica = finding.row["replica"]?.nodeName, let master = finding.row["master"]?.nodeName else {
             return ProcedureResult()
         }
         // With chained replication, the data must reach the master at the top of the chain.
@@ -37,7 +37,7 @@ struct PromoteNewestReplica: Procedure {
         return ProcedureResult(instructions: [advice])
     }
 
-    private func promote(_ best: String, over master: String, for finding: Finding, in examination: Examination)
+    private func promote(_ best: NodeName, over master: NodeName, for finding: Finding, in examination: Examination)
         -> ProcedureResult
     {
         let copies = examination.copies

@@ -13,12 +13,12 @@ struct ReattachReplica: Procedure {
     static let columns: [[String]] = [["node"], ["node", "upstream"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), node.nodes?.myself?.isReplica == true else {
+        guard let node = examination.member(finding.row["node"]?.nodeName), node.nodes?.myself?.isReplica == true else {
             return ProcedureResult()
         }
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         // In a chain, use the upstream node's master; otherwise the master with the fewest replicas.
-        let upstream = finding.row["upstream"]?.text.flatMap { name in owners.first { $0.name == name } }
+        let upstream = finding.row["upstream"]?.nodeName.flatMap { name in owners.first { $0.name == name } }
         let masterWithFewestReplicas = owners.min {
             replicas(of: $0, in: examination) < replicas(of: $1, in: examination)
         }
@@ -27,7 +27,7 @@ struct ReattachReplica: Procedure {
         return ProcedureResult(steps: Replicate(examination).steps(finding, node: node, master: master, why: why))
     }
 
-    private func replicas(of master: NodeSample, in examination: Examination) -> (Int, String) {
+    private func replicas(of master: NodeSample, in examination: Examination) -> (Int, NodeName) {
         (master.id.map { examination.liveReplicas(of: $0).count } ?? 0, master.name)
     }
 }

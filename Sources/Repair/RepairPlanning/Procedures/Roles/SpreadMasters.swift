@@ -14,7 +14,7 @@ struct SpreadMasters: Procedure {
     static let columns: [[String]] = [["node", "owners"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let named = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }
+        guard let named = examination.member(finding.row["node"]?.nodeName) else { return ProcedureResult() }
         let host = examination.host(of: named)
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         let expectedOwners = finding.row["owners"]?.integer ?? 0

@@ -13,7 +13,7 @@ struct SwapReplicas: Procedure {
     static let columns: [[String]] = [["master"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {
+        guard let master = examination.member(finding.row["master"]?.nodeName), let id = master.id else {
             return ProcedureResult()
         }
         let host = examination.host(of: master)

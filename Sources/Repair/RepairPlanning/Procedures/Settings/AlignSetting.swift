@@ -14,7 +14,7 @@ struct AlignSetting: Procedure {
     static let columns: [[String]] = [["name", "node", "usual", "value"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), let name = finding.row["name"]?.text,
+        guard let node = examination.member(finding.row["node"]?.nodeName), let name = finding.row["name"]?.text,
             let value = finding.row["value"]?.text, let usual = finding.row["usual"]?.text
         else { return ProcedureResult() }
         func steps(on node: NodeSample, from old: String, to new: String) -> [RepairStep] {

@@ -16,7 +16,8 @@ struct AllowFailover: Procedure {
         let setting = "cluster-replica-no-failover"
         var result = ProcedureResult()
         for column in ["replica", "master"] {
-            guard let node = examination.member(finding.row[column]?.text), node.config?[setting]?.text == "yes" else {
+            guard let node = examination.member(finding.row[column]?.nodeName), node.config?[setting]?.text == "yes"
+            else {
                 continue
             }
             var step = RepairStep(finding, on: node, title: "allow automatic failover", set: setting, to: "no")

@@ -13,12 +13,13 @@ struct CopyLibrary: Procedure {
     static let columns: [[String]] = [["different", "holder", "lacking_nodes", "library"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let library = finding.row["library"]?.text, let holder = examination.member(finding.row["holder"]?.text),
+        guard let library = finding.row["library"]?.text,
+            let holder = examination.member(finding.row["holder"]?.nodeName),
             let lacking = finding.row["lacking_nodes"]?.text
         else { return ProcedureResult() }
         var result = ProcedureResult()
         for name in lacking.split(separator: ",").map(String.init).sorted() {
-            guard let node = examination.member(name) else { continue }
+            guard let node = examination.member(NodeName(name)) else { continue }
             var step = RepairStep(
                 finding,
                 on: node.name,

@@ -13,10 +13,10 @@ struct EnablePersistence: Procedure {
     static let columns: [[String]] = [["master"], ["master", "replica"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let master = examination.member(finding.row["master"]?.text), let id = master.id else {
+        guard let master = examination.member(finding.row["master"]?.nodeName), let id = master.id else {
             return ProcedureResult()
         }
-        let replica = examination.member(finding.row["replica"]?.text)
+        let replica = examination.member(finding.row["replica"]?.nodeName)
         let others = [replica].compactMap { $0 } + examination.masters.filter { $0.name != master.name }
         let example = others.first { Self.saves($0) }
         let nodes = [master] + (replica == nil ? examination.liveReplicas(of: id) : [])

@@ -15,7 +15,7 @@ struct EndPause: Procedure {
     static let columns: [[String]] = [["node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text),
+        guard let node = examination.member(finding.row["node"]?.nodeName),
             node.versionNumber >= 60_200,
             // Only FAILOVER ABORT ends the pause of a FAILOVER.
             [nil, "no-failover"].contains(node.info?["master_failover_state"])

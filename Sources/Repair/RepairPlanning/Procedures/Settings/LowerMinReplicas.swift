@@ -17,7 +17,7 @@ struct LowerMinReplicas: Procedure {
     static let columns: [[String]] = [["node", "replicas", "wanted"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text),
+        guard let node = examination.member(finding.row["node"]?.nodeName),
             let wanted = finding.row["wanted"]?.integer, let replicas = finding.row["replicas"]?.integer
         else { return ProcedureResult() }
         // Without any replica the limit is working as intended.

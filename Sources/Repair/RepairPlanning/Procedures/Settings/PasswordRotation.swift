@@ -28,7 +28,7 @@ struct PasswordRotation {
     /// The choice that finishes the rotation: all servers accept the new password, then send it, then drop the old one.
     func result(for finding: Finding) -> ProcedureResult {
         let language = examination.language
-        guard let password = examination.vault[user, SecretVault.newPassword] else {
+        guard let password = examination.vault[SecretVault.key(forUser: user), SecretVault.newPassword] else {
             let title = language.localized(
                 """
                 finish the password change of the user \"\(user)\" on all nodes (replace FILE with a file that holds \
@@ -47,7 +47,11 @@ struct PasswordRotation {
                 )
             ])
         }
-        let word = CommandWord.secret(node: user, name: SecretVault.newPassword, shown: "new password")
+        let word = CommandWord.secret(
+            node: SecretVault.key(forUser: user),
+            name: SecretVault.newPassword,
+            shown: "new password"
+        )
         let change = PasswordChange(of: user, to: word, for: finding, in: examination)
         var steps = change.accept(on: outdated)
         steps += change.send(from: servers.filter { $0.replicationUser == user })

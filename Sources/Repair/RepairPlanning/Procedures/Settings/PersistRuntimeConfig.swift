@@ -20,7 +20,7 @@ struct PersistRuntimeConfig: Procedure {
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         if let result = planForIncludedFile(finding, in: examination) { return result }
         // Don't persist a value that another finding flags as wrong.
-        guard let node = examination.member(finding.row["node"]?.text), finding.causedBy == nil,
+        guard let node = examination.member(finding.row["node"]?.nodeName), finding.causedBy == nil,
             !mayBeHarmful(finding, in: examination),
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, in: examination)
         else { return ProcedureResult() }
@@ -37,7 +37,7 @@ struct PersistRuntimeConfig: Procedure {
 
     /// Handles a setting from an included file, which CONFIG REWRITE does not change; nil for other settings.
     private func planForIncludedFile(_ finding: Finding, in examination: Examination) -> ProcedureResult? {
-        guard let node = finding.row["node"]?.text, let name = finding.row["name"]?.text,
+        guard let node = finding.row["node"]?.nodeName, let name = finding.row["name"]?.text,
             let main = finding.row["file"]?.text,
             let place = finding.row["place"]?.text, let colon = place.lastIndex(of: ":"), place[..<colon] != main
         else { return nil }
@@ -98,12 +98,12 @@ struct PersistUsers: Procedure {
     static let columns: [[String]] = [["is_new", "node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text), finding.row["is_new"]?.integer == 1 else {
+        guard let node = examination.member(finding.row["node"]?.nodeName), finding.row["is_new"]?.integer == 1 else {
             return ProcedureResult()
         }
         // A person must decide whether to keep a user that exists only on this node.
         let isExtra = examination.diagnosis.findings.contains {
-            $0.row["node"]?.text == node.name && $0.row["how"]?.text == "extra"
+            $0.row["node"]?.nodeName == node.name && $0.row["how"]?.text == "extra"
         }
         if isExtra { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.saveUsersAction)

@@ -17,10 +17,10 @@ struct SetSentinelPassword: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         // If only a replica rejects them, its password differs from its master's, and Sentinels use one for both.
-        guard let master = examination.member(finding.row["teach"]?.text), let name = finding.row["name"]?.text
+        guard let master = examination.member(finding.row["teach"]?.nodeName), let name = finding.row["name"]?.text
         else { return ProcedureResult() }
         let refused = (finding.row["nodes"]?.text ?? "").split(separator: " ").map(String.init)
-        let sentinels = examination.copies.sentinels.filter { $0.group == name && refused.contains($0.node) }
+        let sentinels = examination.copies.sentinels.filter { $0.group == name && refused.contains($0.node.text) }
         var steps = sentinels.sorted { $0.node < $1.node }.flatMap { sentinel -> [RepairStep] in
             let user = examination.user(of: sentinel) ?? "default"
             guard let word = examination.acceptedPassword(for: user, at: [master]), word != .text("") else { return [] }

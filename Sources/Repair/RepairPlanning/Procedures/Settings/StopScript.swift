@@ -14,7 +14,7 @@ struct StopScript: Procedure {
     static let columns: [[String]] = [["node", "kill_command"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = finding.row["node"]?.text, let kill = finding.row["kill_command"]?.text,
+        guard let node = finding.row["node"]?.nodeName, let kill = finding.row["kill_command"]?.text,
             ["SCRIPT KILL", "FUNCTION KILL"].contains(kill)
         else { return ProcedureResult() }
         let action = Action.killScript(isFunction: kill == "FUNCTION KILL")

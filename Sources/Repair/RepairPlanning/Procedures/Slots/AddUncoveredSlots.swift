@@ -19,7 +19,7 @@ struct AddUncoveredSlots: Procedure {
     /// A row of `slot_gap` that names an owner.
     private struct Gap {
         let slots: ClosedRange<Int>
-        let owner: String
+        let owner: NodeName
         let reason: String
     }
 
@@ -131,7 +131,7 @@ struct AddUncoveredSlots: Procedure {
         }
     }
 
-    private func holders(of slots: SlotSet, besides owner: String, in examination: Examination) -> [String] {
+    private func holders(of slots: SlotSet, besides owner: NodeName, in examination: Examination) -> [NodeName] {
         let holding = examination.sample.slotKeys.filter { slots.contains($0.slot) && $0.keys > 0 && $0.node != owner }
         return Set(holding.map(\.node)).sorted()
     }

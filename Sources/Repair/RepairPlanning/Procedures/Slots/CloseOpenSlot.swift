@@ -15,7 +15,7 @@ struct CloseOpenSlot: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let named = finding.slots
-        guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself,
+        guard let node = examination.member(finding.row["node"]?.nodeName), let own = node.nodes?.myself,
             case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
         else { return ProcedureResult() }
         let isImporting = half.direction == .importing
@@ -57,7 +57,7 @@ struct CloseOpenSlot: Procedure {
         if let peer { result += FinishMigration.steps(started, from: node, to: peer, for: finding, in: examination) }
         if !unknown.isEmpty {
             result.advice.append(
-                "\(importer?.name ?? half.peer.text) can't be queried and may hold keys in \(unknown.named). "
+                "\(importer?.name.text ?? half.peer.text) can't be queried and may hold keys in \(unknown.named). "
                     + "Closing a slot would make such keys unreachable. Recover the node, then run rcdoctor fix again."
             )
         }

@@ -18,7 +18,7 @@ struct CloseOrphanedSlot: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let named = finding.slots
-        guard let node = examination.member(finding.row["node"]?.text), let own = node.nodes?.myself, own.isMaster,
+        guard let node = examination.member(finding.row["node"]?.nodeName), let own = node.nodes?.myself, own.isMaster,
             case let halves = own.openSlots.filter({ named.contains($0.slot) }), let half = halves.first
         else { return ProcedureResult() }
         let open = SlotSet(slots: halves.map(\.slot))
@@ -59,7 +59,7 @@ struct CloseOrphanedSlot: Procedure {
     }
 
     /// The master with the most keys of a slot; opening the slot shows the keys that a server hides.
-    private static func holder(of slot: Int, among masters: [NodeSample], in examination: Examination) -> String? {
+    private static func holder(of slot: Int, among masters: [NodeSample], in examination: Examination) -> NodeName? {
         masters.map {
             ($0.name, examination.hidesKeys($0.name, of: slot) ? 1 : examination.keyCount(in: slot, at: $0.name) ?? 0)
         }

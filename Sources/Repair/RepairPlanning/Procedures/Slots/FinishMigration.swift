@@ -16,8 +16,8 @@ struct FinishMigration: Procedure {
     static let columns: [[String]] = [["node", "peer", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let source = examination.member(finding.row["node"]?.text),
-            let target = examination.member(finding.row["peer"]?.text)
+        guard let source = examination.member(finding.row["node"]?.nodeName),
+            let target = examination.member(finding.row["peer"]?.nodeName)
         else { return ProcedureResult() }
         return Self.steps(finding.slots, from: source, to: target, for: finding, in: examination)
     }

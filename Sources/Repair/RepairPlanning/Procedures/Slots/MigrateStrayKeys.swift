@@ -16,7 +16,7 @@ struct MigrateStrayKeys: Procedure {
     static let columns: [[String]] = [["node", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text),
+        guard let node = examination.member(finding.row["node"]?.nodeName),
             let slots = slots(finding, node: node, in: examination)
         else { return ProcedureResult() }
         return Self.steps(slots, at: node, for: finding, in: examination)

@@ -16,7 +16,7 @@ struct ReclaimSlots: Procedure {
     static let columns: [[String]] = [["keys", "node", "observers", "slots"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let name = finding.row["node"]?.text, let text = finding.row["slots"]?.text,
+        guard let name = finding.row["node"]?.nodeName, let text = finding.row["slots"]?.text,
             let slots = SlotSet(text: text),
             let node = examination.member(name), let id = node.id
         else { return ProcedureResult() }
@@ -36,7 +36,7 @@ struct ReclaimSlots: Procedure {
             other.rule.id == finding.rule.id && other.id != finding.id && Self.votes(finding) < Self.votes(other)
                 && other.row["slots"]?.text.flatMap { SlotSet(text: $0) }?.intersection(slots).isEmpty == false
         }
-        if let winner = rival?.row["node"]?.text {
+        if let winner = rival?.row["node"]?.nodeName {
             return ProcedureResult(advice: [
                 "Slots \(text) will be assigned to \(winner), which more nodes list as the owner."
             ])
@@ -99,7 +99,7 @@ struct ReclaimSlots: Procedure {
         return step
     }
 
-    private func views(_ examination: Examination) -> [String] {
+    private func views(_ examination: Examination) -> [NodeName] {
         examination.sample.nodes.filter { $0.state == .answered }.map(\.name)
     }
 

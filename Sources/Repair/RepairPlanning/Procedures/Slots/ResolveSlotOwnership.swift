@@ -23,11 +23,11 @@ struct ResolveSlotOwnership: Procedure {
         if let objection = examination.partialViewReason {
             return ProcedureResult(advice: ["Slots \(slots.shortened) can't be repaired yet. \(objection)"])
         }
-        if let owner = examination.member(finding.row["owner"]?.text) {
+        if let owner = examination.member(finding.row["owner"]?.nodeName) {
             return agree(finding, in: examination, slots: slots, owner: owner)
         }
-        guard let node = examination.member(finding.row["node"]?.text),
-            let other = examination.member(finding.row["other"]?.text)
+        guard let node = examination.member(finding.row["node"]?.nodeName),
+            let other = examination.member(finding.row["other"]?.nodeName)
         else { return ProcedureResult() }
         return resolveConflict(finding, in: examination, slots: slots, node: node, other: other)
     }
@@ -41,7 +41,8 @@ struct ResolveSlotOwnership: Procedure {
     ) -> ProcedureResult {
         guard let id = owner.id else { return ProcedureResult() }
         var steps = [bump(finding, on: owner)]
-        if let observer = examination.member(finding.row["observer"]?.text), observer.nodes?.myself?.isMaster == true,
+        if let observer = examination.member(finding.row["observer"]?.nodeName),
+            observer.nodes?.myself?.isMaster == true,
             observer.name != owner.name
         {
             let held = SlotSet(

@@ -13,14 +13,14 @@ struct UseEmptyMaster: Procedure {
     static let columns: [[String]] = [["neediest", "node"]]
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        guard let node = examination.member(finding.row["node"]?.text) else { return ProcedureResult() }
+        guard let node = examination.member(finding.row["node"]?.nodeName) else { return ProcedureResult() }
         let owners = examination.masters.filter { $0.nodes?.myself?.slots.isEmpty == false }
         let isEmpty = node.info?.entries(in: "keyspace").isEmpty == true
         let replicatedCount = owners.count { owner in
             owner.id.map { !examination.liveReplicas(of: $0).isEmpty } ?? false
         }
         // Where no shard has a replica, that is intentional, and the new node was meant as a master.
-        if isEmpty, replicatedCount > 0, replicatedCount < owners.count, let row = finding.row["neediest"]?.text,
+        if isEmpty, replicatedCount > 0, replicatedCount < owners.count, let row = finding.row["neediest"]?.nodeName,
             let master = examination.member(row)
         {
             return ProcedureResult(
