@@ -1,6 +1,7 @@
 import ClusterModel
 import Diagnosis
 import Facts
+import Localization
 import RuleFormat
 import SampleCluster
 import TestSupport
@@ -111,7 +112,11 @@ import Testing
         let (own, master) = (String(repeating: "a", count: 40), String(repeating: "b", count: 40))
         let view = ClusterNodes.parse("\(own) h:2@9 myself,slave \(master) 0 0 1 connected\n")
         gate.nodes["h:2"] = NodeLimits(InfoText("role:slave\n"), view: view)
-        #expect(gate.evaluateNewMaster(of: "h:2").refusal?.contains("BGSAVE") == true)
+        guard case .impossibleBackup(let copy) = gate.evaluateNewMaster(of: "h:2").refusal else {
+            Issue.record("the gate must refuse to overwrite a replica that can't be backed up")
+            return
+        }
+        #expect(copy.node == "h:2")
         let plan = plan([("h:2", "CLUSTER REPLICATE " + String(repeating: "c", count: 40))], through: gate)
         #expect(plan.steps.isEmpty && plan.advice.first?.text.contains("190 keys") == true)
     }
@@ -120,7 +125,7 @@ import Testing
     func anyReplica() {
         var gate = gate()
         #expect(gate.evaluateNewMasterOfAnyReplica().mayLoseData)
-        #expect(gate.evaluateNewMasterOfAnyReplica().warning.contains("h:2 (190 keys"))
+        #expect(gate.evaluateNewMasterOfAnyReplica().warning(in: .english).contains("h:2 (190 keys"))
         let linked = InfoText("role:slave\nmaster_link_status:up\n# Keyspace\ndb0:keys=190\n")
         gate.copies["h:2"] = DataCopy(node: "h:2", info: linked)
         gate.copies["h:2"].master = "h:1"
@@ -130,7 +135,7 @@ import Testing
     @Test("advice to start a master with unreadable files names the replica that would sync from it")
     func startOutOfSight() {
         let verdict = gate(masterAnswers: false).evaluateStart(of: "h:1")
-        #expect(verdict.mayLoseData && verdict.warning.contains("h:2 (190 keys"))
+        #expect(verdict.mayLoseData && verdict.warning(in: .english).contains("h:2 (190 keys"))
         #expect(!gate(masterAnswers: false).evaluateStart(of: "h:3").mayLoseData)
     }
 
@@ -194,14 +199,15 @@ import Testing
                 view: ClusterNodes.parse(line)
             )
         }
-        #expect(gate.evictionByRebalancing?.hasPrefix("h:1 has no room") == (policy == "noeviction" ? nil : true))
+        let shortage = MemoryShortage.noRoom("h:1", needed: 9_000_000, used: 9_000_000, limit: 12_000_000, evicts: true)
+        #expect(gate.evictionByRebalancing == (policy == "noeviction" ? nil : shortage))
     }
 
     @Test(
         "no keys are moved by hand to a version that may delete them",
         arguments: [("7.0.10", 9, false), ("7.0.15", 9, true), ("7.0.15", 0, false), ("7.2.4", 9, false)]
     )
-    func moveByHand(version: String, keys: Int, mayLose: Bool) {
+    func moveByHand(version: String, keys: Int, mayLose: Bool) throws {
         var gate = gate()
         for (name, letter, slots, version, keys) in [
             ("h:1", "a", "0-100", version, 0), ("h:3", "b", "101-16383", "7.2.11", keys),
@@ -210,7 +216,8 @@ import Testing
             let info = InfoText("redis_version:\(version)\nrole:master\n# Keyspace\ndb0:keys=\(keys)\n")
             gate.nodes[NodeName(name)] = NodeLimits(info, view: ClusterNodes.parse(line))
         }
-        #expect(gate.migrationLossReason()?.hasPrefix("h:1 runs Redis \(version)") == (mayLose ? true : nil))
+        let refusal = SlotRefusal.mayDropImportedSlot("h:1", version: try #require(gate.nodes["h:1"]?.version))
+        #expect(gate.migrationLossReason() == (mayLose ? refusal : nil))
         #expect(gate.migrationLossReason { $0.slots.contains(101) } == nil)
     }
 
@@ -248,7 +255,11 @@ import Testing
         cluster[9001].endpoint = Endpoint(host: "10.0.0.1", port: 9001)
         let gate = Gate(try Examining(cluster).examination)
         let action = Action.replicaOf(Endpoint(host: "127.0.0.1", port: 9002))
-        #expect(gate.evaluate(action, on: "10.0.0.1:9001").refusal?.contains("another host") == true)
+        guard case .loopbackAddress(_, receiver: "10.0.0.1:9001") = gate.evaluate(action, on: "10.0.0.1:9001").refusal
+        else {
+            Issue.record("the gate must refuse a loopback address for a node on another host")
+            return
+        }
         #expect(gate.evaluate(action, on: "127.0.0.1:9003").refusal == nil)
     }
 

@@ -37,8 +37,8 @@ struct RepairSession {
             .fixFailed,
             localized:
                 """
-                the servers have changed since the plan was shown. \(change) Run the command again. Nothing was \
-                changed.
+                the servers have changed since the plan was shown. \(change.text(in: now.language)) Run the command \
+                again. Nothing was changed.
                 """
         )
     }

@@ -53,8 +53,8 @@ package struct JournalEntry: Codable, Sendable {
     package var undoLast: Bool?
     /// Nodes that must hold no keys before this step is undone.
     package var undoNeedsEmpty: [NodeName]?
-    /// For `undone`: the entries of the node's files that the undo may rewrite; see `Action.changedEntries`.
-    package var reverted: [String]?
+    /// For `undone`: the entries of the node's files that the undo may rewrite.
+    package var reverted: [ConfigEntry]?
     package var detail: String?
     /// For `saved`; nil in journals up to version 1.2.
     package var backup: SavedBackup?

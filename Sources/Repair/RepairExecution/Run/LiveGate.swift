@@ -47,7 +47,7 @@ actor LiveGate {
                     ]
                 }
             } catch {
-                verdict.refusal = "the keys can't be compared with those on the slot's owner: \(error)"
+                verdict.refusal = .keyComparisonFailed(error)
             }
             if !verdict.mayLoseData { break }
         }
@@ -82,8 +82,10 @@ actor LiveGate {
             )
         }
         guard let objection = edits.objection(to: action, on: node, permitting: planned) else { return true }
-        guard edits.hasPersisted(planned.changes, on: node, for: action) else { throw RepairError(objection) }
-        Warnings.report(edits.objection(to: action, on: node, permitting: .nothing) ?? objection)
+        guard edits.hasPersisted(planned.changes, on: node, for: action) else {
+            throw RepairError(objection.description)
+        }
+        Warnings.report((edits.objection(to: action, on: node, permitting: .nothing) ?? objection).description)
         return false
     }
 

@@ -365,7 +365,7 @@ actor RepairConnections {
             return
         }
         if let reason = NodeLimits(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
-            throw RepairError(reason)
+            throw RepairError(reason.description)
         }
     }
 

@@ -234,11 +234,13 @@ package struct RepairExecutor: Sendable {
         report: @Sendable (Event) -> Void
     ) async throws(RepairError) -> Gate.Verdict {
         let verdict = await gate.evaluate(step.action, on: step.node)
-        if let refusal = verdict.refusal { throw RepairError(refusal) }
+        if let refusal = verdict.refusal { throw RepairError(refusal.description) }
         let mayRestoreDeletedKeys = verdict.endangered.isEmpty && step.move != nil
         if verdict.risk == .destructive, !mayLose, !(options.allowsDestructive && mayRestoreDeletedKeys) {
             if mayRestoreDeletedKeys { report(.needsOption("--allow destructive")) }
-            throw RepairError("the step is destructive, and you have not confirmed that risk. \(verdict.warning)")
+            throw RepairError(
+                "the step is destructive, and you have not confirmed that risk. \(verdict.warning(in: .current))"
+            )
         }
         let datasets = step.savesFiles == true ? verdict.datasetsToBackUp.map(\.onDisk) : verdict.datasetsToBackUp
         for copy in datasets where !saved.contains(copy) {

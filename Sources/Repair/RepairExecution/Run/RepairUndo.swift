@@ -11,7 +11,7 @@ package struct RepairUndo: Sendable {
     package let steps: [UndoStep]
     private let journal: Journal
     /// The entries that earlier runs have reverted on each node, and that a rewrite of its file may change.
-    private let reverted: [NodeName: [String]]
+    private let reverted: [NodeName: [ConfigEntry]]
 
     /// Reads what is left to undo.
     ///
@@ -145,7 +145,7 @@ package struct RepairUndo: Sendable {
     }
 
     /// The entries that the step reverts, without those that have been edited since the repair persisted them.
-    private func uneditedEntries(of step: UndoStep, on node: NodeName, in edits: ConfigEdits) -> [String] {
+    private func uneditedEntries(of step: UndoStep, on node: NodeName, in edits: ConfigEdits) -> [ConfigEntry] {
         let rewrites = steps.filter {
             $0.action.rewritesFile && $0.isKnownToHaveRun && $0.nodes == [node] && $0.number > step.number
                 && $0.planned?.stage == step.planned?.stage
@@ -235,7 +235,7 @@ package struct UndoStep: Sendable {
                     return nil
                 }
                 let verdict = await gate.evaluate(action, on: node)
-                if verdict.mayLoseData { return "undoing this step is not safe. \(verdict.warning)" }
+                if verdict.mayLoseData { return "undoing this step is not safe. \(verdict.warning(in: .current))" }
             }
             if case .move(let move) = action {
                 try await SlotMigrator(connections: connections, move: move, report: progress).run()

@@ -47,7 +47,8 @@ struct AdviceGate {
         } else if !dangers.isEmpty {
             result.risk = .destructive
             let risk = facts.language.localized("Risk: this step may lose data, so it is commented out.")
-            result.notes = [risk] + dangers.compactMap { $0.refusal ?? $0.reasons.first }.prefix(1)
+            result.notes =
+                [risk] + dangers.compactMap { $0.refusal?.text(in: facts.language) ?? $0.reasons.first }.prefix(1)
         } else if instruction.risk == .unchecked || verdicts.contains(where: { $0 == nil }) {
             result.risk = .unchecked
             result.notes = [facts.language.localized("Risk: unknown. rcdoctor can't determine what this step changes.")]
@@ -121,17 +122,21 @@ struct AdviceGate {
             action.nodes = action.nodes.filter { node in
                 if facts[node, "service"] != nil { return false }
                 guard let objection = objection(to: rewrite, on: node, changing: entries) else { return true }
-                notes.append(objection)
+                notes.append(objection.text(in: facts.language))
                 return false
             }
             return action.nodes.isEmpty ? nil : action
         }
     }
 
-    private mutating func objection(to rewrite: Action, on node: NodeName, changing entries: [String]) -> String? {
-        if let origin = facts.origin(of: node), origin.isEphemeral(rewrite) { return origin.reminder(for: rewrite) }
+    private mutating func objection(to rewrite: Action, on node: NodeName, changing entries: [ConfigEntry])
+        -> RewriteObjection?
+    {
+        if let origin = facts.origin(of: node), origin.isEphemeral(rewrite) {
+            return .ephemeralFile(origin, rewrite: rewrite)
+        }
         if rewrite == .rewriteConfig, facts[node, "config_file"] == "" {
-            return facts.language.localized("The server has no config file, so a restart undoes this change.")
+            return .noConfigFile
         }
         // Without other changes, replacing the file's values is the purpose of the step.
         if entries.isEmpty { return nil }
@@ -139,7 +144,7 @@ struct AdviceGate {
             to: rewrite,
             on: node,
             permitting: files.rewrite(by: rewrite, on: node, changing: entries)
-        )
+        ).map { .pendingEdits($0) }
     }
 
     /// Warns about datasets that survive only because a firewall, a route or a password keeps them from syncing.
@@ -202,7 +207,7 @@ struct AdviceGate {
                 var verdict =
                     Startup.startCommand(of: node, in: facts.examination, copies: gate.copies)
                     .map { gate.evaluate(.onHost(.start($0)), on: node) } ?? gate.evaluateStart(of: node)
-                verdict.refusal = verdict.refusal ?? Startup.roleAdvice(for: node, in: facts.examination)
+                verdict.refusal = verdict.refusal ?? Startup.roleCorrection(for: node, in: facts.examination)
                 return verdict
             }
         case (.server, .stop), (.server, .restart): return nodes.map(evaluateRestart)
@@ -229,14 +234,17 @@ struct AdviceGate {
         // The server may have keys by the time the command is pasted.
         case .erase: verdict.risk = .destructive
         case .set("requirepass", _): verdict.risk = max(verdict.risk, .disruptive)
-        case .setUser(_, let rules) where rules.contains { $0.shown.hasPrefix("-") || $0.shown.hasPrefix("reset") }:
+        case .setUser(_, let rules) where rules.contains(where: \.revokesPermissions):
             verdict.risk = max(verdict.risk, .disruptive)
-        case .promote, .failover: verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node)
+        case .promote, .failover:
+            verdict.refusal = verdict.refusal ?? gate.objection(toPromoting: node).map { .promotion($0) }
         // The platform starts the server again at once.
         case .shutDown where facts.container(of: node) != nil && !verdict.mayLoseData:
             return gate.evaluateRestart(of: node, keepsFiles: true)
         case .assignSlot(let slot, let owner):
-            verdict.refusal = verdict.refusal ?? gate.migrationLossReason { $0.id == owner && !$0.slots.contains(slot) }
+            verdict.refusal =
+                verdict.refusal
+                ?? gate.migrationLossReason { $0.id == owner && !$0.slots.contains(slot) }.map { .slots($0) }
         default: break
         }
         return verdict
@@ -279,15 +287,17 @@ struct AdviceGate {
         verdict.refusal =
             formats.sorted().lazy.flatMap { one in formats.compactMap { gate.formatIncompatibility(from: one, at: $0) }
             }.first
-        if argv[0] == "rebalance" { verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing }
+        if argv[0] == "rebalance" {
+            verdict.refusal = verdict.refusal ?? gate.evictionByRebalancing.map { .memory($0) }
+        }
         let withHiddenKeys = masters.filter {
             let hiddenKeys = gate.nodes[$0]?.hiddenKeys ?? 0
             return hiddenKeys > 0
         }
         if argv[0] == "fix", let node = withHiddenKeys.first {
-            verdict.refusal = "\(node) has hidden keys in slots that it does not own, and redis-cli would miss them."
+            verdict.refusal = .slots(.keysHiddenFromClusterTool(node))
         }
-        verdict.refusal = verdict.refusal ?? gate.migrationLossReason()
+        verdict.refusal = verdict.refusal ?? gate.migrationLossReason().map { .slots($0) }
         return verdict
     }
 }

@@ -1,5 +1,4 @@
 import Facts
-import Localization
 
 extension AuthenticationFact {
     /// Whether a Sentinel can't get a vote or promote a replica, even over a connection that is already open.
@@ -9,32 +8,17 @@ extension AuthenticationFact {
         return !Set(missing.split(separator: " ")).isSubset(of: ["+ping", "+multi", "+publish"])
     }
 
-    /// Which connection would fail and what to correct, as sentences; nil unless the connection is known to fail.
-    func refusal(in language: Language) -> String? {
-        guard let remedy = remedy(in: language) else { return nil }
-        let failure =
-            switch purpose {
-            case .sentinelServer, .sentinelPeer: language.localized("\(target) would reject the Sentinel \(origin).")
-            default: language.localized("As a replica, \(origin) would fail to authenticate to \(target).")
-            }
-        return language.sentences([failure, remedy])
-    }
-
-    private func remedy(in language: Language) -> String? {
+    /// Why the connection would fail; nil unless it is known to fail.
+    var refusal: AuthenticationRefusal? {
         let user = user ?? "default"
-        let setting =
-            switch purpose {
-            case .sentinelServer: "auth-pass"
-            case .sentinelPeer: "sentinel-pass"
-            default: "masterauth"
+        let cause: AuthenticationRefusal.Cause? =
+            switch result {
+            case .accepted, .unknown: nil
+            case .noPassword, .wrongPassword: .wrongPassword(user: user)
+            case .noPasswordWanted: .unexpectedPassword
+            case .unknownUser, .userOff: .unavailableUser(user)
+            case .noPermission: .missingPermissions(user: user, rules: missing ?? "")
             }
-        return switch result {
-        case .accepted, .unknown: nil
-        case .noPassword, .wrongPassword:
-            language.localized("Its \(setting) must be a password of the user \"\(user)\" on \(target).")
-        case .noPasswordWanted: language.localized("Its \(setting) is set, but \(target) has no password.")
-        case .unknownUser, .userOff: language.localized("The user \"\(user)\" must exist and be enabled on \(target).")
-        case .noPermission: language.localized("The user \"\(user)\" needs \(missing ?? "") on \(target).")
-        }
+        return cause.map { AuthenticationRefusal(purpose: purpose, origin: origin, target: target, cause: $0) }
     }
 }

@@ -14,9 +14,9 @@ package struct ConfigEdits: Sendable {
         let action: Action
     }
 
-    private struct Difference {
-        /// See `Action.changedEntries`.
-        let entry: String
+    /// An entry in which a file differs from the running server.
+    struct Difference: Equatable {
+        let entry: ConfigEntry
         let path: String
         /// Nil if the file lacks the entry: it was set at runtime, or its line was deleted.
         let line: Int?
@@ -59,9 +59,9 @@ package struct ConfigEdits: Sendable {
             !ACLRules.commandRules($0["running"], areEquivalentTo: $0["written"])
         }
         for row in try Row.fetchAll(db, sql: Self.derivedDifferences) + otherSettings + commandRules {
-            let difference = Difference(entry: row["entry"], path: row["file"], line: row["line"])
+            let difference = Difference(entry: ConfigEntry(row["entry"]), path: row["file"], line: row["line"])
             let config = File(node: row["node"], action: .rewriteConfig)
-            let file = difference.entry.hasPrefix("user ") ? userFiles[config.node] ?? config : config
+            let file = difference.entry.isUser ? userFiles[config.node] ?? config : config
             if differences[file]?.contains(where: { $0.entry == difference.entry }) == true { continue }
             differences[file, default: []].append(difference)
         }
@@ -75,24 +75,24 @@ package struct ConfigEdits: Sendable {
 
     /// The path of the node's config file, if that file may have pending edits other than the node's role.
     func editedConfig(of node: NodeName) -> String? {
-        possibleEdits(of: node, for: .rewriteConfig).first { $0.entry != "replicaof" }?.path
+        possibleEdits(of: node, for: .rewriteConfig).first { $0.entry != .role }?.path
     }
 
     /// Whether the file has the running values of these entries already.
-    package func hasPersisted(_ entries: [String], on node: NodeName, for action: Action) -> Bool {
-        entries.allSatisfy(SettingText.isComparable)
+    package func hasPersisted(_ entries: [ConfigEntry], on node: NodeName, for action: Action) -> Bool {
+        entries.allSatisfy { SettingText.isComparable($0.description) }
             && differingEntries(of: node, for: action).isDisjoint(with: entries)
     }
 
     /// The entries in which the file differs from the running server.
-    package func differingEntries(of node: NodeName, for action: Action) -> Set<String> {
+    package func differingEntries(of node: NodeName, for action: Action) -> Set<ConfigEntry> {
         Set(differences[File(node: node, action: action), default: []].map(\.entry))
     }
 
     /// Permits the action to change `entries`, and to add the entries that the file lacks now.
-    func rewrite(by action: Action, on node: NodeName, changing entries: [String]) -> FileRewrite {
+    func rewrite(by action: Action, on node: NodeName, changing entries: [ConfigEntry]) -> FileRewrite {
         let missing = differences[File(node: node, action: action), default: []].filter { $0.line == nil }.map(\.entry)
-        let defaultUser = missing.contains("requirepass") ? Action.defaultUserEntries : []
+        let defaultUser = missing.contains(.setting("requirepass")) ? Action.defaultUserEntries : []
         return FileRewrite(
             changes: Set(entries + defaultUser).sorted(),
             adds: missing.sorted(),
@@ -102,48 +102,30 @@ package struct ConfigEdits: Sendable {
     }
 
     /// Why the action must not run; nil if it changes only what `rewrite` permits.
-    package func objection(to action: Action, on node: NodeName, permitting rewrite: FileRewrite) -> String? {
+    package func objection(to action: Action, on node: NodeName, permitting rewrite: FileRewrite) -> UnloadedEdits? {
         // Two scans can judge a file differently if it was written just before the server's start.
         if rewrite.wasUnedited == true, asOldAsServer.contains(File(node: node, action: action)) { return nil }
         let edits = possibleEdits(of: node, for: action).filter {
             !rewrite.changes.contains($0.entry) && !($0.line == nil && rewrite.adds.contains($0.entry))
         }
         guard let path = edits.first?.path else { return nil }
-        let reason = language.localized(
-            """
-            rcdoctor will not rewrite \(path), because it may contain edits that \(node) has not loaded: \
-            \(list(edits)).
-            """
-        )
-        // The aspects of a user are all on one line.
-        let lines = rewrite.changes.map { $0.split(separator: " ").prefix(2).joined(separator: " ") }
-        let own = Set(lines.filter { action == .rewriteConfig || $0.hasPrefix("user ") }).sorted().joined(
-            separator: ", "
-        )
-        return own.isEmpty
-            ? reason
-            : reason
-                + language.localized(" Edit the file manually so that these entries match the running server: \(own).")
+        let lines = Set(rewrite.changes.map(\.line)).filter { action == .rewriteConfig || $0.isUser }
+        return UnloadedEdits(node: node, path: path, edits: edits, unsaved: lines.sorted())
     }
 
     /// Describes the differences that a permitted action overwrites; nil if none of them can be a manual edit.
     func note(on action: Action, at node: NodeName) -> String? {
         let edits = possibleEdits(of: node, for: action)
         return edits.first.map {
-            language.localized("these entries in \($0.path) will be set to their running values: \(list(edits))")
+            language.localized(
+                "these entries in \($0.path) will be set to their running values: \(edits.list(in: language))"
+            )
         }
     }
 
     private func possibleEdits(of node: NodeName, for action: Action) -> [Difference] {
         let file = File(node: node, action: action)
         return mayBeEdited[file] == true ? differences[file, default: []] : []
-    }
-
-    private func list(_ edits: [Difference]) -> String {
-        edits.map { edit in
-            edit.line.map { language.localized("\(edit.entry) (line \($0))") }
-                ?? language.localized("\(edit.entry) (not in the file)")
-        }.joined(separator: ", ")
     }
 
     /// A file that was last modified before its server started has no pending edits.
@@ -188,12 +170,12 @@ package struct ConfigEdits: Sendable {
         """
 }
 
-/// What a CONFIG REWRITE or ACL SAVE of a plan may change in its file; see `Action.changedEntries` for the names.
+/// What a CONFIG REWRITE or ACL SAVE of a plan may change in its file.
 package struct FileRewrite: Sendable, Hashable, Codable {
     /// The entries that the repair changes.
-    package var changes: [String] = []
+    package var changes: [ConfigEntry] = []
     /// The entries that the running server had and the file lacked when the plan was made.
-    var adds: [String] = []
+    var adds: [ConfigEntry] = []
     /// Whether the file was readable during planning; if not, the plan warns that pending edits will be lost.
     package var wasRead = false
     /// True if the file was older than its server during planning; otherwise nil.
@@ -204,28 +186,36 @@ package struct FileRewrite: Sendable, Hashable, Codable {
 }
 
 extension Action {
-    fileprivate static let defaultUserEntries = ["user default password", "user default state"]
+    fileprivate static let defaultUserEntries: [ConfigEntry] = [
+        .user("default", aspect: "password"), .user("default", aspect: "state"),
+    ]
 
     /// Whether the action replaces the config file or the ACL file with the running configuration.
     package var rewritesFile: Bool { self == .rewriteConfig || self == .saveUsers }
 
-    /// The entries of the config or ACL file that the action changes in the running server: a setting (`maxmemory`),
-    /// the existence of a user (`user app`), or an aspect of `acl_difference` (`user app password`).
-    package var changedEntries: [String] {
+    /// The entries of the config or ACL file that the action changes in the running server.
+    package var changedEntries: [ConfigEntry] {
         switch self {
-        case .set("requirepass", _): ["requirepass"] + Self.defaultUserEntries
-        case .set(let name, _): [ConfigName.canonical(name)]
-        case .setUser(let user, let rules): ["user \(user)"] + rules.flatMap(Self.aspects).map { "user \(user) \($0)" }
-        case .deleteUser(let user): ["user \(user)"]
-        case .replicaOf, .promote, .switchOver: ["replicaof"]
-        case .onHost(.start(let server)) where server.appendonly != nil: ["appendonly"]
+        case .set("requirepass", _): [.setting("requirepass")] + Self.defaultUserEntries
+        case .set(let name, _): [.setting(ConfigName.canonical(name))]
+        case .setUser(let user, let rules): [.user(user)] + rules.flatMap(Self.aspects).map { .user(user, aspect: $0) }
+        case .deleteUser(let user): [.user(user)]
+        case .replicaOf, .promote, .switchOver: [.role]
+        case .onHost(.start(let server)) where server.appendonly != nil: [.setting("appendonly")]
         default: []
         }
     }
 
     private static func aspects(of rule: CommandWord) -> [String] {
-        if case .aclRules = rule { return [] }
-        return switch rule.shown.first {
+        switch rule {
+        case .text(let text), .marked(let text, _, _, _): aspects(ofRuleStartingWith: text.first)
+        case .secret, .passwordHashes: ["password", "state"]
+        case .aclRules, .libraryCode: []
+        }
+    }
+
+    private static func aspects(ofRuleStartingWith sign: Character?) -> [String] {
+        switch sign {
         case ">", "<", "#", "!": ["password", "state"]
         case "+", "-": ["commands"]
         case "~", "%": ["keys"]

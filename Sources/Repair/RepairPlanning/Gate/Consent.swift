@@ -2,7 +2,6 @@ package import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
-import Localization
 import Nodes
 import RuleFormat
 
@@ -23,34 +22,31 @@ package struct Consent {
         self.plan = plan
     }
 
-    /// Describes a change since `shown` that invalidates the consent; nil if the actions may still run.
-    package func change(in now: Examination) -> String? {
+    /// A change since `shown` that invalidates the consent; nil if the actions may still run.
+    package func change(in now: Examination) -> ConsentChange? {
         if ClusterIdentity(shown).isReplaced(in: now) {
-            return now.language.localized("Different servers are now running at these addresses.")
+            return .differentServers
         }
         return newDanger(in: now) ?? plan.flatMap { change(of: $0, in: now) }
     }
 
-    private func newDanger(in now: Examination) -> String? {
-        let language = now.language
+    private func newDanger(in now: Examination) -> ConsentChange? {
         var old = Gate(shown)
         var new = Gate(now)
         for (action, node) in actions where action != .saveCopy {
             if let id = shown.member(node)?.id, now.member(node)?.id != id {
-                return language.localized("\(node) has stopped responding or has been replaced.")
+                return .missingNode(node)
             }
             let before = old.evaluate(action, on: node)
             let after = new.evaluate(action, on: node)
-            if after.refusal != nil && before.refusal == nil || after.risk > before.risk { return after.warning }
+            if after.refusal != nil && before.refusal == nil || after.risk > before.risk { return .higherRisk(after) }
             for copy in after.endangered {
                 guard let seen = before.endangered.first(where: { $0.node == copy.node }), seen.place == copy.place
-                else { return after.warning }
+                else { return .higherRisk(after) }
                 let currentKeys = copy.keys ?? 0
                 let confirmedKeys = seen.keys ?? 0
                 if copy.process?.writes != seen.process?.writes || currentKeys > confirmedKeys {
-                    return language.localized(
-                        "\(copy.node) has accepted new writes, which would be lost. Stop its clients first."
-                    )
+                    return .newWrites(copy.node)
                 }
             }
             old.apply(action, on: node)
@@ -62,19 +58,21 @@ package struct Consent {
     /// Plans again and compares, because procedures consider more than the gate does.
     ///
     /// Steps whose problem is resolved don't count as a change: they will be dropped.
-    private func change(of plan: RepairPlan, in now: Examination) -> String? {
+    private func change(of plan: RepairPlan, in now: Examination) -> ConsentChange? {
         let fresh: RepairPlan
         do {
-            fresh =
-                try plan.maintenance?.plan(in: now)
-                ?? RepairPlanner.plan(
+            if let maintenance = plan.maintenance {
+                fresh = try maintenance.plan(in: now)
+            } else {
+                fresh = try RepairPlanner.plan(
                     now,
                     only: plan.selection,
                     lost: plan.lost?.names,
                     promoting: plan.lost?.promoted
                 )
+            }
         } catch {
-            return "\(error)"
+            return .planningFailed(error)
         }
         let open = Set(now.diagnosis.findings.map(\.id))
         let changed = plan.steps.first { step in
@@ -82,9 +80,7 @@ package struct Consent {
                 ?? (step.risk > .safe && (step.isRequested || !open.isDisjoint(with: step.findings)))
         }
         return changed.map {
-            now.language.localized(
-                "The step \($0.run.prefix(6).shown) on \($0.node) no longer matches the current state."
-            )
+            .outdatedStep($0)
         }
     }
 }

@@ -3,7 +3,7 @@ package import Derivations
 package import Examination
 import Facts
 import Hosts
-import Localization
+package import Localization
 import Nodes
 package import RuleFormat
 import Rules
@@ -42,14 +42,17 @@ package struct Gate: Sendable {
         /// One sentence for each dataset that describes its contents.
         package var reasons: [String] = []
         /// Why the action must not run, even with confirmation.
-        package var refusal: String?
+        package var refusal: GateRefusal?
         /// Set if the action replaces a running master, which must not accept writes in the meantime.
         package var pause: Pause?
 
         package var mayLoseData: Bool { risk == .destructive || refusal != nil }
 
         /// Why the action may lose data.
-        package var warning: String { refusal ?? reasons.joined(separator: " ") }
+        package func warning(in language: Language) -> String {
+            refusal?.text(in: language) ?? reasons.joined(separator: " ")
+        }
+
         /// The datasets that are backed up before the action runs.
         package var datasetsToBackUp: [DataCopy] { endangered.filter { $0.place != .unknown } + unverified }
 
@@ -100,6 +103,11 @@ package struct Gate: Sendable {
         package init() {}
     }
 
+    /// The canonical names of the settings that decide whether a replica can be elected.
+    private static let electionSettings: Set = [
+        "cluster-replica-no-failover", "cluster-replica-validity-factor", "replica-priority",
+    ]
+
     package var copies: Copies
     package var nodes: [NodeName: NodeLimits] = [:]
     var language = Language.english
@@ -146,16 +154,11 @@ package struct Gate: Sendable {
     package func evaluate(_ action: Action, on node: NodeName) -> Verdict {
         var verdict = Verdict()
         if let address = action.address, tunnels.contains(address) {
-            verdict.refusal = language.localized(
-                """
-                \(node) can't reach \(address), which is the local end of a tunnel. Run rcdoctor inside the servers' \
-                network, or specify their internal addresses with --map INSIDE=OUTSIDE.
-                """
-            )
+            verdict.refusal = .tunnelAddress(address, receiver: node)
             return verdict
         }
         if action.replacesMaster, let back = lost?.sorted().first(where: { copies[$0].process != nil }) {
-            verdict.refusal = language.localized("\(back) was declared lost with --gone, but is responding again.")
+            verdict.refusal = .lostNodeResponds(back)
             return verdict
         }
         verdict.refusal = objection(toAddressIn: action, on: node) ?? objection(toRoleChangeBy: action, on: node)
@@ -176,14 +179,14 @@ package struct Gate: Sendable {
         case .reset:
             if copies[node].process?.isMaster == false { evaluateStop(of: node, isErased: true, into: &verdict) }
         case .set(let name, let value):
-            verdict.refusal = nodes[node]?.memoryShortage(bySetting: name, to: value.shown, name: node)
+            if case .text(let text) = value {
+                verdict.refusal = nodes[node]?.memoryShortage(bySetting: name, to: text, name: node).map { .memory($0) }
+            }
             if let file = copies[node].unloadedFile, name == (file == .aof ? "appendonly" : "save") {
-                verdict.refusal =
-                    "\(node) would overwrite its \(file == .aof ? "AOF" : "RDB file"), which contains data that "
-                    + "the server has not loaded. Move that file to another directory first."
+                verdict.refusal = .unloadedFile(node, file: file)
             }
             // While the master is down, a setting that permits an election amounts to a forced failover.
-            if ["failover", "validity", "priority"].contains(where: name.contains),
+            if Self.electionSettings.contains(ConfigName.canonical(name)),
                 copies[node].master.map({ copies[$0].place != .memory }) == true
             {
                 evaluateTakeover(node, isCoordinated: false, into: &verdict)
@@ -247,7 +250,7 @@ package struct Gate: Sendable {
         case .onHost(.stop):
             evaluateStop(of: node, into: &verdict)
             if copies[node].process?.isMaster == true, nodes[node]?.id == nil || nodes[node]?.slots.isEmpty == false {
-                verdict.refusal = language.localized("\(node) is a master, so stopping it would cause an outage.")
+                verdict.refusal = .stopsMaster(node)
             }
         case .deleteSlots(let slots): verdict.refusal = objection(toUnassigning: slots)
         case .shutDown(let argv):
@@ -274,22 +277,17 @@ package struct Gate: Sendable {
         return refusingUnsaved(verdict)
     }
 
-    private func objection(toAddressIn action: Action, on node: NodeName) -> String? {
+    private func objection(toAddressIn action: Action, on node: NodeName) -> GateRefusal? {
         switch action {
         case .replicaOf, .sentinelMonitor, .onHost(.edit):
             guard let address = action.address, address.isOnlyLocal, remoteNodes.contains(node) else { return nil }
-            return language.localized(
-                """
-                \(node) is on another host, and can't reach \(address). In the targets, replace that loopback address \
-                with the address that the other servers use.
-                """
-            )
+            return .loopbackAddress(address, receiver: node)
         default: return nil
         }
     }
 
     /// Why the action must not decide which server outside a cluster is the master.
-    private func objection(toRoleChangeBy action: Action, on node: NodeName) -> String? {
+    private func objection(toRoleChangeBy action: Action, on node: NodeName) -> GateRefusal? {
         var server = node
         switch action {
         case .promote, .switchOver: break
@@ -305,7 +303,7 @@ package struct Gate: Sendable {
             server = sentinel.master
         default: return nil
         }
-        return unqueried.objection(toChangingRolesAt: server, in: language)
+        return unqueried.objection(toChangingRolesAt: server).map { .partialView($0) }
     }
 
     /// Whether a replica has a link to a running master.
@@ -314,8 +312,8 @@ package struct Gate: Sendable {
         return copies[replica].process?.linkIsUp == true && copies[master].place == .memory
     }
 
-    private func evictionAsMaster(_ node: NodeName) -> String? {
-        nodes[node]?.evictionAsMaster(node, replacing: copies[node].master.flatMap { nodes[$0] })
+    private func evictionAsMaster(_ node: NodeName) -> GateRefusal? {
+        nodes[node]?.evictionAsMaster(node, replacing: copies[node].master.flatMap { nodes[$0] }).map { .memory($0) }
     }
 
     /// Evaluates advice in which the operator fills in the new master of a node.
@@ -334,7 +332,7 @@ package struct Gate: Sendable {
             let own = evaluateNewMaster(of: copy.node)
             guard own.mayLoseData else { continue }
             verdict.risk = .destructive
-            verdict.reasons.append(own.warning)
+            verdict.reasons.append(own.warning(in: language))
         }
         return verdict
     }
@@ -374,15 +372,13 @@ package struct Gate: Sendable {
     }
 
     /// Why advice must not promote this replica, given the other nodes of its shard.
-    func objection(toPromoting node: NodeName) -> String? {
+    func objection(toPromoting node: NodeName) -> PromotionRefusal? {
         // A server that two groups of Sentinels claim has to leave one of them.
         let groups = Set(copies.sentinels.filter { $0.members.contains(node) }.map(\.group))
         guard copies[node].process?.isMaster == false, groups.count < 2 else { return nil }
         let others = copies.shard(of: node).filter { $0.node != node && $0.place == .memory }
         if nodes[node]?.id == nil, let master = others.first(where: { $0.process?.isMaster == true }) {
-            return language.localized(
-                "\(node) would become a second master. Make it a replica of \(master.node) instead."
-            )
+            return .secondMaster(node, master: master.node)
         }
         let replicas = [node] + others.filter { $0.process?.isMaster == false }.map(\.node)
         let areCurrent = replicas.allSatisfy { copies[$0].process?.linkIsUp == true }
@@ -390,10 +386,10 @@ package struct Gate: Sendable {
             return nil
         }
         if let setting = copies[node].noFailoverSetting, best.noFailoverSetting == nil {
-            return language.localized("\(node) is configured with \(setting). Promote \(best.node) instead.")
+            return .forbiddenBySetting(node, setting: setting, alternative: best.node)
         }
         return areCurrent || copies[node].containment(of: best) >= .presumed
-            ? nil : language.localized("Promote \(best.node) instead, because it may have newer data than \(node).")
+            ? nil : .olderData(node, alternative: best.node)
     }
 
     /// Adds a refusal if an endangered dataset can't be saved because its node serves no keys.
@@ -402,13 +398,7 @@ package struct Gate: Sendable {
             let copy = verdict.endangered.first(where: { !$0.isEmpty && nodes[$0.node]?.servesNoKeys == true })
         else { return verdict }
         var verdict = verdict
-        verdict.refusal = language.localized(
-            """
-            \(copy.node) would lose its data (\(copy.summary(language))). rcdoctor can't back up this replica, \
-            because its master owns no slots. Run BGSAVE on the replica, copy the RDB file elsewhere, then make the \
-            change manually.
-            """
-        )
+        verdict.refusal = .impossibleBackup(copy)
         return verdict
     }
 
@@ -417,7 +407,7 @@ package struct Gate: Sendable {
         if action.effects.contains(.access) { newLogins.accepted.insert(node) }
         if case .set("masterauth", _) = action { newLogins.sent.insert(node) }
         switch action {
-        case .set(let name, let value): nodes[node]?.set(name, to: value.shown)
+        case .set(let name, .text(let value)): nodes[node]?.set(name, to: value)
         case .failover: changeRoles(to: node)
         case .switchOver(let address):
             changeRoles(to: copies.node(at: address))
@@ -504,18 +494,18 @@ package struct Gate: Sendable {
 
     /// If the old master can't authenticate to its successor, FAILOVER waits forever, and neither server accepts
     /// writes.
-    private func refusedLogin(of node: NodeName, at master: NodeName) -> String? {
+    private func refusedLogin(of node: NodeName, at master: NodeName) -> GateRefusal? {
         guard !newLogins.sent.contains(node), !newLogins.accepted.contains(master) else { return nil }
-        return authentication?.check(.replication, from: node, to: master).refusal(in: language)
+        return authentication?.check(.replication, from: node, to: master).refusal.map { .authentication($0) }
     }
 
     /// A Sentinel can promote a replica over an open connection with an outdated password, but not without permissions.
-    private func deniedPromotion(of replica: NodeName, by sentinel: NodeName) -> String? {
+    private func deniedPromotion(of replica: NodeName, by sentinel: NodeName) -> GateRefusal? {
         guard !newLogins.accepted.contains(replica),
             let answer = authentication?.check(.sentinelServer, from: sentinel, to: replica),
             answer.result == .noPermission, answer.preventsFailover
         else { return nil }
-        return answer.refusal(in: language)
+        return answer.refusal.map { .authentication($0) }
     }
 
     /// Records that the old master and the other replicas will sync from `node`, including those that are down now.
@@ -571,7 +561,7 @@ package struct Gate: Sendable {
         case .startAsReplica(let host, let port):
             verdict.risk = .disruptive
             if copies[node].process?.isMaster == true {
-                verdict.refusal = language.localized("\(node) has been started as a master since the scan.")
+                verdict.refusal = .startedAsMaster(node)
             }
             // A supervisor may start the server at any time after the edit.
             let master = copies[copies.node(at: Endpoint(host: host, port: port))]
@@ -666,7 +656,7 @@ package struct Gate: Sendable {
     }
 
     /// Why a master may evict keys if slots are spread evenly by a tool that does not measure them.
-    var evictionByRebalancing: String? {
+    var evictionByRebalancing: MemoryShortage? {
         let share = HashSlot.count / max(1, masters.count) + 1
         let sources = masters.filter { $0.limits.slots.count > share }
         return masters.filter { $0.limits.slots.count < share - 1 }.flatMap { name, target in
@@ -675,41 +665,25 @@ package struct Gate: Sendable {
     }
 
     /// Why a master may delete the keys of a slot that it gets without the protection of `UnclaimedSlots`.
-    func migrationLossReason(to isTarget: (NodeLimits) -> Bool = { _ in true }) -> String? {
+    func migrationLossReason(to isTarget: (NodeLimits) -> Bool = { _ in true }) -> SlotRefusal? {
         guard masters.contains(where: { $0.limits.keys > 0 }) else { return nil }
         for (name, target) in masters where isTarget(target) {
             // Measured on Valkey 9.1.0 with redis-cli 8.8.0; valkey-cli 9.1.0 moves all databases.
             if masters.contains(where: \.limits.hasKeysOutsideDatabase0) {
-                return language.localized(
-                    """
-                    This cluster has keys outside database 0. redis-cli does not move them with their slot, and the \
-                    server then deletes them. Use rcdoctor fix, or valkey-cli --cluster of version 9.1 or later.
-                    """
-                )
+                return .keysOutsideDatabase0
             }
             guard let version = target.version, version.mayDropMigratedSlot else { continue }
-            return language.localized(
-                """
-                \(name) runs \(version), which can delete the keys of a newly imported slot (redis/redis#12564). \
-                Upgrade to 7.2.4 or later first. Migrations by rcdoctor fix are not affected.
-                """
-            )
+            return .mayDropImportedSlot(name, version: version)
         }
         return nil
     }
 
     /// Why adding a lone node may merge two clusters: a former cluster that still lists the node accepts its gossip.
-    func lossByJoining(_ node: NodeName, to member: NodeName) -> String? {
+    func lossByJoining(_ node: NodeName, to member: NodeName) -> GateRefusal? {
         guard let lone = nodes[node], let id = lone.id, lone.hasBeenMember, !lone.knowsOthers,
             let memberID = nodes[member]?.id, !nodes.values.contains(where: { $0.knows(memberID) && $0.knows(id) })
         else { return nil }
-        return language.localized(
-            """
-            Adding \(node) could merge two clusters and delete keys, because its previous cluster may still list its \
-            node ID. If that cluster no longer needs the node, first run CLUSTER RESET HARD on the node to get a new \
-            ID.
-            """
-        )
+        return .mayMergeClusters(node)
     }
 
     /// A replica deletes its keys in a slot on learning that its master has lost the slot, even with its link down.
@@ -721,36 +695,38 @@ package struct Gate: Sendable {
         }
     }
 
-    private func objection(toGiving slots: SlotSet, to owner: NodeName) -> String? {
+    private func objection(toGiving slots: SlotSet, to owner: NodeName) -> GateRefusal? {
         // An isolated node does not learn of the new owner.
         for (name, other) in masters where name != owner && other.knowsOthers {
             let claimed = other.slots.intersection(slots)
             if let keys = other.keys(in: claimed), keys > 0 {
-                return "\(name) would delete \(Self.keys(keys)) if slots \(claimed) were reassigned."
+                return .slots(.reassignmentDeletesKeys(name, keys: keys, slots: claimed))
             }
             let ownerHiddenKeys = nodes[owner]?.hiddenKeys ?? 0
             // Hidden keys reappear on the new owner; on other nodes they stay hidden until a restart deletes them.
             if other.mayHideKeys(in: slots), ownerHiddenKeys == 0 {
-                return Self.hiddenKeysMessage(other, name: name)
+                return .slots(.hiddenKeys(name, keys: other.hiddenKeys))
             }
         }
         return nil
     }
 
-    private func objection(toUnassigning slots: SlotSet) -> String? {
+    private func objection(toUnassigning slots: SlotSet) -> GateRefusal? {
         masters.lazy.compactMap { name, owner in
             let own = owner.slots.intersection(slots)
             guard !own.isEmpty, owner.keys(in: own) != 0 else { return nil }
-            return language.localized("The keys that \(name) holds in slots \(own.shortened) would become unreachable.")
+            return .slots(.unassignmentHidesKeys(name, slots: own))
         }.first
     }
 
-    private func objection(toClosing slot: Int, at node: NodeName) -> String? {
+    private func objection(toClosing slot: Int, at node: NodeName) -> GateRefusal? {
         let isOwner = nodes[node]?.slots.contains(slot) == true
         for (name, other) in masters where !other.slots.contains(slot) && (isOwner || name == node) {
-            if other.mayHideKeys(in: SlotSet(range: slot...slot)) { return Self.hiddenKeysMessage(other, name: name) }
+            if other.mayHideKeys(in: SlotSet(range: slot...slot)) {
+                return .slots(.hiddenKeys(name, keys: other.hiddenKeys))
+            }
             if let keys = other.counts[slot], keys > 0 {
-                return "Closing slot \(slot) would make \(Self.keys(keys)) on \(name) unreachable."
+                return .slots(.closingHidesKeys(name, keys: keys, slot: slot))
             }
         }
         return nil
@@ -764,7 +740,8 @@ package struct Gate: Sendable {
         evaluateClaim(move.slots, for: target, into: &verdict)
         let keys = from.keys(in: move.slots) ?? from.estimatedKeys(in: move.slots)
         if keys > 0 || move.kind == .slots { verdict.refusal = formatIncompatibility(from: source, at: target) }
-        verdict.refusal = verdict.refusal ?? to.memoryShortage(for: keys.times(from.bytesPerKey), name: target)
+        verdict.refusal =
+            verdict.refusal ?? to.memoryShortage(for: keys.times(from.bytesPerKey), name: target).map { .memory($0) }
         if keys > 0, !to.showsLimit {
             verdict.risk = .destructive
             verdict.reasons.append(
@@ -773,7 +750,7 @@ package struct Gate: Sendable {
         }
         guard move.kind == .keys else { return }
         if to.knows(move.source.id), !from.knows(move.target.id) {
-            verdict.refusal = "Slots can't migrate from \(source) to \(target), which is not in the same cluster."
+            verdict.refusal = .slots(.differentClusters(source: source, target: target))
         }
         guard keys > 0 else { return }
         let origin: String
@@ -790,25 +767,17 @@ package struct Gate: Sendable {
         }
         verdict.risk = .destructive
         verdict.reasons += [
-            "\(origin). Moving its \(Self.keys(keys)) to \(target) would restore any that clients have since deleted."
+            "\(origin). Moving its \(keys.plural("key")) to \(target) would restore any that clients have since deleted."
         ]
     }
 
     /// Why `reader` can't load the snapshots and MIGRATE payloads of `writer`; nil unless RDB versions rule it out.
-    func formatIncompatibility(from writer: NodeName, at reader: NodeName) -> String? {
+    func formatIncompatibility(from writer: NodeName, at reader: NodeName) -> GateRefusal? {
         guard let written = nodes[writer]?.version?.rdbVersion, nodes[reader]?.version?.reads(rdb: written) == false
         else { return nil }
-        return
-            "\(reader) can't read the data format of \(writer) (RDB version \(written)). Run the same server version "
-            + "on both first."
+        return .incompatibleFormat(writer: writer, reader: reader, rdbVersion: written)
     }
 
-    private static func hiddenKeysMessage(_ node: NodeLimits, name: NodeName) -> String {
-        "\(name) has \(keys(node.hiddenKeys)) that may belong to this slot (counted by DBSIZE, but not listed "
-            + "in any slot)."
-    }
-
-    private static func keys(_ count: Int) -> String { count.plural("key") }
 }
 
 extension DataCopy {

@@ -1,5 +1,4 @@
 package import ClusterModel
-import Rules
 
 /// What the gate knows of a running node besides its dataset: memory, data format, slots, and keys by slot.
 package struct NodeLimits: Sendable {
@@ -105,20 +104,18 @@ package struct NodeLimits: Sendable {
     // MARK: - Memory
 
     /// Why `bytes` more don't fit below maxmemory, leaving 5% for client buffers; nil if they fit.
-    package func memoryShortage(for bytes: Int, name: NodeName) -> String? {
+    package func memoryShortage(for bytes: Int, name: NodeName) -> MemoryShortage? {
         guard limit > 0, bytes > 0, used.plus(bytes) > limit / 20 * 19 else { return nil }
-        return "\(name) has no room for about \(Self.size(bytes)) of additional data, and would "
-            + "\(evicts ? "evict keys" : "reject the keys") (\(Self.size(used)) of \(Self.size(limit)) used). Raise "
-            + "its maxmemory first."
+        return .noRoom(name, needed: bytes, used: used, limit: limit, evicts: evicts)
     }
 
     /// Why the node might evict keys if it imports slots; one slot may hold nearly all of the source's data.
-    func eviction(byKeysOf other: NodeLimits, name: NodeName) -> String? {
+    func eviction(byKeysOf other: NodeLimits, name: NodeName) -> MemoryShortage? {
         evicts && other.keys > 0 ? memoryShortage(for: other.dataset, name: name) : nil
     }
 
     /// Why a new value would make the node evict keys or reject writes; nil if the value is harmless.
-    func memoryShortage(bySetting setting: String, to value: String, name: NodeName) -> String? {
+    func memoryShortage(bySetting setting: String, to value: String, name: NodeName) -> MemoryShortage? {
         if setting == "repl-backlog-size" {
             return evicts && isMaster
                 ? memoryShortage(for: (SettingText.bytes(value) ?? 0).minus(backlog), name: name) : nil
@@ -127,26 +124,24 @@ package struct NodeLimits: Sendable {
         changed.set(setting, to: value)
         let isTighter = changed.evicts != evicts || limit == 0 || changed.limit < limit
         if isTighter, setting == "maxmemory", !evicts, changed.limit > 0, used > changed.limit {
-            return "\(name) uses \(Self.size(used)), and would reject writes with a maxmemory of "
-                + "\(Self.size(changed.limit)). Use a higher maxmemory."
+            return .wouldRejectWrites(name, used: used, limit: changed.limit)
         }
-        return isTighter && setting.hasPrefix("maxmemory") ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
+        return isTighter && ["maxmemory", "maxmemory-policy"].contains(setting)
+            ? changed.eviction(name, above: changed.limit / 10 * 9) : nil
     }
 
     /// Why the node would evict keys once promoted; a replica ignores maxmemory until then.
     ///
     /// The replica of a full cache is slightly above its limit, because of its buffers. That is tolerated unless the
     /// master is known to have more room.
-    func evictionAsMaster(_ name: NodeName, replacing master: NodeLimits?) -> String? {
+    func evictionAsMaster(_ name: NodeName, replacing master: NodeLimits?) -> MemoryShortage? {
         let masterHasMoreRoom = master.map { !$0.evicts || $0.limit == 0 || $0.limit > limit } ?? false
         return eviction(name, above: masterHasMoreRoom ? limit : limit.plus(limit / 10))
     }
 
-    private func eviction(_ name: NodeName, above mark: Int) -> String? {
+    private func eviction(_ name: NodeName, above mark: Int) -> MemoryShortage? {
         guard evicts, limit > 0, keys > 0, used > mark else { return nil }
-        return "\(name) uses \(Self.size(used)), and would evict keys to stay below \(Self.size(limit)). Use a "
-            + "higher maxmemory."
+        return .wouldEvict(name, used: used, limit: limit)
     }
 
-    private static func size(_ bytes: Int) -> String { Formatter.bytes(Int64(bytes)) }
 }

@@ -132,7 +132,9 @@ struct HandoverPlanner {
         }
         let connected = replicas(of: master).filter { state.links[$0] != nil }
         for node in [master.name] + connected where node != replica {
-            if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal(in: language) {
+            if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal?.text(
+                in: language
+            ) {
                 return refusal
             }
             if isForUpgrade, node == master.name { continue }
@@ -159,7 +161,7 @@ struct HandoverPlanner {
         if let fault { return fault.sentence }
         // All three kinds of handover have the same effect on the data.
         let verdict = gate.evaluate(.failover(.coordinated), on: replica)
-        if verdict.mayLoseData { return verdict.warning }
+        if verdict.mayLoseData { return verdict.warning(in: language) }
         return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }
     }
 
@@ -275,7 +277,7 @@ struct HandoverPlanner {
         let servers = [master.name] + rewritten
         let links = state.authentication.links.filter { $0.purpose == .sentinelServer && servers.contains($0.target) }
         let answers = links.map { state.authentication.check($0) }
-        obstacles += answers.compactMap { $0.refusal(in: language) }.prefix(1)
+        obstacles += answers.compactMap { $0.refusal?.text(in: language) }.prefix(1)
         let unverified = state.copies.sentinels.filter { monitor in
             monitor.master == master.name
                 && answers.contains { $0.origin == monitor.node && $0.target == master.name && $0.result == .unknown }
@@ -344,7 +346,7 @@ struct HandoverPlanner {
                 "rcdoctor could not read the config file of \(replica). Check access to the host, or add --sudo."
             )
         }
-        let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: ["replicaof"])
+        let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: [.role])
         guard !canEditFile(of: replica), files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil
         else { return nil }
         return language.localized(

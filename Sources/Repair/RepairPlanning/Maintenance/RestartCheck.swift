@@ -77,7 +77,9 @@ struct RestartCheck {
             let restarted = authentication.check(link, restarted: nodes)
             // Files that could not be read are not assumed to correct a fault.
             let answer = restarted.result == .unknown ? running : restarted
-            guard let refusal = answer.refusal(in: language), reported.insert(link.purpose).inserted else { continue }
+            guard let refusal = answer.refusal?.text(in: language), reported.insert(link.purpose).inserted else {
+                continue
+            }
             let lead =
                 running.result.isRefusal
                 ? language.localized("A restart closes the open connections.")
@@ -160,7 +162,7 @@ struct RestartCheck {
         let text = language.localized(
             "A restart of \(node) would change \(language.names(names)), because the config file does not have the running configuration."
         )
-        if canSave(names, on: node, by: .rewriteConfig) {
+        if canSave(names.map(ConfigEntry.setting), on: node, by: .rewriteConfig) {
             refuse(text, on: node, savingBy: .rewriteConfig)
         } else {
             let paths = language.names(Set(rows.compactMap { $0["file"] as String? }).sorted())
@@ -184,8 +186,8 @@ struct RestartCheck {
             )
             return refuseUnread(text, on: node, savingBy: save)
         }
-        let entries = files.differingEntries(of: node, for: save).filter { $0.hasPrefix("user ") }
-        let users = Set(entries.compactMap { $0.split(separator: " ").dropFirst().first.map(String.init) })
+        let entries = files.differingEntries(of: node, for: save).filter(\.isUser)
+        let users = Set(entries.compactMap(\.userName))
         guard !users.isEmpty else { return }
         let names = language.names(users.sorted().map { "\"\($0)\"" })
         let text = language.localized("A restart of \(node) would add, change or remove these ACL users: \(names).")
@@ -204,7 +206,7 @@ struct RestartCheck {
     }
 
     /// Whether the action would save these entries without erasing an edit of another entry.
-    private func canSave(_ entries: [String], on node: NodeName, by action: Action) -> Bool {
+    private func canSave(_ entries: [ConfigEntry], on node: NodeName, by action: Action) -> Bool {
         let rewrite = files.rewrite(by: action, on: node, changing: entries)
         return files.differingEntries(of: node, for: action).isSuperset(of: entries)
             && files.objection(to: action, on: node, permitting: rewrite) == nil
@@ -234,7 +236,7 @@ struct RestartCheck {
     private mutating func compareFile(of node: NodeName, except reported: [String]) {
         // A rule reports the passwords.
         let entries = files.differingEntries(of: node, for: .rewriteConfig)
-            .subtracting(["masterauth", "requirepass"] + reported).filter { !$0.hasPrefix("user ") }
+            .compactMap(\.settingName).filter { !(["masterauth", "requirepass"] + reported).contains($0) }
         let prefixes = Self.linkSettings + (examination.startsFromFile(node) ? Self.locationSettings : [])
         let vital = entries.filter { prefixes.contains(where: $0.hasPrefix) }
         let names = language.names((vital.isEmpty ? entries : vital).sorted())

@@ -144,7 +144,7 @@ package struct StopCheck {
                 state.copies.node(at: $0.advertised(by: sentinel.endpoint))
             }
             let answers = peers.map { state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0) }
-            denials += answers.filter(\.preventsFailover).compactMap { $0.refusal(in: language) }
+            denials += answers.filter(\.preventsFailover).compactMap { $0.refusal?.text(in: language) }
             let voters = answers.filter { !$0.preventsFailover }.map(\.target)
             let votes = remains(sentinel.name) ? Set(voters + [sentinel.name]).count(where: remains) : 0
             return (votes, max(view.line.integer("quorum") ?? 0, (view.sentinels.count + 1) / 2 + 1))

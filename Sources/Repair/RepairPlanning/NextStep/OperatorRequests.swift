@@ -143,7 +143,9 @@ struct OperatorRequests {
             step = bringBack(withMaster, or: offer)
         }
         let warning = master.absence == .stopped ? wipeWarning(for: master) ?? "" : ""
-        step.text = language.sentences([reason, step.text.contains(warning) ? "" : warning, step.text])
+        step.text = language.sentences([
+            reason.text(in: language), step.text.contains(warning) ? "" : warning, step.text,
+        ])
         return request(step, for: withMaster)
     }
 

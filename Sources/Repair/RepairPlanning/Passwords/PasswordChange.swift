@@ -168,7 +168,7 @@ struct PasswordChange {
     /// Saves the entries that the actions change: with ACL SAVE for the users of an aclfile, else with CONFIG REWRITE.
     func save(_ actions: [Action], on server: NodeSample) -> [RepairStep] {
         let entries = actions.flatMap(\.changedEntries)
-        let commands = entries.map { $0.hasPrefix("user ") ? server.saveUsersAction : .rewriteConfig }
+        let commands = entries.map { $0.isUser ? server.saveUsersAction : .rewriteConfig }
         return commands.withoutDuplicates.map { command in
             var step = step(on: server.name, title: "persist the change", action: command)
             step.undo = command

@@ -49,6 +49,12 @@ package enum CommandWord: Sendable, Hashable, Codable {
     /// Whether the word stands for a password from one of the operator's files.
     package var isFromFile: Bool { secretName == SecretVault.newPassword || secretName == SecretVault.oldPassword }
 
+    /// Whether the word is a rule of ACL SETUSER that removes commands, or one of the `reset` rules.
+    var revokesPermissions: Bool {
+        guard case .text(let rule) = self else { return false }
+        return rule.hasPrefix("-") || rule.hasPrefix("reset")
+    }
+
     fileprivate var secretName: String? {
         switch self {
         case .secret(_, let name, _), .marked(_, _, let name, _): name

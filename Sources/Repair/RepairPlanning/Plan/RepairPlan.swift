@@ -181,7 +181,9 @@ extension RepairPlan {
             let action = step.action
             let verdict = gate.evaluate(action, on: step.node)
             if let refusal = verdict.refusal {
-                let text = "rcdoctor will not run \(step.run.prefix(6).shown) on \(step.node). \(refusal)"
+                let text =
+                    "rcdoctor will not run \(step.run.prefix(6).shown) on \(step.node). "
+                    + refusal.text(in: gate.language)
                 advice += step.findings.map { Advice(rule: step.rule, finding: $0, text: text) }.prefix(1)
                 steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
                 return assessRisks(with: first)

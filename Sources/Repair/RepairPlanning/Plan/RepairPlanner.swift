@@ -442,8 +442,9 @@ package struct RepairPlanner: Sendable {
             }
             var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
             // A user that the file lacks may have been revoked, so it is saved only if that is the purpose of the plan.
-            if !entries.isEmpty { rewrite.adds.removeAll { $0.hasPrefix("user ") } }
-            if let text = files.objection(to: step.action, on: step.node, permitting: rewrite) {
+            if !entries.isEmpty { rewrite.adds.removeAll(where: \.isUser) }
+            if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
+                let text = edits.text(in: examination.language)
                 if !advice.contains(where: { $0.text == text }) {
                     advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: text))
                 }

@@ -53,12 +53,10 @@ extension Examination {
     }
 
     /// Why slots and keys must not be moved now; nil if every master can be queried.
-    var partialViewReason: String? {
+    var partialViewReason: PartialView? {
         let unseen = unseenMasters
         guard !unseen.isEmpty else { return nil }
-        return
-            "\(unseen.joined(separator: ", ")) can't be queried and may hold some of the affected slots or "
-            + "keys. Recover or remove each unavailable master, then run rcdoctor fix again."
+        return .unqueriedMasters(unseen)
     }
 
     /// The slots that the running members claim for themselves.

@@ -96,8 +96,8 @@ struct Recovery {
     }
 
     /// Why the members that could not be queried rule out any remedy for this master; nil if they don't.
-    func objection(toReplacing master: Member) -> String? {
-        unqueried.objection(toChangingRolesAt: master.name, in: examination.language)
+    func objection(toReplacing master: Member) -> PartialView? {
+        unqueried.objection(toChangingRolesAt: master.name)
     }
 
     /// The stopped replicas and Sentinels that can be started once the masters are running, Sentinels last.

@@ -129,7 +129,7 @@ struct ReplicationRecovery {
         for (master, remedy) in recovery.outages {
             if let reason = recovery.objection(toReplacing: master) {
                 let remedy = language.localized("Make each of them accessible, or add it to --gone if it is lost.")
-                return language.sentences([reason, remedy])
+                return language.sentences([reason.text(in: language), remedy])
             }
             if case .promote(let replica) = remedy,
                 let reason = objection(toMonitoring: replica, replacing: master.name)

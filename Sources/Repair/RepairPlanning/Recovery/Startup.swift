@@ -44,7 +44,7 @@ enum Startup {
             let objection =
                 Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
                 ?? Self.objection(toRoleOf: node, needsEdit: !edits.isEmpty, in: examination)
-            let roleAdvice = Self.roleAdvice(for: node, in: examination)
+            let roleAdvice = Self.roleCorrection(for: node, in: examination)?.text(in: examination.language)
             self =
                 objection.map { .manual(examination.language.sentences([$0, roleAdvice ?? ""])) }
                 ?? .ready(edits + Self.steps(server, on: node))
@@ -176,9 +176,9 @@ enum Startup {
     }
 
     /// What a person must edit before starting a server; nil if its config file has the right role.
-    static func roleAdvice(for node: NodeName, in examination: Examination) -> String? {
+    static func roleCorrection(for node: NodeName, in examination: Examination) -> GateRefusal? {
         roleEdits(of: node, following: examination.copies[node].master, in: examination).last?.edit.map {
-            examination.language.localized("Before you start \(node), correct its role in \($0.file) (\($0.summary)).")
+            .wrongSavedRole(node, correction: $0)
         }
     }
 

@@ -52,25 +52,15 @@ struct UnqueriedMembers: Sendable {
     }
 
     /// Why no role may change in the replication group of a server; nil if all of its members are accounted for.
-    func objection(toChangingRolesAt server: NodeName, in language: Language) -> String? {
+    func objection(toChangingRolesAt server: NodeName) -> PartialView? {
         let names = names(beside: server)
         if !names.isEmpty {
-            return language.localized(
-                """
-                rcdoctor could not query \(language.names(names)), and does not change roles while a server or Sentinel \
-                may be running unseen.
-                """
-            )
+            return .unqueriedMembers(names)
         }
         guard !sentinelHosts.isEmpty else { return nil }
         let hosts = Set(copies.shard(of: server).flatMap { sentinelHosts[$0.node] ?? [] }).sorted()
         guard !hosts.isEmpty else { return nil }
-        return language.localized(
-            """
-            Sentinels on \(language.names(hosts)) monitor these servers, and rcdoctor could not query them. Add their \
-            addresses to the targets.
-            """
-        )
+        return .unqueriedSentinels(hosts: hosts)
     }
 }
 

@@ -126,10 +126,10 @@ package struct UpgradePlanner {
     /// Applies an action to the gate's model, or throws if the action is unsafe.
     private mutating func checkAndApply(_ action: Action, on node: NodeName) throws(PlanningError) {
         let verdict = gate.evaluate(action, on: node)
-        var reason = verdict.mayLoseData ? verdict.warning : nil
+        var reason = verdict.mayLoseData ? verdict.warning(in: language) : nil
         if action.rewritesFile {
-            let rewrite = files.rewrite(by: action, on: node, changing: ["replicaof"])
-            reason = files.objection(to: action, on: node, permitting: rewrite)
+            let rewrite = files.rewrite(by: action, on: node, changing: [.role])
+            reason = files.objection(to: action, on: node, permitting: rewrite)?.text(in: language)
         }
         if let reason {
             throw PlanningError(

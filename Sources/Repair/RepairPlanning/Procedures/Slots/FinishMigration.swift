@@ -31,7 +31,7 @@ struct FinishMigration: Procedure {
     ) -> ProcedureResult {
         if slots.isEmpty { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["\(slots.named): \(objection)"])
+            return ProcedureResult(advice: ["\(slots.named): \(objection.text(in: examination.language))"])
         }
         let isMaster = target.nodes?.myself?.isMaster == true
         let movable = isMaster ? slots.intersection(source.nodes?.myself?.slots ?? SlotSet()) : SlotSet()
@@ -52,7 +52,7 @@ struct FinishMigration: Procedure {
                 var step = RepairStep(
                     finding,
                     on: node.name,
-                    title: "abort the migration: \(refusal)",
+                    title: "abort the migration: \(refusal.text(in: examination.language))",
                     action: .closeSlots(unstarted)
                 )
                 step.checks = [Condition(node.name, kind: .slotClosed(unstarted))]

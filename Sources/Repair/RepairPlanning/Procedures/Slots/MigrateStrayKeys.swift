@@ -27,7 +27,9 @@ struct MigrateStrayKeys: Procedure {
     {
         if slots.isEmpty { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["Slots \(slots) can't be repaired yet. \(objection)"])
+            return ProcedureResult(advice: [
+                "Slots \(slots) can't be repaired yet. \(objection.text(in: examination.language))"
+            ])
         }
         var result = ProcedureResult()
         var left = slots

@@ -16,7 +16,9 @@ struct RebalanceSlots: Procedure {
     static let stepSize = 256
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
-        if let objection = examination.partialViewReason { return ProcedureResult(advice: [objection]) }
+        if let objection = examination.partialViewReason {
+            return ProcedureResult(advice: [objection.text(in: examination.language)])
+        }
         let masters = examination.masters
         let open = masters.contains { $0.nodes?.myself?.openSlots.isEmpty == false }
         guard !open, masters.count > 1 else {

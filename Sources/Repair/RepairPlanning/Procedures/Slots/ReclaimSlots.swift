@@ -21,7 +21,9 @@ struct ReclaimSlots: Procedure {
             let node = examination.member(name), let id = node.id
         else { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["Slots \(text) can't be repaired yet. \(objection)"])
+            return ProcedureResult(advice: [
+                "Slots \(text) can't be repaired yet. \(objection.text(in: examination.language))"
+            ])
         }
         let claimants = examination.sample.nodes.filter { node in
             node.id != id && node.nodes?.myself.map { !$0.slots.intersection(slots).isEmpty } == true

@@ -21,7 +21,9 @@ struct ResolveSlotOwnership: Procedure {
         let views = finding.nodes.compactMap { examination.member($0)?.nodes }
         if views.contains(where: { $0.nodes.count == 1 && $0.myself?.slots != .all }) { return ProcedureResult() }
         if let objection = examination.partialViewReason {
-            return ProcedureResult(advice: ["Slots \(slots.shortened) can't be repaired yet. \(objection)"])
+            return ProcedureResult(advice: [
+                "Slots \(slots.shortened) can't be repaired yet. \(objection.text(in: examination.language))"
+            ])
         }
         if let owner = examination.member(finding.row["owner"]?.nodeName) {
             return agree(finding, in: examination, slots: slots, owner: owner)

@@ -1,0 +1,31 @@
+package import ClusterModel
+package import Localization
+
+/// Why nothing may change while some members could not be queried.
+package enum PartialView: Refusal, Equatable {
+    case unqueriedMembers([NodeName])
+    case unqueriedSentinels(hosts: [String])
+    case unqueriedMasters([NodeName])
+
+    package func text(in language: Language) -> String {
+        switch self {
+        case .unqueriedMembers(let names):
+            language.localized(
+                """
+                rcdoctor could not query \(language.names(names)), and does not change roles while a server or \
+                Sentinel may be running unseen.
+                """
+            )
+        case .unqueriedSentinels(let hosts):
+            language.localized(
+                """
+                Sentinels on \(language.names(hosts)) monitor these servers, and rcdoctor could not query them. Add \
+                their addresses to the targets.
+                """
+            )
+        case .unqueriedMasters(let masters):
+            "\(masters.joined(separator: ", ")) can't be queried and may hold some of the affected slots or "
+                + "keys. Recover or remove each unavailable master, then run rcdoctor fix again."
+        }
+    }
+}

@@ -1,0 +1,52 @@
+import ClusterModel
+package import Localization
+
+/// The edits of a file that CONFIG REWRITE or ACL SAVE would erase.
+package struct UnloadedEdits: Refusal, Equatable {
+    let node: NodeName
+    let path: String
+    let edits: [ConfigEdits.Difference]
+    /// The lines that the repair changes, and that the operator has to save instead.
+    let unsaved: [ConfigEntry]
+
+    package func text(in language: Language) -> String {
+        let reason = language.localized(
+            """
+            rcdoctor will not rewrite \(path), because it may contain edits that \(node) has not loaded: \
+            \(edits.list(in: language)).
+            """
+        )
+        guard !unsaved.isEmpty else { return reason }
+        let entries = unsaved.map(\.description).joined(separator: ", ")
+        return reason
+            + language.localized(" Edit the file manually so that these entries match the running server: \(entries).")
+    }
+}
+
+extension [ConfigEdits.Difference] {
+    /// The entries with their line numbers.
+    func list(in language: Language) -> String {
+        map { edit in
+            edit.line.map { language.localized("\(edit.entry) (line \($0))") }
+                ?? language.localized("\(edit.entry) (not in the file)")
+        }.joined(separator: ", ")
+    }
+}
+
+/// Why advice leaves out CONFIG REWRITE or ACL SAVE.
+enum RewriteObjection: Refusal {
+    case ephemeralFile(SettingOrigin, rewrite: Action)
+    case noConfigFile
+    case pendingEdits(UnloadedEdits)
+
+    func text(in language: Language) -> String {
+        switch self {
+        case .ephemeralFile(let origin, let rewrite):
+            origin.reminder(for: rewrite)
+        case .noConfigFile:
+            language.localized("The server has no config file, so a restart undoes this change.")
+        case .pendingEdits(let edits):
+            edits.text(in: language)
+        }
+    }
+}
