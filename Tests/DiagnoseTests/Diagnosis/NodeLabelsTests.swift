@@ -1,3 +1,4 @@
+import ClusterModel
 import Examination
 import Facts
 import GRDB

@@ -98,9 +98,9 @@ import Testing
                 container: "redis"
             )
             (container.host, container.workload) = ("worker", .init(kind: "StatefulSet", name: "redis"))
-            hosts.containers[node] = container
+            hosts.containers[NodeName(node)] = container
             hosts.allContainers.append(container)
-            hosts.remoteNodes.insert(node)
+            hosts.remoteNodes.insert(NodeName(node))
         }
         return Examination(
             kind: recorded.kind,
