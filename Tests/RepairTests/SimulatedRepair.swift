@@ -67,7 +67,7 @@ struct SimulatedRepair {
         _ = try await RepairUndo(journal).run(over: connections(for: examination), examination: examination) {
             _,
             problem in
-            if let problem { problems.withLock { $0.append(problem) } }
+            if let problem { problems.withLock { $0.append(problem.description) } }
         }
         return problems.withLock { $0 }
     }
@@ -82,7 +82,7 @@ struct SimulatedRepair {
         let isComplete = try await work(run) { event in
             events.withLock {
                 if case .done(let number, _, _, _) = event { $0.passed.append(number) }
-                if case .failed(let number, _, let reason, _) = event { $0.failures[number] = reason }
+                if case .failed(let number, _, let reason, _) = event { $0.failures[number] = reason.description }
             }
         }
         var outcome = events.withLock { $0 }

@@ -48,7 +48,7 @@ import Testing
         var after = before
         after.nodes["h:1"]?.keys = 600
         after.nodes["h:3"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
-        #expect(after.regressions(since: before, except: []) == ["400 of 2000 keys are missing"])
+        #expect(after.regressions(since: before, except: []).map(\.description) == ["400 of 2000 keys are missing"])
     }
 
     @Test("each sign that got worse is named, unless the step had to worsen it")
@@ -59,7 +59,7 @@ import Testing
         after.nodes["h:3"]?.linkIsUp = false
         after.known["h:4"]?.remove(try SampleCluster.id(9001))
         #expect(
-            after.regressions(since: before, except: []) == [
+            after.regressions(since: before, except: []).map(\.description) == [
                 "clients of h:2 can no longer reach 383 slots (16001-16383)",
                 "h:3 is disconnected from its master", "h:4 no longer lists all cluster members",
             ]
@@ -78,7 +78,11 @@ import Testing
         after.slotKeys = [1: 0, 2: 200, 3: 9]
         #expect(after.regressions(since: before, except: []).isEmpty)
         after.slotKeys[2] = 0
-        #expect(after.regressions(since: before, except: []) == ["500 keys are missing from the migrated slots"])
+        #expect(
+            after.regressions(since: before, except: []).map(\.description) == [
+                "500 keys are missing from the migrated slots"
+            ]
+        )
     }
 
     @Test("keys that clients deleted, that expired or that were there twice are not lost; all others are")
@@ -112,7 +116,11 @@ import Testing
         after.nodes["h:1"]?.keys = 0
         after.nodes["h:1"]?.losses = counters("# Commandstats\ncmdstat_del:calls=\(calls)\n")
         after.lookups["h:1"] = VitalSigns.KeyLookup(sampled: 64, slotsOfMissingKeys: Array(0..<64))
-        #expect(after.regressions(since: before, except: []) == ["64 of 64 sampled keys of h:1 are missing"])
+        #expect(
+            after.regressions(since: before, except: []).map(\.description) == [
+                "64 of 64 sampled keys of h:1 are missing"
+            ]
+        )
     }
 
     @Test("new keys hide no loss of sampled keys, and a loss that one DEL could explain is unverified")
@@ -122,7 +130,11 @@ import Testing
         after.nodes["h:1"]?.losses = counters("# Commandstats\ncmdstat_del:calls=1\n")
         #expect(!after.hasUnverifiedKeys(since: before, merged: 0))
         after.lookups["h:1"] = VitalSigns.KeyLookup(sampled: 64, slotsOfMissingKeys: Array(0..<20))
-        #expect(after.regressions(since: before, except: []) == ["20 of 64 sampled keys of h:1 are missing"])
+        #expect(
+            after.regressions(since: before, except: []).map(\.description) == [
+                "20 of 64 sampled keys of h:1 are missing"
+            ]
+        )
         after.lookups["h:1"]?.slotsOfMissingKeys = Array(repeating: 7, count: 20)
         #expect(after.regressions(since: before, except: []).isEmpty)
         #expect(after.hasUnverifiedKeys(since: before, merged: 0))

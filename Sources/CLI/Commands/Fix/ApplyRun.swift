@@ -226,7 +226,7 @@ struct ApplyRun {
             // The usual advice for an open slot would fail at the same keys.
             let repeated = examination.command(adding: options.arguments)
             let text = language.localized("If you accept the consequences described above, finish the repair:")
-            show(NextStep(text, command: "\(resume?.command ?? repeated) \(option)"), labels: labels)
+            show(NextStep(text, command: "\(resume?.command ?? repeated) \(option.rawValue)"), labels: labels)
         } else {
             await explainFailures(of: journals, in: examination, seeds: seeds, resume: resume)
         }
@@ -248,7 +248,7 @@ struct ApplyRun {
             if let resume { show(resume, labels: labels) }
             return
         }
-        let failures = result.failed.map { now.failure(of: $0.step, reason: $0.reason) }
+        let failures = result.failed.map { now.failure(of: $0.step, reason: $0.reason.description) }
         withWarningOnFailure("the failure could not be recorded in the journal") {
             for failure in failures { try result.journal?.record(failure) }
         }
@@ -374,6 +374,6 @@ extension BackupReview {
 
 extension RepairOptions {
     fileprivate var arguments: [String] {
-        (keepsDuplicates ? ["--keep-both"] : []) + (allowsDestructive ? ["--allow destructive"] : [])
+        (keepsDuplicates ? [Name.keepBoth.rawValue] : []) + (allowsDestructive ? [Name.allowDestructive.rawValue] : [])
     }
 }

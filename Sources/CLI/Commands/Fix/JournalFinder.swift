@@ -54,17 +54,17 @@ enum JournalFinder {
 /// Collects a running repair's journal and failures for the closing message.
 final class RepairResultBox: Sendable {
     private let held = Mutex<Journal?>(nil)
-    private let failures = Mutex<[(step: RepairStep, reason: String)]>([])
-    private let option = Mutex<String?>(nil)
+    private let failures = Mutex<[(step: RepairStep, reason: RepairError)]>([])
+    private let option = Mutex<RepairOptions.Name?>(nil)
 
     /// The command-line option that lets a failed step finish.
-    var neededOption: String? {
+    var neededOption: RepairOptions.Name? {
         get { option.withLock { $0 } }
         set { option.withLock { $0 = newValue } }
     }
 
     /// The failed steps, each with its error.
-    var failed: [(step: RepairStep, reason: String)] {
+    var failed: [(step: RepairStep, reason: RepairError)] {
         get { failures.withLock { $0 } }
         set { failures.withLock { $0 = newValue } }
     }

@@ -1,6 +1,7 @@
 import ClusterModel
 import Foundation
 import Localization
+import Platform
 import RepairExecution
 import RepairPlanning
 import Reports
@@ -47,9 +48,9 @@ enum StepText {
         labels: NodeLabels = NodeLabels()
     ) -> String {
         switch event {
-        case .done(let number, let step, let milliseconds, let checks):
+        case .done(let number, let step, let elapsed, let checks):
             var text =
-                "  \(number)  \(unicode ? "✓" : "ok") \(labels[step.node])   \(command(step))   \(Int(milliseconds)) ms\n"
+                "  \(number)  \(unicode ? "✓" : "ok") \(labels[step.node])   \(command(step))   \(Int(elapsed.milliseconds)) ms\n"
             for check in checks.prefix(1) { text += detail(labels.applied(to: "\(check)")) }
             return TerminalText.clean(text)
         case .dropped(let number, let step):
@@ -83,7 +84,7 @@ enum StepText {
             let state = wasRun ? language.localized("check failed") : language.localized("not done")
             return TerminalText.clean(
                 "  \(number)  \(unicode ? "✗" : "x") \(labels[step.node])   \(command(step))   \(state)\n"
-                    + detail(labels.applied(toError: reason))
+                    + detail(labels.applied(toError: reason.description))
             )
         }
     }

@@ -77,7 +77,7 @@ struct UndoRun {
         let complete = try await RepairSession(access: access).withLocks(for: examination) {
             [access = examining.access, examination] in
             try await undo.run(access: access, examination: examination) { step, problem in
-                let text = problem.map(labels.applied(toError:)) ?? StepText.shortened(step.argv)
+                let text = problem.map { labels.applied(toError: $0.description) } ?? StepText.shortened(step.argv)
                 Output.result(
                     "  \(Self.mark(isDone: problem == nil))  \(Self.nodes(step, labels: labels))   \(text)\n"
                 )
@@ -127,7 +127,7 @@ struct UndoRun {
         Output.ignoreBrokenPipe()
         let complete = try files.run { restore, problem in
             Output.result(
-                "  \(Self.mark(isDone: problem == nil))  \(restore.file)\(problem.map { "   " + $0 } ?? "")\n"
+                "  \(Self.mark(isDone: problem == nil))  \(restore.file)\(problem.map { "   " + $0.description } ?? "")\n"
             )
         }
         if !complete { throw ExitCode(ExitStatus.fixFailed.rawValue) }

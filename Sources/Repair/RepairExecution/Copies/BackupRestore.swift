@@ -56,8 +56,8 @@ package struct BackupRestore: Sendable {
         let expiry: Int
     }
 
-    /// Expiration times come from PTTL and the local clock, so they differ by up to this many milliseconds.
-    private static let expiryTolerance = 2000
+    /// Expiration times come from PTTL and the local clock, so they differ by up to this much.
+    private static let expiryTolerance: Duration = .seconds(2)
 
     private let connections: RepairConnections
     private let masters: [NodeName: SlotSet]
@@ -198,7 +198,7 @@ package struct BackupRestore: Sendable {
         var reader = try BackupFile.Reader(path: file.path)
         while case let keys = try reader.nextKeys(), !keys.isEmpty {
             if Task.isCancelled {
-                throw RepairError("the restore was interrupted. Run the command again to restore the remaining keys")
+                throw RepairError.backup(.restoreInterrupted)
             }
             let now = Self.now
             let unexpired = Batch(
@@ -220,7 +220,7 @@ package struct BackupRestore: Sendable {
     private func place(of key: BackupFile.Key) throws -> Place {
         let slot = HashSlot.of(key: key.name)
         guard let owner = masters.first(where: { $0.value.contains(slot) }) else {
-            throw RepairError("some of these keys are in slots that have no single owner. Repair the cluster first")
+            throw RepairError.backup(.slotsWithoutOwner)
         }
         return Place(node: owner.key, database: key.database)
     }
@@ -235,8 +235,8 @@ package struct BackupRestore: Sendable {
             within: .seconds(120)
         )
         for (command, reply) in zip(commands, replies) {
-            guard let error = reply.error ?? reply.array?.first?.error, error.code != "BUSYKEY" else { continue }
-            throw RepairError("\(place.node) rejected \(command.name): \(error)")
+            guard let error = reply.error ?? reply.array?.first?.error, error.kind != .keyExists else { continue }
+            throw RepairError.node(.rejected(place.node, command: command.name, reply: error))
         }
         return replies
     }
@@ -250,7 +250,8 @@ package struct BackupRestore: Sendable {
             let replies = try await send(first + queries, to: place).dropFirst(first.count)
             for ((number, key), (left, dump)) in zip(keys, zip(replies, replies.dropFirst(keys.count))) {
                 let expiry = left.integer.flatMap { $0 < 0 ? nil : queryTime.plus(Int($0)) } ?? .max
-                let isSooner = expiry.plus(Self.expiryTolerance) < (key.expiry == 0 ? .max : key.expiry)
+                let savedExpiry = key.expiry == 0 ? Int.max : key.expiry
+                let isSooner = .milliseconds(expiry) + Self.expiryTolerance < Duration.milliseconds(savedExpiry)
                 let relation: KeyState.Relation =
                     dump.bytes.map {
                         DumpPayload.areEqual($0, key.payload) ? (isSooner ? .expiringSooner : .equal) : .different
@@ -321,7 +322,7 @@ package struct BackupRestore: Sendable {
     private func overwrite(_ key: BackupFile.Key, at place: Place, ifStill shown: KeyState) async throws -> Bool {
         let watch = [RESPCommand("UNWATCH"), RESPCommand("WATCH", .bytes(key.name))]
         guard let now = try await states(of: [0: key], after: watch)[0], now.hash == shown.hash,
-            abs(now.expiry - shown.expiry) <= Self.expiryTolerance
+            .milliseconds(abs(now.expiry - shown.expiry)) <= Self.expiryTolerance
         else { return false }
         let write = Self.restore(key, options: ["REPLACE"])
         return try await send([RESPCommand("MULTI"), write, RESPCommand("EXEC")], to: place).last?.array?.count == 1

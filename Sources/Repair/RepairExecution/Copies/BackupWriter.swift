@@ -44,21 +44,18 @@ struct BackupWriter {
     /// - Parameter estimate: the size of the data in memory, in bytes, which serves as an upper bound for the file.
     func save(to path: String, estimate: Int) async throws(RepairError) -> SavedBackup {
         let directory = URL(fileURLWithPath: path).deletingLastPathComponent()
-        do { try StateDirectory.create(directory) } catch { throw RepairError("\(error)") }
+        do { try StateDirectory.create(directory) } catch { throw .backup(.directoryNotCreated(error)) }
         var disk = statvfs()
         if statvfs(directory.path, &disk) == 0, case let free = Int(disk.f_bavail).times(Int(disk.f_frsize)),
             free < estimate.plus(Self.reservedBytes)
         {
-            throw RepairError(
-                "the backup needs about \(Formatter.bytes(Int64(estimate))), but \(directory.path) has only "
-                    + "\(Formatter.bytes(Int64(free))) free. Set XDG_STATE_HOME to a directory with more space"
-            )
+            throw .backup(.diskFull(directory: directory.path, neededBytes: estimate, freeBytes: free))
         }
         let file: FileHandle
         do {
             file = FileHandle(fileDescriptor: try SafeFile.create(path), closeOnDealloc: true)
         } catch {
-            throw RepairError("\(path): \(error)")
+            throw .backup(.fileNotCreated(path: path, error: error))
         }
         do {
             let keys = try await write(to: file)
@@ -66,7 +63,7 @@ struct BackupWriter {
             return SavedBackup(node: node, path: path, bytes: Int(try file.offset()), keys: keys, executable: nil)
         } catch {
             unlink(path)
-            throw error as? RepairError ?? RepairError("\(path): \(SystemReason.of(error))")
+            throw error as? RepairError ?? .backup(.fileNotWritten(path: path, error: error))
         }
     }
 
@@ -77,8 +74,8 @@ struct BackupWriter {
         let list = RESPCommand("FUNCTION", "LIST", "WITHCODE")
         let libraries = try await connections.sendAll(before + [list] + after, to: node, lane: .backup)[before.count]
         // Servers before 7.0 have no functions.
-        if let error = libraries.error, !error.text.contains("unknown command") {
-            throw RepairError("cannot read the functions of \(node): \(error.code)")
+        if let error = libraries.error, error.kind != .unknownCommand {
+            throw RepairError.backup(.unreadableFunctions(node, errorCode: error.code))
         }
         let codes = (libraries.array ?? []).compactMap { $0["library_code"]?.bytes }
         try file.write(contentsOf: RESPEncoder.encode(codes.map { RESPCommand("FUNCTION", "LOAD", .bytes($0)) }))
@@ -96,16 +93,16 @@ struct BackupWriter {
                 )
                 let replies = Array(all.dropFirst(before.count).prefix(commands.count))
                 guard let error = replies.lazy.compactMap(\.error).first else { return replies }
-                throw RepairError("cannot read the keys of \(node): \(error.code)")
+                throw .backup(.unreadableKeys(node, errorCode: error.code))
             }
             var cursor = "0"
             repeat {
-                if Task.isCancelled { throw RepairError("interrupted") }
+                if Task.isCancelled { throw RepairError.interrupted }
                 let page = try await ask([RESPCommand("SCAN", .text(cursor), "COUNT", .number(Self.scanCount))])[0]
                     .array
                 guard let page, page.count == 2, let next = page[0].string,
                     let keys = page[1].array?.compactMap(\.bytes)
-                else { throw RepairError("cannot list the keys of \(node)") }
+                else { throw RepairError.backup(.keysNotListed(node)) }
                 cursor = next
                 // Big keys are dumped one at a time, because the size of a batch's replies is limited.
                 let sizes = try await ask(keys.map { RESPCommand("MEMORY", "USAGE", .bytes($0)) })
@@ -154,7 +151,7 @@ struct BackupWriter {
                 Warnings.report("the backup of \(node) may lack keys in slots that the node does not own", error: error)
             }
             if hidden > 0 {
-                throw RepairError("\(node) has \(hidden.plural("unreadable key")) in slots that it does not own")
+                throw .backup(.hiddenKeys(node, count: hidden))
             }
         }
         for name in settings {

@@ -22,14 +22,18 @@ package struct FileUndo: Sendable {
     ///
     /// - Parameter report: called for each file with the reason for the failure, or nil on success.
     /// - Returns: whether everything was restored.
-    package func run(report: (FileRestore, String?) -> Void) throws -> Bool {
+    package func run(report: (FileRestore, UndoError?) -> Void) throws -> Bool {
         // Restoring a later edit gives the file a new stamp, which an earlier edit of the same file must accept.
         var stamps: [String: String] = [:]
         for (number, var restore) in restores {
             restore.stamp = stamps[restore.file] ?? restore.stamp
-            let problem = restoreBackup(restore)
-            report(restore, problem)
-            if problem != nil { return false }
+            do {
+                try restoreBackup(restore)
+            } catch {
+                report(restore, error)
+                return false
+            }
+            report(restore, nil)
             if restore.stamp != nil { stamps[restore.file] = FileRestore.stamp(of: restore.file) }
             var entry = journal.entry(.undone)
             entry.step = number
@@ -38,21 +42,20 @@ package struct FileUndo: Sendable {
         return true
     }
 
-    private func restoreBackup(_ restore: FileRestore) -> String? {
+    private func restoreBackup(_ restore: FileRestore) throws(UndoError) {
         if access(restore.backup, F_OK) != 0, errno == ENOENT {
             // A repair that was interrupted before it wrote the backup has not changed the file.
-            return restore.stamp == nil ? nil : "the backup \(restore.backup) is missing"
+            if restore.stamp == nil { return }
+            throw .missingBackup(path: restore.backup)
         }
         if let stamp = restore.stamp, FileRestore.stamp(of: restore.file) != stamp {
-            return "\(restore.file) has changed since the repair. Compare it with \(restore.backup) and restore it "
-                + "manually"
+            throw .fileChanged(path: restore.file, backup: restore.backup)
         }
         do {
             try SafeFile.write(SafeFile.read(restore.backup), to: restore.file)
         } catch {
-            return "\(restore.backup) can't be restored: \(SystemReason.of(error))"
+            throw .backupNotRestored(path: restore.backup, error: error)
         }
         unlink(restore.backup)
-        return nil
     }
 }

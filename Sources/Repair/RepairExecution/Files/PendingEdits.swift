@@ -41,10 +41,7 @@ struct PendingEdits: Sendable {
                 let contents = try await shell.contents(of: file.path)
                 try await shell.run(.replace(file.path, from: contents, to: contents, backup: file.backup))
             } catch {
-                throw RepairError(
-                    "the failover would overwrite pending edits in \(file.path) of \(file.node), and the backup of "
-                        + "that file failed: \(error). Add --sudo, or restart the edited replicas first"
-                )
+                throw .edits(.backupFailed(file.node, path: file.path, cause: error))
             }
         }
     }
@@ -57,7 +54,7 @@ struct PendingEdits: Sendable {
             if !mayHaveFailedOver {
                 _ = try? await shell.run(.discard(backup: file.backup))
             } else if (try? await shell.contents(ofOptional: file.backup)) != nil {
-                Warnings.report(advice(for: file))
+                Warnings.report(advice(for: file).description)
             }
         }
     }
@@ -66,21 +63,21 @@ struct PendingEdits: Sendable {
     func putBack() async -> RepairError? {
         // An interruption must not lose the edits.
         let failures = await Uninterruptible.run { await putBackAll() }
-        return failures.isEmpty ? nil : RepairError(failures.joined(separator: "; "), mayHaveSideEffects: true)
+        return failures.isEmpty ? nil : .edits(.notPutBack(failures))
     }
 
-    private func putBackAll() async -> [String] {
+    private func putBackAll() async -> [RepairError] {
         for check in step.checks {
             guard case .failoverEnded = check.kind else { continue }
             if await connections.wait(for: check, within: .milliseconds(step.checkWithin)) { continue }
-            return ["the step ran, but rcdoctor could not confirm that \(check)"] + files.map(advice)
+            return [.edits(.failoverUnconfirmed(check))] + files.map(advice)
         }
-        var failures: [String] = []
+        var failures: [RepairError] = []
         for file in files {
             do {
                 try await putBack(file)
             } catch {
-                failures += [error.description, advice(for: file)]
+                failures += [error, advice(for: file)]
             }
         }
         return failures
@@ -103,12 +100,10 @@ struct PendingEdits: Sendable {
         let info = InfoText(try await connections.send(RESPCommand("INFO", "replication"), to: node).string ?? "")
         if info.role == .master { return nil }
         guard let host = info["master_host"], let port = info.integer("master_port") else {
-            throw RepairError("\(node) does not report its role")
+            throw .node(.roleNotReported(node))
         }
         return Endpoint(host: host, port: port)
     }
 
-    private func advice(for file: File) -> String {
-        "the pending edits of \(file.node) are saved in \(file.backup) until --resume puts them back"
-    }
+    private func advice(for file: File) -> RepairError { .edits(.leftInBackup(file.node, path: file.backup)) }
 }

@@ -27,9 +27,7 @@ extension RepairConnections {
             let current = try await shell.contents(of: step.file)
             let edited = try await shell.edited(old, by: step)
             guard current == edited || current == old else {
-                throw RepairError(
-                    "\(step.file) has changed since the repair. Compare it with \(backup) and restore it manually"
-                )
+                throw .undo(.fileChanged(path: step.file, backup: backup))
             }
             try await shell.run(.restore(step.file, from: backup))
         case .start(let server):
@@ -39,8 +37,7 @@ extension RepairConnections {
             }
             let answer = try await shell.call([ShellCommand.start(server)])[0]
             if await waitForStartup(of: node) { return }
-            let reason = await exitReason(of: server, output: answer.text, in: shell)
-            throw RepairError("the server failed to start: \(reason)")
+            throw .host(await startupFailure(of: server, output: answer.text, in: shell))
         case .stop(let server):
             if let unit = server.unit {
                 try await shell.run(.stop(unit: unit))
@@ -48,7 +45,7 @@ extension RepairConnections {
             }
             let reply = try await send(RESPCommand("INFO", "server"), to: node)
             guard let process = reply.string.flatMap({ InfoText($0).integer("process_id") }) else {
-                throw RepairError("\(node) does not report its process ID")
+                throw .node(.processIDNotReported(node))
             }
             try await shell.run(.stop(process: process))
         }
@@ -59,7 +56,7 @@ extension RepairConnections {
         let files = copy.place == .aof ? copy.files.aof : [copy.files.rdb].compactMap(\.self)
         let main = files.first { ["aof-manifest", "aof", "rdb"].contains($0.kind) }
         guard let main, let rdb = copy.files.facts.first(where: { $0.kind == "rdb" }) else {
-            throw RepairError("the data files could not be located")
+            throw .backup(.dataFilesNotFound)
         }
         let prefix = FilePath.absolute("rcdoctor-copy-\(name)", in: FilePath.directory(of: rdb.path))
         let file = URL(fileURLWithPath: main.path).lastPathComponent
@@ -84,10 +81,10 @@ extension RepairConnections {
 
     func shell(at node: NodeName) throws(RepairError) -> RepairShell {
         guard let hosts = nodesOnThisHost.contains(node) ? .here : access.hosts else {
-            throw RepairError("this step needs access to the host of \(node). Add --ssh or --via COMMAND")
+            throw .host(.noAccess(node))
         }
         guard let endpoint = endpoints[node] ?? node.endpoint else {
-            throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
+            throw .node(.notAnAddress(node))
         }
         return RepairShell(access: hosts, node: endpoint, routes: access.routes)
     }
@@ -100,10 +97,10 @@ extension RepairConnections {
         while clock.now < deadline {
             do {
                 let reply = try await send(RESPCommand("PING"), to: node, within: .seconds(1))
-                if reply.error?.code != "LOADING" { return true }
+                if reply.error?.kind != .loading { return true }
                 lastReplyTime = clock.now
             } catch {
-                if error.cause == .rejectedPassword { return true }
+                if case .node(.rejectedPassword) = error { return true }
             }
             if clock.now - lastReplyTime > Self.noReplyTimeout { return false }
             await clock.waitUninterruptibly(for: .milliseconds(100))
@@ -112,7 +109,7 @@ extension RepairConnections {
     }
 
     /// Why a server exited: from its startup output, its log, or its unit's journal.
-    private func exitReason(of server: ServerStart, output said: String, in shell: RepairShell) async -> String {
+    private func startupFailure(of server: ServerStart, output said: String, in shell: RepairShell) async -> HostError {
         var queries: [ShellQuery] = []
         if let log = server.log { queries.append(.end(of: log, count: 64 << 10)) }
         if let unit = server.unit { queries.append(.journal(of: unit)) }
@@ -121,9 +118,9 @@ extension RepairConnections {
             let summary = LogSummary(text, isTail: true)
             let start = summary[.started]?.line ?? 0
             let last = summary.events.last { $0.line >= start && Self.fatalEvents.contains($0.kind) }
-            if let last = last ?? summary[.fatalError] { return last.text }
+            if let last = last ?? summary[.fatalError] { return .serverExited(logLine: last.text) }
         }
-        return "no reason was reported" + (server.log.map { ". Check the log \($0)" } ?? "")
+        return .serverExitedSilently(log: server.log)
     }
 
     private static let fatalEvents: Set<LogEventKind> = [

@@ -15,7 +15,7 @@ struct RepairShell: Sendable {
             let functions = ShellCommand.functions
             return try await access.call(calls, functions: functions, at: node, routes: routes, within: within)
         } catch {
-            throw RepairError("the shell on \(node.host) failed: \(error)", mayHaveSideEffects: true)
+            throw .host(.shellFailed(host: node.host, error: error))
         }
     }
 
@@ -23,7 +23,7 @@ struct RepairShell: Sendable {
     @discardableResult
     func run(_ command: ShellCommand, within: Duration = .seconds(120)) async throws(RepairError) -> String {
         let answer = try await call([command], within: within)[0]
-        guard answer.status == 0 else { throw RepairError(answer.lastLine) }
+        guard answer.status == 0 else { throw .host(.commandFailed(output: answer.lastLine)) }
         return answer.lastLine
     }
 
@@ -31,12 +31,12 @@ struct RepairShell: Sendable {
     func contents(ofOptional path: String) async throws(RepairError) -> Data? {
         let answer = try await call([ShellCommand.read(path)])[0]
         if answer.status == ShellCommand.missingFileStatus { return nil }
-        guard answer.status == 0 else { throw RepairError("cannot read \(path): \(answer.lastLine)") }
+        guard answer.status == 0 else { throw .host(.unreadableFile(path: path, output: answer.lastLine)) }
         return Data(answer.bytes)
     }
 
     func contents(of path: String) async throws(RepairError) -> Data {
-        guard let data = try await contents(ofOptional: path) else { throw RepairError("there is no file \(path)") }
+        guard let data = try await contents(ofOptional: path) else { throw .host(.missingFile(path: path)) }
         return data
     }
 
@@ -53,7 +53,7 @@ struct RepairShell: Sendable {
         do {
             return try FileEditor.edited(old, step: step, source: source)
         } catch {
-            throw RepairError("\(error)")
+            throw .host(.editFailed(error))
         }
     }
 }

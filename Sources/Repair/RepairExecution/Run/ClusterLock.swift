@@ -40,8 +40,7 @@ package actor ClusterLock {
 
     /// Takes the lock on all nodes that responded to the scan.
     ///
-    /// - Throws: `JournalError` if another process holds the lock or a node refuses the CLIENT commands;
-    ///   `RepairError` if a node can't be reached.
+    /// - Throws: `RepairError` if another process holds the lock, or a node refuses CLIENT or can't be reached.
     package static func acquire(access: ClusterAccess, examination: Examination) async throws -> ClusterLock {
         let lock = ClusterLock(
             connections: RepairConnections(access: access, examination: examination),
@@ -76,13 +75,10 @@ package actor ClusterLock {
             try await setClientNames(to: .lock)
             rival = try await otherHolders().first?.holder
         } catch {
-            throw RepairError("the lock of this repair may have expired, and can't be renewed: \(error)")
+            throw .lock(.notRenewed(error))
         }
         if let rival {
-            throw RepairError(
-                "the lock of this repair has expired, and process \(rival.processID) on \(rival.host) is repairing "
-                    + "the cluster now. Try again when that process has finished"
-            )
+            throw .lock(.lost(rival: rival))
         }
         mayHaveExpired = false
     }
@@ -93,10 +89,10 @@ package actor ClusterLock {
         while true {
             let others = try await otherHolders()
             if let holder = others.first(where: { $0.state == .lock || $0.holder.precedes(me) })?.holder {
-                throw JournalError(Self.refusal(holder))
+                throw RepairError.lock(.held(holder, expiry: Self.expiry))
             }
             guard let rival = others.first?.holder else { break }
-            guard connections.clock.now < deadline else { throw JournalError(Self.refusal(rival)) }
+            guard connections.clock.now < deadline else { throw RepairError.lock(.held(rival, expiry: Self.expiry)) }
             try await connections.clock.sleep(for: .milliseconds(100))
         }
         try await setClientNames(to: .lock)
@@ -109,7 +105,7 @@ package actor ClusterLock {
             let command = RESPCommand("CLIENT", "SETNAME", .text(me.name(state)))
             let reply = try await connections.send(command, to: node, lane: .lock)
             if let error = reply.error {
-                throw JournalError(Self.permissionDenied("CLIENT SETNAME", on: node, error: error))
+                throw RepairError.lock(.denied(node, command: "CLIENT SETNAME", reply: error))
             }
             return ()
         }
@@ -129,7 +125,7 @@ package actor ClusterLock {
             let query = RESPCommand("CLIENT", "LIST")
             let reply = try await connections.send(query, to: node, lane: .lock, within: Self.safeIdleTime)
             if let error = reply.error {
-                throw JournalError(Self.permissionDenied("CLIENT LIST", on: node, error: error))
+                throw RepairError.lock(.denied(node, command: "CLIENT LIST", reply: error))
             }
             return LockHolder.connections(in: Data(reply.bytes ?? []))
         }
@@ -158,17 +154,5 @@ package actor ClusterLock {
             for try await value in group { values.append(value) }
             return values
         }
-    }
-
-    private static func refusal(_ holder: LockHolder) -> String {
-        let since = Date(timeIntervalSince1970: Double(holder.since) / 1000).formatted(.iso8601)
-        return "another rcdoctor fix is running on this cluster: process \(holder.processID) on \(holder.host), "
-            + "since \(since). Try again when it has finished. If that process is no longer running, its lock "
-            + "expires within \(expiry.components.seconds) s. Nothing was changed."
-    }
-
-    private static func permissionDenied(_ command: String, on node: NodeName, error: RESPServerError) -> String {
-        "\(node) rejected \(command), which rcdoctor needs to prevent concurrent repairs: \(error). Grant the "
-            + "user +client|setname +client|list on that node. Nothing was changed."
     }
 }

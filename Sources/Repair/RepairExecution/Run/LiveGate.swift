@@ -63,10 +63,7 @@ actor LiveGate {
             slots = own.id == id ? SlotSet() : slots.subtracting(own.slots)
         }
         if slots.isEmpty { return }
-        throw RepairError(
-            "node \(id.short) still owns slots \(slots.shortened), according to \(node). Forgetting it would leave these "
-                + "slots without an owner"
-        )
+        throw .step(.forgottenNodeOwnsSlots(id: id, slots: slots, observer: node))
     }
 
     /// Reads the file that CONFIG REWRITE or ACL SAVE is about to replace, and compares it with the running server.
@@ -76,14 +73,11 @@ actor LiveGate {
     func permitsRewrite(by action: Action, on node: NodeName, planned: FileRewrite) async throws(RepairError) -> Bool {
         guard let edits = try await configEdits(of: node), edits.hasReadFile(of: node, for: action) else {
             guard planned.wasRead else { return true }
-            throw RepairError(
-                "\(action.argv.shown) was not sent, because the file of \(node) can't be checked for pending edits. Run the "
-                    + "command as the same user and with the same options as the repair, such as --ssh"
-            )
+            throw .edits(.fileNotRead(node, action: action))
         }
         guard let objection = edits.objection(to: action, on: node, permitting: planned) else { return true }
         guard edits.hasPersisted(planned.changes, on: node, for: action) else {
-            throw RepairError(objection.description)
+            throw .edits(.wouldBeErased(objection))
         }
         Warnings.report((edits.objection(to: action, on: node, permitting: .nothing) ?? objection).description)
         return false
@@ -97,7 +91,7 @@ actor LiveGate {
             // Unstructured, because an interrupted collection would miss differences.
             return ConfigEdits(try await Task { try await sources.factsOfSeeds() }.value, language: .current)
         } catch {
-            throw RepairError("the files of \(node) can't be checked for pending edits: \(error)")
+            throw .edits(.comparisonFailed(node, error: error))
         }
     }
 

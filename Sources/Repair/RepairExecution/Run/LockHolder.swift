@@ -41,6 +41,8 @@ package struct LockHolder: Sendable, Hashable {
         self.random = random
     }
 
+    var start: Date { Date(timeIntervalSince1970: Double(since) / 1000) }
+
     func name(_ state: State) -> String { "\(state.rawValue)/\(host)/\(processID)/\(since)/\(random)" }
 
     /// The earlier claim wins; any tie-break works, as long as both sides agree.

@@ -85,7 +85,7 @@ actor RepairConnections {
         within: Duration = .seconds(10)
     ) async throws(RepairError) -> RESPValue {
         let replies = try await sendAll([command], to: node, lane: lane, within: within)
-        guard let reply = replies.first else { throw RepairError("\(node) did not reply to \(command)") }
+        guard let reply = replies.first else { throw .node(.noReply(node, command: command)) }
         return reply
     }
 
@@ -93,7 +93,7 @@ actor RepairConnections {
     func view(of node: NodeName) async throws(RepairError) -> ClusterNodes {
         let reply = try await send(RESPCommand("CLUSTER", "NODES"), to: node)
         guard let text = reply.string else {
-            throw RepairError("CLUSTER NODES failed on \(node): \(reply.error?.description ?? "unexpected reply")")
+            throw .node(.queryFailed(node, command: "CLUSTER NODES", reply: reply.error))
         }
         return ClusterNodes.parse(text)
     }
@@ -224,14 +224,14 @@ actor RepairConnections {
 
     private func failure(_ error: any Error, on node: NodeName) -> RepairError {
         guard let error = error as? ConnectionError else {
-            return error as? RepairError ?? RepairError("\(node): \(error)")
+            return error as? RepairError ?? .node(.unexpected(node, error: error))
         }
         // The usual hints, such as --tls or another port, don't apply to a node that has responded to the scan.
         return switch error.kind {
-        case .closedByPeer where error.serverError == nil: RepairError("\(node) closed the connection")
+        case .closedByPeer where error.serverError == nil: .node(.closedConnection(node))
         case .tooMuchData, .protocolViolation:
-            RepairError("\(node) sent a reply that is too large or invalid", cause: .oversizedReply)
-        default: RepairError(error.description)
+            .node(.oversizedReply(node))
+        default: .node(.connection(error))
         }
     }
 
@@ -248,10 +248,7 @@ actor RepairConnections {
         guard let hostArgument, let host = command.keyword(at: hostArgument.place)?.lowercased(),
             Endpoint(host: host, port: 1).isOnlyLocal, !localNodes.contains(node)
         else { return }
-        throw RepairError(
-            "\(hostArgument.name) was not sent, because \(node) is on another host, where \(host) refers to "
-                + "that host itself. Specify the addresses that the nodes use to reach each other"
-        )
+        throw .step(.loopbackAddress(command: hostArgument.name, host: host, node: node))
     }
 
     // MARK: - Queries
@@ -310,7 +307,7 @@ actor RepairConnections {
     func databases(of node: NodeName, lane: Lane = .main) async throws(RepairError) -> [Int] {
         let reply = try await send(RESPCommand("INFO", "keyspace"), to: node, lane: lane)
         guard let text = reply.string else {
-            throw RepairError("INFO keyspace failed on \(node): \(reply.error?.description ?? "unexpected reply")")
+            throw .node(.queryFailed(node, command: "INFO keyspace", reply: reply.error))
         }
         return InfoText(text).databases.keys.sorted()
     }
@@ -323,7 +320,7 @@ actor RepairConnections {
             let replies = try await sendAll(queries, to: node, lane: lane, database: database, within: .seconds(20))
             for (index, reply) in replies.enumerated() {
                 guard let count = reply.integer else {
-                    throw RepairError("cannot count the keys on \(node): \(reply.error?.description ?? "\(reply)")")
+                    throw .node(.keysNotCounted(node, reply: reply))
                 }
                 sums[index] = sums[index].plus(Int(count))
             }
@@ -343,7 +340,7 @@ actor RepairConnections {
                 within: .seconds(20)
             )
             guard let count = replies.last.flatMap(HiddenKeys.count) else {
-                throw RepairError("cannot count the keys on \(node) in a transaction")
+                throw .node(.hiddenKeysNotCounted(node))
             }
             sum = sum.plus(count)
         }
@@ -365,7 +362,7 @@ actor RepairConnections {
             return
         }
         if let reason = NodeLimits(InfoText(text), view: nil).memoryShortage(for: bytes, name: node) {
-            throw RepairError(reason.description)
+            throw .step(.memoryShortage(reason))
         }
     }
 
@@ -376,10 +373,10 @@ actor RepairConnections {
         // A scan reads settings as text, in which U+FFFD replaces the bytes that are not UTF-8.
         let values = arguments.compactMap { $0.argument(vault)?.bytes }
         if values.contains(where: { $0.contains("\u{FFFD}".utf8) }) {
-            throw RepairError("a value in \(arguments.shown) is not valid UTF-8. Run this command manually")
+            throw .step(.valueNotUTF8(arguments))
         }
         if let command = arguments.command(vault) { return command }
-        guard case .text(let name)? = arguments.first else { throw RepairError("not a command: \(arguments.shown)") }
+        guard case .text(let name)? = arguments.first else { throw .step(.notACommand(arguments)) }
         var resolved: [RESPCommand.Argument] = []
         for word in arguments.dropFirst() {
             switch word {
@@ -389,7 +386,7 @@ actor RepairConnections {
                 resolved += try await aclRules(of: user, at: node).filter { $0.bytes.first == UInt8(ascii: "#") }
             case .text, .secret, .marked:
                 guard let argument = word.argument(vault) else {
-                    throw RepairError("rcdoctor does not have the password for this command: \(arguments.shown)")
+                    throw .step(.unknownPassword(arguments))
                 }
                 resolved.append(argument)
             }
@@ -401,9 +398,7 @@ actor RepairConnections {
         let query = RESPCommand("FUNCTION", "LIST", "LIBRARYNAME", .text(library), "WITHCODE")
         let reply = try await send(query, to: node)
         guard let code = reply.array?.first?["library_code"]?.bytes else {
-            throw RepairError(
-                "cannot read the library \(library) on \(node): \(reply.error?.description ?? "no such library")"
-            )
+            throw .node(.unreadableLibrary(node, library: library, reply: reply.error))
         }
         return code
     }
@@ -412,11 +407,11 @@ actor RepairConnections {
     private func aclRules(of user: String, at node: NodeName) async throws(RepairError) -> [RESPCommand.Argument] {
         let reply = try await send(RESPCommand("ACL", "LIST"), to: node)
         guard let lines = reply.array?.compactMap(\.string) else {
-            throw RepairError("ACL LIST failed on \(node): \(reply.error?.description ?? "unexpected reply")")
+            throw .node(.queryFailed(node, command: "ACL LIST", reply: reply.error))
         }
         let start = "user \(user) "
         guard let line = lines.first(where: { $0.hasPrefix(start) }) else {
-            throw RepairError("\(node) has no user \"\(user)\"")
+            throw .node(.missingUser(node, user: user))
         }
         // Selectors are in parentheses and may contain spaces.
         var rules: [String] = []
@@ -448,7 +443,7 @@ actor RepairConnections {
     {
         let node = line.node
         guard let endpoint = endpoints[node] ?? node.endpoint else {
-            throw RepairError("\(node) is not an address. Use the form HOST:PORT.")
+            throw RepairError.node(.notAnAddress(node))
         }
         var access = access
         // A value may be huge, and so is CLIENT LIST during a connection leak.
@@ -459,7 +454,9 @@ actor RepairConnections {
             if line.database != 0 {
                 let select = RESPCommand("SELECT", .number(line.database))
                 let reply = try await connection.send([select], deadline: deadline, permission: .observe).first
-                if let error = reply?.error { throw RepairError("\(node) rejected \(select): \(error)") }
+                if let error = reply?.error {
+                    throw RepairError.node(.rejected(node, command: select.description, reply: error))
+                }
             }
         } catch {
             await connection.close()
@@ -486,37 +483,15 @@ actor RepairConnections {
         for password in candidates where (!password.isEmpty || !user.isEmpty) && tried.insert(password).inserted {
             let command = RESPCommand("AUTH", arguments: user + [.secret(password, named: "password")])
             refusal = try await connection.send([command], deadline: deadline, permission: .observe).first?.error
-            guard let text = refusal?.text else {
+            guard let refusal else {
                 passwords[node] = password
                 return
             }
-            if text.contains("without any password") || text.contains("no password is set") {
+            if refusal.kind == .noPasswordSet {
                 passwords[node] = Secret("")
                 return
             }
         }
-        if let refusal { throw RepairError("\(node) rejected the password: \(refusal)", cause: .rejectedPassword) }
-    }
-}
-
-/// Why a step could not be executed.
-package struct RepairError: Error, CustomStringConvertible, Sendable {
-    /// The causes that have a remedy of their own.
-    enum Cause {
-        case oversizedReply
-        case rejectedPassword
-        /// A key exists on both the source and the target, which `--keep-both` can resolve.
-        case duplicateKeys
-    }
-
-    package let description: String
-    /// Whether something may have changed anyway.
-    let mayHaveSideEffects: Bool
-    let cause: Cause?
-
-    init(_ description: String, mayHaveSideEffects: Bool = false, cause: Cause? = nil) {
-        self.description = description
-        self.mayHaveSideEffects = mayHaveSideEffects
-        self.cause = cause
+        if let refusal { throw RepairError.node(.rejectedPassword(node, reply: refusal)) }
     }
 }

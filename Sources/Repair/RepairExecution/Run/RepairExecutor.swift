@@ -13,6 +13,12 @@ import Synchronization
 
 /// What the operator has permitted beyond the steps of the plan.
 package struct RepairOptions: Sendable {
+    /// An option as it is written on the command line.
+    package enum Name: String, Sendable {
+        case allowDestructive = "--allow destructive"
+        case keepBoth = "--keep-both"
+    }
+
     /// `--allow destructive`: deleted keys may come back even where the plan could not foresee it.
     package var allowsDestructive = false
     /// `--keep-both`: if both sides of a migration have a key, the copy that clients don't read is renamed.
@@ -25,15 +31,15 @@ package struct RepairOptions: Sendable {
 package struct RepairExecutor: Sendable {
     /// Progress events.
     package enum Event: Sendable {
-        case done(number: Int, RepairStep, milliseconds: Double, checks: [Condition])
-        case failed(number: Int, RepairStep, reason: String, wasRun: Bool)
+        case done(number: Int, RepairStep, elapsed: Duration, checks: [Condition])
+        case failed(number: Int, RepairStep, reason: RepairError, wasRun: Bool)
         /// The step is skipped because its finding is resolved.
         case dropped(number: Int, RepairStep)
         /// The step is skipped because the plan for its finding has changed; the next round has the new one.
         case replanned(number: Int, RepairStep)
         case saved(number: Int, SavedBackup)
         /// A migration has stopped at duplicate keys, and can be finished with this command-line option.
-        case needsOption(String)
+        case needsOption(RepairOptions.Name)
         /// Progress of a long step.
         case progress(number: Int, RepairStep, String)
         /// All steps are done, but this replica has not finished connecting.
@@ -127,7 +133,7 @@ package struct RepairExecutor: Sendable {
                     return .done
                 }
             } catch let error as RepairError {
-                report(.failed(number: number, step, reason: error.description, wasRun: false))
+                report(.failed(number: number, step, reason: error, wasRun: false))
                 return .failedCleanly
             }
         }
@@ -142,20 +148,19 @@ package struct RepairExecutor: Sendable {
                     await pendingEdits(of: step, number: number)?.abandon(
                         mayHaveFailedOver: failure.mayHaveSideEffects || before != nil
                     )
-                    report(.failed(number: number, step, reason: failure.description, wasRun: false))
+                    report(.failed(number: number, step, reason: failure, wasRun: false))
                     return failure.mayHaveSideEffects ? .stopped : .failedCleanly
                 }
                 try journal.append(entry(.done, step: step, number: number))
             }
         }
         if let failure = try await failure(after: step, number: number, merged: merged, isResumed: before != nil) {
-            report(.failed(number: number, step, reason: failure.description, wasRun: true))
+            report(.failed(number: number, step, reason: failure, wasRun: true))
             return failure.mayHaveSideEffects ? .stopped : .failedCleanly
         }
         // An interruption cuts the waits of the checks short.
         if !Task.isCancelled { try journal.append(entry(.verified, step: step, number: number)) }
-        let milliseconds = (connections.clock.now - started).milliseconds
-        report(.done(number: number, step, milliseconds: milliseconds, checks: step.checks))
+        report(.done(number: number, step, elapsed: connections.clock.now - started, checks: step.checks))
         return .done
     }
 
@@ -217,7 +222,7 @@ package struct RepairExecutor: Sendable {
     /// Throws if the step's reason no longer holds, or if it would leave slots without an owner.
     private func checkGuards(of step: RepairStep) async throws(RepairError) {
         for condition in step.guards where try await !connections.holds(condition) {
-            throw RepairError("precondition failed: expected that \(condition)")
+            throw .step(.guardFailed(condition))
         }
         if case .forget(let id) = step.action {
             try await gate.requireNoSlots(of: id, at: step.node, successor: step.successor)
@@ -234,13 +239,11 @@ package struct RepairExecutor: Sendable {
         report: @Sendable (Event) -> Void
     ) async throws(RepairError) -> Gate.Verdict {
         let verdict = await gate.evaluate(step.action, on: step.node)
-        if let refusal = verdict.refusal { throw RepairError(refusal.description) }
+        if let refusal = verdict.refusal { throw .step(.refusedByGate(refusal)) }
         let mayRestoreDeletedKeys = verdict.endangered.isEmpty && step.move != nil
         if verdict.risk == .destructive, !mayLose, !(options.allowsDestructive && mayRestoreDeletedKeys) {
-            if mayRestoreDeletedKeys { report(.needsOption("--allow destructive")) }
-            throw RepairError(
-                "the step is destructive, and you have not confirmed that risk. \(verdict.warning(in: .current))"
-            )
+            if mayRestoreDeletedKeys { report(.needsOption(.allowDestructive)) }
+            throw .step(.riskNotConfirmed(verdict))
         }
         let datasets = step.savesFiles == true ? verdict.datasetsToBackUp.map(\.onDisk) : verdict.datasetsToBackUp
         for copy in datasets where !saved.contains(copy) {
@@ -281,7 +284,7 @@ package struct RepairExecutor: Sendable {
             }
             return result
         } catch {
-            throw RepairError("the backup of \(copy.node) failed: \(error)")
+            throw .backup(.failed(copy.node, cause: error))
         }
     }
 
@@ -293,35 +296,24 @@ package struct RepairExecutor: Sendable {
     {
         if let failure = await pendingEdits(of: step, number: number)?.putBack() { return failure }
         if let failure = await failedCheck(step) {
-            if await abortStalledFailover(step) {
-                return RepairError(
-                    "\(failure). The failover was aborted, and \(step.node) is the master again",
-                    mayHaveSideEffects: true
-                )
-            }
+            if await abortStalledFailover(step) { return .rolledBack(failure, .failoverAborted(master: step.node)) }
             // A sync that has started proves that the password works, however long the sync takes.
             let info = try? await connections.send(RESPCommand("INFO", "replication"), to: step.node).string
             let isProved = !step.isMeet && info.flatMap { ReplicationInfo(InfoText($0)) }?.isReceivingSync == true
             guard step.isUndoneIfCheckFails, !isProved, step.undo != nil, !Task.isCancelled else {
-                return RepairError(failure, mayHaveSideEffects: true)
+                return .check(failure)
             }
-            let (isUndone, message) = try await runUndo(step, number: number, isResumed: isResumed)
-            return RepairError("\(failure); \(message)", mayHaveSideEffects: !isUndone)
+            return .rolledBack(failure, try await rollBack(step, number: number, isResumed: isResumed))
         }
-        guard
-            let harm = await vitalSigns.harm(
-                by: step.action,
-                isRisky: step.risk > .safe,
-                except: step.expectedRegressions,
-                merged: merged
-            )
-        else { return nil }
-        try journal.append(entry(.harmful, step: step, number: number))
-        let message = try await runUndo(step, number: number, isResumed: isResumed).message
-        return RepairError(
-            "the step made the state of the cluster worse: \(harm); \(message)",
-            mayHaveSideEffects: true
+        let regressions = await vitalSigns.regressions(
+            after: step.action,
+            isRisky: step.risk > .safe,
+            except: step.expectedRegressions,
+            merged: merged
         )
+        if regressions.isEmpty { return nil }
+        try journal.append(entry(.harmful, step: step, number: number))
+        return .rolledBack(.harm(regressions), try await rollBack(step, number: number, isResumed: isResumed))
     }
 
     /// Aborts a FAILOVER whose target has not become the master, and returns whether it did so.
@@ -348,7 +340,7 @@ package struct RepairExecutor: Sendable {
     ) async throws -> Result<Int, RepairError> {
         if step.action == .saveCopy {
             if !step.guards.isEmpty, await !holds(step.guards) {
-                return .failure(RepairError("\(step.node) has synced during the backup, which may be incomplete"))
+                return .failure(.backup(.syncedMeanwhile(step.node)))
             }
             for event in [JournalEntry.Event.begin, .done] {
                 try journal.append(entry(event, step: step, number: number))
@@ -366,9 +358,9 @@ package struct RepairExecutor: Sendable {
                 }
                 merged = try await mover.run()
             } catch {
-                if error.cause == .duplicateKeys { report(.needsOption("--keep-both")) }
+                if case .duplicates(.renamable) = error { report(.needsOption(.keepBoth)) }
                 // The journal keeps the step as begun, because it may have been partly executed.
-                return .failure(RepairError(error.description, mayHaveSideEffects: true))
+                return .failure(.migration(.stopped(cause: error)))
             }
             try journal.append(entry(.done, step: step, number: number))
             return .success(merged)
@@ -399,23 +391,23 @@ package struct RepairExecutor: Sendable {
             reply = try await send(commands, of: step)
             // A Sentinel does not promote a replica with stale INFO, and refreshes INFO only every ten seconds.
             let deadline = connections.clock.now + .seconds(15)
-            while reply.error?.code == "NOGOODSLAVE", connections.clock.now < deadline, !Task.isCancelled {
+            while reply.error?.kind == .noGoodReplica, connections.clock.now < deadline, !Task.isCancelled {
                 await connections.clock.wait(for: .milliseconds(500))
                 reply = try await send(commands, of: step)
             }
         } catch {
             if step.handover != nil { return .failure(error) }
             // The command may have run anyway, so the journal keeps it as begun, for undo.
-            return .failure(RepairError("\(error). The command may or may not have run", mayHaveSideEffects: true))
+            return .failure(.step(.outcomeUnknown(cause: error)))
         }
         // Two errors count as success: forgetting an unknown ID, and starting a failover that is already running.
-        if let error = reply.error, error.code != "INPROG",
-            !(step.isForget && error.description.contains("Unknown node"))
+        if let error = reply.error, error.kind != .failoverInProgress,
+            !(step.isForget && error.kind == .unknownNode)
         {
             var entry = entry(.failed, step: step, number: number)
             entry.detail = error.description
             try journal.append(entry)
-            return .failure(RepairError("\(step.node) replied: \(error)"))
+            return .failure(.node(.errorReply(step.node, reply: error)))
         }
         try journal.append(entry(.done, step: step, number: number))
         return .success(0)
@@ -440,7 +432,7 @@ package struct RepairExecutor: Sendable {
     }
 
     /// - Returns: the check that failed.
-    private func failedCheck(_ step: RepairStep) async -> String? {
+    private func failedCheck(_ step: RepairStep) async -> CheckError? {
         let end = connections.clock.now + Self.retryTimeout
         var failure = await failedCheckOnce(step)
         while step.isMeet || step.action == .failover(.coordinated), failure != nil, connections.clock.now < end,
@@ -454,14 +446,14 @@ package struct RepairExecutor: Sendable {
         return failure
     }
 
-    private func failedCheckOnce(_ step: RepairStep) async -> String? {
+    private func failedCheckOnce(_ step: RepairStep) async -> CheckError? {
         if let settle = step.settle { await connections.clock.wait(for: .milliseconds(settle)) }
         for condition in step.checks
         where await !connections.wait(for: condition, within: .milliseconds(step.checkWithin)) {
             if Task.isCancelled {
-                return "the step ran, but rcdoctor was interrupted before confirming that \(condition)"
+                return .interrupted(condition)
             }
-            return "the step ran, but rcdoctor could not confirm within \(step.checkWithin / 1000) s that \(condition)"
+            return .timedOut(condition, timeout: .milliseconds(step.checkWithin))
         }
         guard let lasting = step.lastsFor else { return nil }
         await connections.clock.wait(for: .milliseconds(lasting))
@@ -472,22 +464,22 @@ package struct RepairExecutor: Sendable {
                 Warnings.report("cannot recheck that \(condition)", error: error)
                 continue
             }
-            return "the step ran, but its effect was reverted within \(lasting / 1000) s: expected that \(condition)"
+            return .effectReverted(condition, period: .milliseconds(lasting))
         }
         return nil
     }
 
-    private func runUndo(_ step: RepairStep, number: Int, isResumed: Bool) async throws -> (
-        isUndone: Bool, message: String
-    ) {
+    private func rollBack(_ step: RepairStep, number: Int, isResumed: Bool) async throws -> Rollback {
         guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
-            return (false, "the step can't be undone")
+            return .impossible
         }
-        if let problem = await undoStep.runUndo(connections, gate: gate, remembersPasswords: !isResumed) {
-            return (false, "the step could not be undone: \(problem)")
+        do {
+            try await undoStep.run(over: connections, gate: gate, remembersPasswords: !isResumed)
+        } catch {
+            return .failed(cause: error)
         }
         try journal.append(entry(.undone, step: step, number: number))
-        return (true, "the step was undone")
+        return .undone
     }
 
     private func pendingEdits(of step: RepairStep, number: Int) -> PendingEdits? {

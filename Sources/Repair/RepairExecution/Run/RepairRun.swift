@@ -98,7 +98,7 @@ package struct RepairRun: Sendable {
                     let state = view.sample.nodes.first { $0.name == planned.node }?.state
                     let isStarted = group.contains { $0.step.node == planned.node && $0.step.hostOperation != nil }
                     guard state == .answered || state == .busy || isStarted else {
-                        let reason = "\(planned.node) can no longer be queried"
+                        let reason = RepairError.node(.noLongerQueried(planned.node))
                         report(.failed(number: number, planned, reason: reason, wasRun: false))
                         failed.formUnion(planned.findings)
                         continue
@@ -135,12 +135,12 @@ package struct RepairRun: Sendable {
             pendingFindings.release(failed)
             let due = pendingFindings.removeDue(at: numbers.last ?? 0)
             guard let last = group.last, let limit = due.values.max() else { continue }
-            guard let fresh = try await scan(until: due, within: .milliseconds(limit)) else { return await stop() }
+            guard let fresh = try await scan(until: due, within: limit) else { return await stop() }
             view = fresh
             isStale = false
             await executor.use(view)
             for left in fresh.diagnosis.findings where due[left.id] != nil {
-                let reason = "the step ran, but after \(limit / 1000) s the problem remains: \(left.message)"
+                let reason = RepairError.check(.findingRemains(left, timeout: limit))
                 report(.failed(number: last.number, last.step, reason: reason, wasRun: true))
                 failed.insert(left.id)
             }
@@ -155,7 +155,7 @@ package struct RepairRun: Sendable {
     /// Rescans until these findings are resolved or their time is up.
     ///
     /// - Returns: the last scan; nil if interrupted.
-    private func scan(until resolved: [String: Int], within limit: Duration) async throws -> Examination? {
+    private func scan(until resolved: [String: Duration], within limit: Duration) async throws -> Examination? {
         let deadline = clock.now + limit
         while let view = try await scan() {
             let isDone = !view.diagnosis.findings.contains { resolved[$0.id] != nil }
@@ -188,8 +188,8 @@ package struct RepairRun: Sendable {
 /// A step may serve several findings, and a finding may need steps of several groups; it is due after the last one.
 private struct PendingFindings {
     private var last: [String: Int] = [:]
-    /// Milliseconds allowed for each repaired finding to clear.
-    private var limits: [String: Int] = [:]
+    /// The time allowed for each repaired finding to clear.
+    private var limits: [String: Duration] = [:]
 
     init(_ steps: [(number: Int, step: RepairStep)]) {
         for (number, step) in steps {
@@ -200,7 +200,7 @@ private struct PendingFindings {
     /// Records the step's first finding; the other findings that it serves are not required to clear.
     mutating func record(_ step: RepairStep) {
         guard let limit = step.resolvedWithin, let finding = step.findings.first else { return }
-        limits[finding] = max(limits[finding] ?? 0, limit)
+        limits[finding] = max(limits[finding] ?? .zero, .milliseconds(limit))
     }
 
     /// Stops expecting findings to clear once their repair has failed.
@@ -208,8 +208,8 @@ private struct PendingFindings {
         for finding in findings { limits[finding] = nil }
     }
 
-    /// Removes and returns the findings that must be resolved after this step, each with its timeout in milliseconds.
-    mutating func removeDue(at number: Int) -> [String: Int] {
+    /// Removes and returns the findings that must be resolved after this step, each with its timeout.
+    mutating func removeDue(at number: Int) -> [String: Duration] {
         let due = limits.filter { finding, _ in last[finding].map { $0 <= number } ?? true }
         for finding in due.keys { limits[finding] = nil }
         return due

@@ -87,7 +87,7 @@ package struct RepairUndo: Sendable {
     package func run(
         access: ClusterAccess,
         examination: Examination,
-        report: @escaping @Sendable (UndoStep, String?) -> Void,
+        report: @escaping @Sendable (UndoStep, RepairError?) -> Void,
         progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws -> Bool {
         let connections = RepairConnections(access: access, examination: examination)
@@ -97,7 +97,7 @@ package struct RepairUndo: Sendable {
     func run(
         over connections: RepairConnections,
         examination: Examination,
-        report: @escaping @Sendable (UndoStep, String?) -> Void,
+        report: @escaping @Sendable (UndoStep, RepairError?) -> Void,
         progress: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws -> Bool {
         let gate = LiveGate(connections: connections, examination: examination)
@@ -111,33 +111,34 @@ package struct RepairUndo: Sendable {
         for var step in steps {
             guard let node = step.nodes.first else { continue }
             step.rewrite.changes = reverted[node] ?? []
-            let problem = await step.runUndo(connections, gate: gate, progress: progress)
-            if problem == nil {
-                var entry = journal.entry(.undone)
-                let unedited = uneditedEntries(of: step, on: node, in: edits)
-                reverted[node, default: []] += unedited
-                entry.step = step.number
-                entry.node = node
-                entry.reverted = unedited
-                try journal.append(entry)
-                expected.formUnion(step.expectedRegressions)
-                let harm = await vitalSigns.harm(
-                    by: step.action,
-                    isRisky: step.action.effects.contains(.roles),
-                    except: expected
-                )
-                report(step, harm.map { "the step was undone, but this caused a new problem: \($0). Run rcdoctor fix" })
-                if harm != nil {
-                    complete = false
-                    break
-                }
-            } else {
-                report(step, problem)
+            do {
+                try await step.run(over: connections, gate: gate, progress: progress)
+            } catch {
+                report(step, error)
                 complete = false
                 // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword, !step.action.rewritesFile { break }
                 // A stage must be saved before the next one is undone.
                 if step.planned?.stage != nil { break }
+                continue
+            }
+            var entry = journal.entry(.undone)
+            let unedited = uneditedEntries(of: step, on: node, in: edits)
+            reverted[node, default: []] += unedited
+            entry.step = step.number
+            entry.node = node
+            entry.reverted = unedited
+            try journal.append(entry)
+            expected.formUnion(step.expectedRegressions)
+            let regressions = await vitalSigns.regressions(
+                after: step.action,
+                isRisky: step.action.effects.contains(.roles),
+                except: expected
+            )
+            report(step, regressions.isEmpty ? nil : .undo(.harm(regressions)))
+            if !regressions.isEmpty {
+                complete = false
+                break
             }
         }
         await connections.close()
@@ -202,64 +203,57 @@ package struct UndoStep: Sendable {
     }
 
     /// - Parameter remembersPasswords: whether the passwords from before the step are still in memory.
-    /// - Returns: why it could not be undone; nil if it was.
-    func runUndo(
-        _ connections: RepairConnections,
+    func run(
+        over connections: RepairConnections,
         gate: LiveGate,
         remembersPasswords: Bool = false,
         progress: @escaping @Sendable (String) -> Void = { _ in }
-    ) async -> String? {
+    ) async throws(RepairError) {
         if needsOldPassword, !remembersPasswords {
             if case .set(let name, let value)? = original, let node = nodes.first,
                 (try? await connections.holds(Condition(node, kind: .config(name: name, oneOf: [value])))) == false
             {
-                return nil
+                return
             }
-            return "the old password is not in the journal. Set it manually: \(argv.shown), then CONFIG REWRITE"
+            throw .undo(.oldPasswordUnknown(command: argv))
         }
-        do throws(RepairError) {
-            for node in nodesRequiredEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
-                return "undoing this step would lose the keys on \(node)"
+        for node in nodesRequiredEmpty where try await !connections.holds(Condition(node, kind: .noKeys)) {
+            throw .undo(.wouldLoseKeys(node))
+        }
+        for node in nodes {
+            // Servers reformat values of several words, so only single words are compared.
+            if case .set(let name, let value)? = original, let old = argv.last, !value.shown.contains(" "),
+                ![value].needsPassword, !value.isFromFile,
+                try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
+            {
+                throw .undo(.settingChanged(name: name, command: argv))
             }
-            for node in nodes {
-                // Servers reformat values of several words, so only single words are compared.
-                if case .set(let name, let value)? = original, let old = argv.last, !value.shown.contains(" "),
-                    ![value].needsPassword, !value.isFromFile,
-                    try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
-                {
-                    return "\(name) has been changed since the repair. To restore the original value anyway, run "
-                        + "\(argv.shown)"
-                }
-                if case .forget(let id) = action { try await gate.requireNoSlots(of: id, at: node) }
-                if action.rewritesFile, try await !gate.permitsRewrite(by: action, on: node, planned: rewrite) {
-                    return nil
-                }
-                let verdict = await gate.evaluate(action, on: node)
-                if verdict.mayLoseData { return "undoing this step is not safe. \(verdict.warning(in: .current))" }
+            if case .forget(let id) = action { try await gate.requireNoSlots(of: id, at: node) }
+            if action.rewritesFile, try await !gate.permitsRewrite(by: action, on: node, planned: rewrite) {
+                return
             }
-            if case .move(let move) = action {
-                try await SlotMigrator(connections: connections, move: move, report: progress).run()
-                return nil
-            }
-            if case .onHost(let operation) = action {
-                for node in nodes { try await connections.execute(operation, at: node) }
-                return nil
-            }
-            var commands: [RESPCommand] = []
-            for argv in action.commands { commands.append(try await connections.command(argv)) }
-            for node in nodes {
-                let reply = try await connections.sendTransaction(commands, to: node)
-                // If the step may never have run, an error reply means that there is nothing to undo.
-                guard isKnownToHaveRun, let error = reply.error, !error.text.contains("Unknown node"),
-                    !error.text.contains("already unassigned")
-                else { continue }
-                // A restart may have removed an unsaved password already.
-                if case .marked("<", _, _, _)? = argv.last, error.text.contains("does not exist") { continue }
-                return "\(node) replied: \(error)"
-            }
-            return nil
-        } catch {
-            return error.description
+            let verdict = await gate.evaluate(action, on: node)
+            if verdict.mayLoseData { throw .undo(.mayLoseData(verdict)) }
+        }
+        if case .move(let move) = action {
+            try await SlotMigrator(connections: connections, move: move, report: progress).run()
+            return
+        }
+        if case .onHost(let operation) = action {
+            for node in nodes { try await connections.execute(operation, at: node) }
+            return
+        }
+        var commands: [RESPCommand] = []
+        for argv in action.commands { commands.append(try await connections.command(argv)) }
+        for node in nodes {
+            let reply = try await connections.sendTransaction(commands, to: node)
+            // If the step may never have run, an error reply means that there is nothing to undo.
+            guard isKnownToHaveRun, let error = reply.error, error.kind != .unknownNode,
+                error.kind != .slotAlreadyUnassigned
+            else { continue }
+            // A restart may have removed an unsaved password already.
+            if case .marked("<", _, _, _)? = argv.last, error.kind == .noSuchPassword { continue }
+            throw .node(.errorReply(node, reply: error))
         }
     }
 }

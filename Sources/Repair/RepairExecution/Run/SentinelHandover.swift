@@ -35,7 +35,7 @@ struct SentinelHandover {
         }
         // Without a reply the Sentinel may have begun anyway, so only a refusal ends the pause.
         let reply = try? await connections.send(RESPCommand("SENTINEL", "FAILOVER", .text(group)), to: sentinel)
-        if let reply, let error = reply.error, error.code != "INPROG" {
+        if let reply, let error = reply.error, error.kind != .failoverInProgress {
             await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
             return reply
         }
@@ -44,10 +44,7 @@ struct SentinelHandover {
             let successor = try await awaitPromotion(until: start + Self.promotionTimeout)
             result = try await send(RESPCommand("REPLICAOF", .text(successor.host), .number(successor.port)))
         } catch {
-            throw RepairError(
-                "\(error). Writes to \(plan.master) stay paused for up to 30 s. A later failover would lose new writes",
-                mayHaveSideEffects: true
-            )
+            throw .handover(.leftPaused(master: plan.master, cause: error))
         }
         await sendOrWarn(RESPCommand("CLIENT", "UNPAUSE"))
         // Clients ask for the master's address only when they reconnect. Sentinel disconnects them when it demotes a
@@ -63,7 +60,7 @@ struct SentinelHandover {
 
     private func pauseUntilCaughtUp() async throws(RepairError) {
         guard try await connections.holds(Condition(plan.master, kind: .isMaster)) else {
-            throw RepairError("\(plan.master) is no longer a master")
+            throw .handover(.noLongerMaster(plan.master))
         }
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
         try await send(RESPCommand("REPLICAOF", "NO", "ONE"))
@@ -71,7 +68,9 @@ struct SentinelHandover {
         let deadline = connections.clock.now + .milliseconds(plan.catchUpMilliseconds)
         for replica in plan.successors.keys.sorted()
         where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {
-            throw RepairError("\(replica) did not catch up with \(plan.master) within \(plan.catchUpMilliseconds) ms")
+            throw .handover(
+                .replicaLags(replica: replica, master: plan.master, timeout: .milliseconds(plan.catchUpMilliseconds))
+            )
         }
     }
 
@@ -84,14 +83,14 @@ struct SentinelHandover {
             }
             await connections.clock.wait(for: .milliseconds(10))
         }
-        throw RepairError("Sentinel \(sentinel) did not promote any of the synced replicas")
+        throw .handover(.noPromotion(sentinel: sentinel))
     }
 
     /// Sends a command to the old master, and throws on an error reply.
     @discardableResult
     private func send(_ command: RESPCommand) async throws(RepairError) -> RESPValue {
         let reply = try await connections.send(command, to: plan.master)
-        if let error = reply.error { throw RepairError("\(plan.master) rejected \(command): \(error)") }
+        if let error = reply.error { throw .node(.rejected(plan.master, command: command.description, reply: error)) }
         return reply
     }
 

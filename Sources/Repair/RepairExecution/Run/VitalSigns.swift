@@ -61,53 +61,55 @@ struct VitalSigns: Sendable {
         return owners.count == 1 ? owners.first?.key : nil
     }
 
-    /// Describes what got worse; empty if nothing did.
+    /// Finds what got worse; empty if nothing did.
     ///
     /// - Parameters:
     ///   - expected: signs that the step is expected to worsen.
     ///   - merged: duplicate keys that the step merged.
-    func regressions(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [String] {
-        var messages: [String] = []
-        func note(_ sign: Sign, text: String?) {
-            if let text, !expected.contains(sign) { messages.append(text) }
-        }
-        note(.nodes, text: Self.list(Set(before.nodes.keys).subtracting(nodes.keys)).map { "\($0) no longer responds" })
-        note(.slots, text: lostSlots(since: before))
-        note(.keys, text: lostKeys(since: before, merged: merged) ?? lostKnownKeys(since: before))
-        note(.links, text: lostLinks(since: before))
-        note(.members, text: lostMembers(since: before))
-        return messages
+    func regressions(since before: VitalSigns, except expected: Set<Sign>, merged: Int = 0) -> [Regression] {
+        let bySign: [(sign: Sign, regression: Regression?)] = [
+            (.nodes, lostNodes(since: before)),
+            (.slots, lostSlots(since: before)),
+            (.keys, lostKeys(since: before, merged: merged) ?? lostKnownKeys(since: before)),
+            (.links, lostLinks(since: before)),
+            (.members, lostMembers(since: before)),
+        ]
+        return bySign.filter { !expected.contains($0.sign) }.compactMap(\.regression)
     }
 
-    private func lostSlots(since before: VitalSigns) -> String? {
+    private func lostNodes(since before: VitalSigns) -> Regression? {
+        let silent = Set(before.nodes.keys).subtracting(nodes.keys)
+        return silent.isEmpty ? nil : .unresponsiveNodes(silent.sorted())
+    }
+
+    private func lostSlots(since before: VitalSigns) -> Regression? {
         let lost = before.served.compactMap { node, slots in
             served[node].map { (node: node, slots: slots.subtracting($0)) }
         }
         guard let worst = lost.max(by: { ($0.slots.count, $1.node) < ($1.slots.count, $0.node) }), !worst.slots.isEmpty
         else { return nil }
-        return "clients of \(worst.node) can no longer reach \(worst.slots.count) slots (\(worst.slots))"
+        return .unservedSlots(worst.slots, observer: worst.node)
     }
 
-    /// Describes missing keys that neither expiry nor deletions by clients can account for.
-    private func lostKeys(since before: VitalSigns, merged: Int) -> String? {
+    /// Finds missing keys that neither expiry nor deletions by clients can account for.
+    private func lostKeys(since before: VitalSigns, merged: Int) -> Regression? {
         let missing = before.keys - keys - merged
         // Replicas repeat the deletions of their masters, and get MIGRATE as DEL.
         let masters = before.nodes.filter { $1.isMaster }.keys
         let evicted = masters.reduce(0) {
             $0.plus(before.nodes[$1]?.losses.evicted == 0 ? nodes[$1]?.losses.evicted ?? 0 : 0)
         }
-        let cause = evicted > 0 ? " (\(evicted) were evicted, which can't be undone)" : ""
         if missing > 0, !losses(at: masters.filter { nodes[$0]?.isMaster == true }, since: before).explains(missing) {
-            return "\(missing) of \(before.keys) keys are missing" + cause
+            return .missingKeys(count: missing, total: before.keys, evicted: evicted)
         }
         // Writes to other slots hide a loss from the totals.
         let bySlot = missingKeysBySlot(since: before)
         guard merged == 0, !losses(at: masters, since: before).explains(bySlot: bySlot) else { return nil }
-        return "\(bySlot.reduce(0, +)) keys are missing from the migrated slots" + cause
+        return .missingMigratedKeys(count: bySlot.reduce(0, +), evicted: evicted)
     }
 
-    /// Describes sampled keys whose absence the deletions by clients can't plausibly account for.
-    private func lostKnownKeys(since before: VitalSigns) -> String? {
+    /// Finds sampled keys whose absence the deletions by clients can't plausibly account for.
+    private func lostKnownKeys(since before: VitalSigns) -> Regression? {
         let removed = lossesOfMasters(since: before)
         guard !removed.hasFlushes else { return nil }
         let unexplained = missingKeyCount(since: before).minus(removed.singleKeyTotal)
@@ -120,7 +122,7 @@ struct VitalSigns: Sendable {
                 removed.singleKeyTotal == 0 || neededCalls.minus(removed.singleKeyTotal) >= Self.significantKeyCount
             let lacksMostKeys = missing.count > lookup.sampled / 2 && unexplained > master.keys / 2
             if hasTooFewCalls || lacksMostKeys {
-                return "\(missing.count) of \(lookup.sampled) sampled keys of \(name) are missing"
+                return .missingSampledKeys(count: missing.count, sampled: lookup.sampled, master: name)
             }
         }
         return nil
@@ -151,20 +153,20 @@ struct VitalSigns: Sendable {
             .reduce(KeyRemovalCounters(), +)
     }
 
-    private func lostLinks(since before: VitalSigns) -> String? {
+    private func lostLinks(since before: VitalSigns) -> Regression? {
         // A promoted replica loses its link, and its former master gains a link if it is running.
         let old = before.linked.subtracting(nodes.filter { $1.isMaster }.keys)
         let new = linked
         guard new.count < old.count else { return nil }
-        return Self.list(old.subtracting(new)).map { "\($0) is disconnected from its master" }
+        return .disconnectedReplicas(old.subtracting(new).sorted())
     }
 
-    private func lostMembers(since before: VitalSigns) -> String? {
+    private func lostMembers(since before: VitalSigns) -> Regression? {
         let living = Set(nodes.values.compactMap(\.id))
         let missingPeers = before.known.filter { node, ids in
             known[node].map { !ids.intersection(living).subtracting($0).isEmpty } ?? false
         }
-        return Self.list(Set(missingPeers.keys)).map { "\($0) no longer lists all cluster members" }
+        return missingPeers.isEmpty ? nil : .missingMembers(observers: missingPeers.keys.sorted())
     }
 
     /// Keys of the masters; in a cluster, clients can't reach keys on a node that no other node knows.
@@ -176,10 +178,6 @@ struct VitalSigns: Sendable {
     }
 
     private var linked: Set<NodeName> { Set(nodes.filter { !$1.isMaster && $1.linkIsUp }.keys) }
-
-    private static func list(_ names: Set<NodeName>) -> String? {
-        names.isEmpty ? nil : names.sorted().joined(separator: ", ")
-    }
 }
 
 extension RepairStep {

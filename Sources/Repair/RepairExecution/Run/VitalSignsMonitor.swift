@@ -88,10 +88,11 @@ actor VitalSignsMonitor {
 
     /// Waits until the cluster is as healthy as before the step.
     ///
-    /// - Returns: what is still worse; nil if nothing is.
-    func harm(by action: Action, isRisky: Bool, except expected: Set<VitalSigns.Sign>, merged: Int = 0) async -> String?
+    /// - Returns: what is still worse; empty if nothing is.
+    func regressions(after action: Action, isRisky: Bool, except expected: Set<VitalSigns.Sign>, merged: Int = 0) async
+        -> [Regression]
     {
-        guard let before = last, nodes.count <= Self.smallClusterLimit || isRisky else { return nil }
+        guard let before = last, nodes.count <= Self.smallClusterLimit || isRisky else { return [] }
         let move: SlotMove? = if case .move(let move) = action { move } else { nil }
         let deadline = connections.clock.now + Self.timeout
         while true {
@@ -111,11 +112,11 @@ actor VitalSignsMonitor {
                     )
                 }
                 await setBaseline(now)
-                return nil
+                return []
             }
             // After cancellation gossip has had no time to settle, so the result is inconclusive.
-            if Task.isCancelled { return nil }
-            guard connections.clock.now < deadline else { return regressions.joined(separator: "; ") }
+            if Task.isCancelled { return [] }
+            guard connections.clock.now < deadline else { return regressions }
             await connections.clock.wait(for: .milliseconds(200))
         }
     }
@@ -202,11 +203,10 @@ actor VitalSignsMonitor {
                 answered.insert(query)
                 continue
             }
-            switch error.code {
-            case "MOVED":
-                guard let advertised = error.text.split(separator: " ").last.map(String.init) else { continue }
+            switch error.kind {
+            case .moved(let advertised):
                 moved[query] = NodeQuery(address: names[NodeName(advertised)] ?? NodeName(advertised), slot: query.slot)
-            case "CLUSTERDOWN", "LOADING", "MASTERDOWN", "BUSY", "NOAUTH": continue
+            case .clusterDown, .loading, .masterDown, .busy, .notAuthenticated: continue
             // ASK counts as served; so does an error because the user may not read keys.
             default: answered.insert(query)
             }

@@ -11,7 +11,7 @@ actor WritePause {
 
     private let node: NodeName
     private let connections: RepairConnections
-    private let limitText: String
+    private let planned: Gate.Pause
     private let end: ContinuousClock.Instant
     /// The last tenth of the limit is reserved for the step's own command.
     private let preparationEnd: ContinuousClock.Instant
@@ -24,7 +24,7 @@ actor WritePause {
         let limit = Duration.milliseconds(pause.limitMilliseconds)
         self.connections = connections
         node = pause.node
-        limitText = pause.limitText
+        planned = pause
         expiry = now
         preparationEnd = now + limit * 0.9
         end = now + limit
@@ -48,13 +48,12 @@ actor WritePause {
     func renew() async throws(RepairError) {
         let now = connections.clock.now
         let previous = expiry
-        let remedy = "Stop the clients that write to \(node), then resume the repair"
         guard now < preparationEnd else {
-            throw RepairError("the write pause on \(node) reached its limit of \(limitText). \(remedy)")
+            throw .handover(.pauseLimitReached(planned))
         }
         if now < previous, previous < min(end, now + Self.lease - .seconds(1)) { try await extend() }
         guard connections.clock.now < previous else {
-            throw RepairError("the write pause on \(node) expired before it could be renewed. \(remedy)")
+            throw .handover(.pauseNotRenewed(node))
         }
     }
 
@@ -63,7 +62,7 @@ actor WritePause {
         let changes = try await changeCount()
         try await renew()
         guard changes == changesAtStart else {
-            throw RepairError("the write pause on \(node) may have ended early. Resume the repair to try again")
+            throw .handover(.pauseEndedEarly(node))
         }
     }
 
@@ -80,11 +79,7 @@ actor WritePause {
             await connections.clock.waitUninterruptibly(for: .milliseconds(100))
         }
         if connections.clock.now < expiry { return nil }
-        return RepairError(
-            "the command ran, but the write pause on \(node) expired before it finished. The latest writes to "
-                + "that node may be lost",
-            mayHaveSideEffects: true
-        )
+        return .handover(.pauseExpiredDuringCommand(node))
     }
 
     func resumeWrites() async {
@@ -110,7 +105,7 @@ actor WritePause {
         let duration = min(Self.lease, end - now)
         let command = RESPCommand("CLIENT", "PAUSE", .number(Int(duration.milliseconds.rounded(.up))), "WRITE")
         if let error = try await connections.send(command, to: node).error {
-            throw RepairError("\(node) rejected CLIENT PAUSE: \(error)")
+            throw .node(.rejected(node, command: "CLIENT PAUSE", reply: error))
         }
         expiry = now + duration
     }

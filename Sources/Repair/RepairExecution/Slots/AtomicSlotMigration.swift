@@ -30,22 +30,18 @@ struct AtomicSlotMigration {
         let arguments = ["MIGRATESLOTS", "SLOTSRANGE"] + ranges + ["NODE", .text(move.target.id.text)]
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: arguments), to: source)
         guard reply.isOK, let job = try await jobs().first(where: { $0.slots == Set(left) }) else { return false }
-        if let failure = try await waitForEnd(of: job.name) {
-            report("\(source) aborted the atomic slot migration (\(failure)). Falling back to MIGRATE")
-            return false
-        }
-        return true
+        let ended = try await waitForEnd(of: job.name)
+        if ended?.hasSucceeded == true { return true }
+        let detail = ended.map { "\($0.state) \($0.message)" } ?? "the job is no longer listed"
+        report("\(source) aborted the atomic slot migration (\(detail)). Falling back to MIGRATE")
+        return false
     }
 
-    /// Waits for the end of a job.
-    ///
-    /// - Returns: why the job failed; nil on success.
-    private func waitForEnd(of name: String) async throws(RepairError) -> String? {
+    /// Waits for the end of a job, and returns its final state; nil if the job is no longer listed.
+    private func waitForEnd(of name: String) async throws(RepairError) -> Job? {
         while true {
-            guard let job = try await jobs().first(where: { $0.name == name }) else {
-                return "the job is no longer listed"
-            }
-            if !job.isRunning { return job.state == "success" ? nil : "\(job.state) \(job.message)" }
+            guard let job = try await jobs().first(where: { $0.name == name }) else { return nil }
+            if !job.isRunning { return job }
             if Task.isCancelled { throw try await cancel(job) }
             report("\(source) is migrating \(job.slots.count) slots: \(job.state)")
             await connections.clock.wait(for: .milliseconds(200))
@@ -56,16 +52,12 @@ struct AtomicSlotMigration {
     private func cancel(_ job: Job) async throws(RepairError) -> RepairError {
         let isAlone = try await jobs().allSatisfy { !$0.isRunning || $0.name == job.name }
         guard isAlone else {
-            return RepairError("interrupted: \(stillRunningMessage). Cancelling it would also cancel other migrations")
+            return .migration(.sharesCancellation(source: source))
         }
         // HELP lists an ALL argument, but 9.1 rejects it.
         let reply = try await connections.send(RESPCommand("CLUSTER", "CANCELSLOTMIGRATIONS"), to: source)
-        if let error = reply.error { return RepairError("interrupted: \(stillRunningMessage) (\(error))") }
-        return RepairError("interrupted: the migration was cancelled, and \(source) still owns the slots")
-    }
-
-    private var stillRunningMessage: String {
-        "the migration continues on \(source). Check the result with CLUSTER GETSLOTMIGRATIONS"
+        if let error = reply.error { return .migration(.cancellationRejected(source: source, reply: error)) }
+        return .migration(.cancelled(source: source))
     }
 
     private func isSupported() async throws(RepairError) -> Bool {
@@ -106,6 +98,7 @@ struct AtomicSlotMigration {
         let message: String
         let slots: Set<Int>
 
+        var hasSucceeded: Bool { state == "success" }
         var isRunning: Bool { !["success", "failed", "cancelled"].contains(state) }
 
         init?(_ reply: RESPValue) {

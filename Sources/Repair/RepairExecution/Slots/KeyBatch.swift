@@ -7,8 +7,8 @@ struct KeyBatch {
     /// How many times the batch has waited for its slots to be served.
     var waits = 0
 
-    /// The MIGRATE timeout in milliseconds: five seconds plus about one per 2 MB, doubled with each retry.
-    var timeout: Int { (5_000 + bytes >> 11) << attempts }
+    /// The MIGRATE timeout: five seconds plus about one per 2 MB, doubled with each retry.
+    var timeout: Duration { (.seconds(5) + .milliseconds(bytes / 2048)) * (1 << attempts) }
 
     /// Splits a slot's keys into batches within the limits; a big key gets its own.
     static func split(_ keys: [[UInt8]], sizes: [Int?]) -> [KeyBatch] {

@@ -7,11 +7,11 @@ import RESP
 /// Values are read in pages with the commands of their type, so their size and encoding don't matter, and rcdoctor holds
 /// one page of each copy at a time. TTLs are not compared: the copy that clients read keeps its own.
 struct KeyComparison {
-    enum Outcome: Hashable {
+    enum Outcome {
         case equal
         case different
         /// The reason why the copies can't be compared.
-        case unknown(String)
+        case unknown(RepairError)
         /// The source no longer has the key.
         case deleted
     }
@@ -32,14 +32,14 @@ struct KeyComparison {
         do {
             if bytes <= Self.pageBytes, (try? await haveEqualDumps()) == true { return .equal }
             outcome = try await haveEqualContents() ? .equal : .different
+        } catch .node(.oversizedReply) {
+            outcome = .unknown(.duplicates(.valueTooLarge))
         } catch {
-            outcome = .unknown(
-                error.cause == .oversizedReply ? "a single value is larger than 16 MiB" : error.description
-            )
+            outcome = .unknown(error)
         }
         // A migrating node replies with ASK for a key that it lacks.
         let exists = try? await replies(to: [command("EXISTS")], from: source).first
-        return exists?.integer == 0 || exists?.error?.code == "ASK" ? .deleted : outcome
+        return exists?.integer == 0 || exists?.error?.kind == .ask ? .deleted : outcome
     }
 
     private func haveEqualDumps() async throws(RepairError) -> Bool {
@@ -55,14 +55,14 @@ struct KeyComparison {
         ]
         guard let lengthCommand = lengths[type] else {
             if try await haveEqualDumps() { return true }
-            throw RepairError("rcdoctor can't read values of the type \(type), and their serialized forms differ")
+            throw .duplicates(.unreadableType(type))
         }
         guard let length = try await commonReply(to: command(lengthCommand))?.integer else { return false }
         if type == "stream", try await !haveEqualGroups() { return false }
         var position = "0"
         var count = 1
         while true {
-            if Task.isCancelled { throw RepairError("interrupted") }
+            if Task.isCancelled { throw RepairError.interrupted }
             do {
                 guard let page = try await page(of: type, length: Int(length), at: position, count: count) else {
                     return false
@@ -71,7 +71,7 @@ struct KeyComparison {
                 position = next
                 count = max(1, min(count * 8, count * Self.pageBytes / (page.contents.size + 1), Self.maxPageElements))
             } catch {
-                guard error.cause == .oversizedReply, count > 1 else { throw error }
+                guard case .node(.oversizedReply) = error, count > 1 else { throw error }
                 count = 1
             }
         }
@@ -143,7 +143,7 @@ struct KeyComparison {
         let replies = try await replies(to: commands, from: node)
         guard let error = replies.lazy.compactMap(\.error).first else { return replies }
         // The rest of the error may quote the key.
-        throw RepairError("\(node) rejected \(commands[0].name) with \(error.code)")
+        throw .duplicates(.readRejected(node, command: commands[0].name, errorCode: error.code))
     }
 
     private func replies(to commands: [RESPCommand], from node: NodeName) async throws(RepairError) -> [RESPValue] {

@@ -44,9 +44,7 @@ struct KeyMigrator {
             // Skip keys whose values differ between the source and the target.
             let lists = survey.lists.map { keys in keys.filter { migrated.conflicts[$0] == nil } }
             guard isEarly || lists != previous || lists.allSatisfy(\.isEmpty) else {
-                throw RepairError(
-                    "\(source) still holds keys that it reported as migrated to \(target). No data was lost"
-                )
+                throw .migration(.keysRemain(source: source, target: target))
             }
             previous = isEarly ? [] : lists
             var batches: [KeyBatch] = []
@@ -101,7 +99,7 @@ struct KeyMigrator {
         var lists: [[[UInt8]]] = []
         for reply in try await connections.sendAll(commands, to: source, lane: lane, database: database) {
             guard let keys = reply.array?.compactMap(\.bytes) else {
-                throw RepairError("cannot list the keys of \(source): \(reply.error?.description ?? "\(reply)")")
+                throw .migration(.keysNotListed(source: source, reply: reply))
             }
             lists.append(keys)
         }
@@ -127,7 +125,7 @@ struct KeyMigrator {
         )
         let replies = stride(from: asking.count, to: all.count, by: asking.count + 1).map { all[$0] }
         // ASK: a client has deleted the key.
-        if evicts, replies.contains(where: { $0.error.map { $0.code != "ASK" } ?? false }) {
+        if evicts, replies.contains(where: { $0.error.map { $0.kind != .ask } ?? false }) {
             try await requireRoomForAll(lane: lane)
         }
         return replies.map { $0.integer.map(Int.init) }
@@ -141,10 +139,7 @@ struct KeyMigrator {
         do {
             try await connections.requireRoom(for: info.integer("used_memory_dataset") ?? .max, at: target)
         } catch {
-            throw RepairError(
-                "\(source) rejected MEMORY USAGE, so rcdoctor assumes that these keys are as large as its "
-                    + "entire dataset. \(error)"
-            )
+            throw .migration(.keysNotMeasured(source: source, cause: error))
         }
     }
 
@@ -181,7 +176,7 @@ struct KeyMigrator {
         login: [RESPCommand.Argument],
         behind others: [KeyBatch] = []
     ) async throws(RepairError) -> MigratedKeys {
-        let wait = (others + batches).reduce(Duration.seconds(10)) { $0 + .milliseconds($1.timeout) }
+        let wait = (others + batches).reduce(Duration.seconds(10)) { $0 + $1.timeout }
         let replies = try await connections.sendAll(
             batches.map { migrateCommand(for: $0, login: login) },
             to: source,
@@ -207,7 +202,8 @@ struct KeyMigrator {
         -> RESPCommand
     {
         var arguments: [RESPCommand.Argument] = [
-            .text(move.target.host), .number(move.target.port), "", .number(database), .number(batch.timeout),
+            .text(move.target.host), .number(move.target.port), "", .number(database),
+            .number(Int(batch.timeout.milliseconds)),
         ]
         if replace { arguments.append("REPLACE") }
         return RESPCommand("MIGRATE", arguments: arguments + login + ["KEYS"] + batch.keys.map { .bytes($0) })
@@ -219,29 +215,20 @@ struct KeyMigrator {
         error: RESPServerError,
         login: [RESPCommand.Argument]
     ) async throws(RepairError) -> MigratedKeys {
-        if error.code == "IOERR", batch.attempts < 3 {
+        if error.kind == .transferFailed, batch.attempts < 3 {
             var again = batch
             again.attempts += 1
             return try await send([again], login: login)
         }
         // The owner has just got the slot, and does not serve it yet.
-        if error.description.contains("CLUSTERDOWN"), batch.waits < Self.maxWaits, !Task.isCancelled {
+        if error.kind == .clusterDown, batch.waits < Self.maxWaits, !Task.isCancelled {
             var again = batch
             again.waits += 1
             await connections.clock.wait(for: .milliseconds(250))
             return try await send([again], login: login)
         }
-        if error.description.contains("BUSYKEY") { return MigratedKeys(duplicates: [batch]) }
-        // The target closes the connection if a value exceeds either limit.
-        let hint =
-            error.code == "IOERR" && batch.bytes > 1 << 20
-            ? "The key is about \(batch.bytes >> 20) MiB. Check that proto-max-bulk-len and "
-                + "client-query-buffer-limit are higher on \(target) and its replicas. "
-            : ""
-        throw RepairError(
-            "\(source) could not move a key to \(target): \(error). \(hint)To finish the migration, run "
-                + "rcdoctor fix again or use --resume"
-        )
+        if error.kind == .keyExists { return MigratedKeys(duplicates: [batch]) }
+        throw .migration(.keyRejected(source: source, target: target, bytes: batch.bytes, reply: error))
     }
 
     // MARK: - Keys that both sides have
@@ -259,11 +246,11 @@ struct KeyMigrator {
             database: database
         )
         let outcome = await comparison.run(bytes: batch.bytes)
-        if Task.isCancelled { throw RepairError("interrupted") }
-        if outcome == .deleted { return MigratedKeys() }
+        if Task.isCancelled { throw RepairError.interrupted }
+        if case .deleted = outcome { return MigratedKeys() }
         // Clients read the key on the migrating node while it exists there, so rename it on the importing node.
         let importer = try await importingNode(of: HashSlot.of(key: key))
-        guard outcome == .equal else {
+        guard case .equal = outcome else {
             guard keepsDuplicates, let importer else { return MigratedKeys(conflicts: [key: outcome]) }
             try await rename(key, at: importer)
             return importer == target ? try await send([batch], login: login) : MigratedKeys()
@@ -274,10 +261,10 @@ struct KeyMigrator {
                 [migrateCommand(for: batch, login: login, replace: true)],
                 to: source,
                 database: database,
-                within: .milliseconds(batch.timeout) + .seconds(10)
+                within: batch.timeout + .seconds(10)
             ) : try await connections.sendAsking([RESPCommand("DEL", .bytes(key))], to: source, database: database)
         if let error = replies.first?.error {
-            throw RepairError("\(source) could not merge a key with its identical copy on \(target): \(error)")
+            throw .duplicates(.notMerged(source: source, target: target, reply: error))
         }
         return MigratedKeys(merged: 1)
     }
@@ -299,9 +286,7 @@ struct KeyMigrator {
         for command in [RESPCommand("SET", .bytes(name), "", "NX"), RESPCommand("RENAME", .bytes(key), .bytes(name))] {
             let reply = try await connections.sendAsking([command], to: node, database: database)[0]
             guard reply.isOK else {
-                throw RepairError(
-                    "\(node) could not rename a duplicate key: \(reply.error?.code ?? "the name is taken")"
-                )
+                throw .duplicates(.notRenamed(node, errorCode: reply.error?.code))
             }
         }
         Warnings.report(

@@ -55,8 +55,7 @@ struct SlotMigrator {
                 for node in [source, target] {
                     open.formUnion(try await connections.view(of: node).myself?.openSlots.map(\.slot) ?? [])
                 }
-                let state = open.isEmpty ? "none is open" : "\(open.count) \(open.count == 1 ? "is" : "are") still open"
-                throw RepairError("interrupted: \(done) of \(todo.count) slots are done, and \(state)")
+                throw .migration(.interrupted(doneSlots: done, totalSlots: todo.count, openSlots: open.count))
             }
             let slots = Array(todo[done..<min(done + Self.window, todo.count)])
             done += slots.count
@@ -120,27 +119,12 @@ struct SlotMigrator {
 
     private func conflict(_ keys: [[UInt8]: KeyComparison.Outcome]) async throws(RepairError) -> RepairError {
         let slots = SlotSet(slots: keys.keys.map { HashSlot.of(key: $0) })
-        let slot = slots.min() ?? 0
-        let groups = Dictionary(grouping: keys.values, by: \.self).map { outcome, keys in
-            guard case .unknown(let reason) = outcome else {
-                return "\(keys.count.plural("key")) with different values"
-            }
-            return "\(keys.count.plural("key")) that can't be compared (\(reason))"
+        let conflict = KeyConflict(source: source, target: target, slots: slots, outcomes: Array(keys.values))
+        let migrator = KeyMigrator(connections: connections, move: move)
+        guard let importer = try await migrator.importingNode(of: conflict.firstSlot) else {
+            return .duplicates(.servedByBoth(conflict))
         }
-        let text =
-            "\(source) and \(target) both hold \(groups.sorted().joined(separator: " and ")) in \(slots.named). "
-        guard let importer = try await KeyMigrator(connections: connections, move: move).importingNode(of: slot) else {
-            return RepairError(
-                text + "Both nodes serve clients. List the keys with CLUSTER GETKEYSINSLOT \(slot) 100 on \(source), "
-                    + "delete the unwanted copies with DEL, then run rcdoctor fix again"
-            )
-        }
-        return RepairError(
-            text
-                + "Clients read from \(importer == source ? target : source). To finish without "
-                + "losing data, run rcdoctor fix with --keep-both, which renames each duplicate on \(importer)",
-            cause: .duplicateKeys
-        )
+        return .duplicates(.renamable(conflict, owner: importer == source ? target : source, importer: importer))
     }
 
     // MARK: - Slots that change owners
@@ -170,7 +154,7 @@ struct SlotMigrator {
         // Trust the target's own claim: the target gets SETSLOT first, and has the higher config epoch.
         let lost = move.slots.subtracting(from.slots).subtracting(to.slots)
         guard lost.isEmpty else {
-            throw RepairError("slots \(lost) are no longer owned by either \(source) or \(target)")
+            throw .migration(.ownerChanged(slots: lost, source: source, target: target))
         }
         // The target already owns these slots; the source learned that from gossip, but still has them migrating.
         let stale = from.openSlots.filter {
@@ -184,7 +168,7 @@ struct SlotMigrator {
                 node: source,
                 state: "NODE",
                 id: move.target.id,
-                ignoringError: "only with masters"
+                ignoringError: .notAMaster
             )
         }
         let settled = move.slots.intersection(to.slots).intersection(from.slots).subtracting(set)
@@ -197,7 +181,7 @@ struct SlotMigrator {
 
     private func ownEntry(of node: NodeName) async throws(RepairError) -> ClusterNode {
         guard let own = try await connections.view(of: node).myself else {
-            throw RepairError("CLUSTER NODES on \(node) has no myself entry")
+            throw .node(.noOwnEntry(node))
         }
         return own
     }
@@ -221,7 +205,7 @@ struct SlotMigrator {
             state: "NODE",
             id: move.target.id,
             lane: .handOver,
-            ignoringError: "only with masters"
+            ignoringError: .notAMaster
         )
         // The other masters also learn the new owner from gossip; this only saves clients a redirection.
         await withTaskGroup { group in
@@ -237,10 +221,7 @@ struct SlotMigrator {
     private func requireEmpty(_ slots: [Int]) async throws(RepairError) {
         let left = zip(slots, try await connections.keyCounts(in: slots, at: source, lane: .handOver)).filter { $1 > 0 }
         guard let (slot, keys) = left.first else { return }
-        throw RepairError(
-            "slot \(slot) was not reassigned, because \(source) still holds \(keys.plural("key")) in it, which "
-                + "would be deleted. Run rcdoctor fix again"
-        )
+        throw .migration(.slotNotEmpty(slot: slot, source: source, keys: keys))
     }
 
     private func setSlots(
@@ -249,7 +230,7 @@ struct SlotMigrator {
         state: String,
         id: NodeID?,
         lane: RepairConnections.Lane = .main,
-        ignoringError: String? = nil
+        ignoringError: RESPServerError.Kind? = nil
     ) async throws(RepairError) {
         if slots.isEmpty { return }
         let arguments: [RESPCommand.Argument] = [.text(state)] + (id.map { [.text($0.text)] } ?? [])
@@ -257,8 +238,8 @@ struct SlotMigrator {
         let replies = try await connections.sendAll(commands, to: node, lane: lane, within: .seconds(20))
         for (slot, reply) in zip(slots, replies) {
             guard let error = reply.error else { continue }
-            if let ignoringError, error.description.contains(ignoringError) { continue }
-            throw RepairError("\(node) rejected CLUSTER SETSLOT \(slot) \(state): \(error)")
+            if error.kind == ignoringError { continue }
+            throw .node(.rejected(node, command: "CLUSTER SETSLOT \(slot) \(state)", reply: error))
         }
     }
 
@@ -314,15 +295,12 @@ struct SlotMigrator {
             if isEmpty, try await connections.hiddenKeyCount(at: source) <= hidden { return migrated }
             try await updateSourceSlots(slots, subcommand: "ADDSLOTS")
         }
-        throw RepairError(
-            "clients keep writing to slots \(move.slots) on \(source), although \(target) owns these slots. "
-                + "Stop the clients, then run rcdoctor fix again"
-        )
+        throw .migration(.clientsKeepWriting(slots: move.slots, source: source, target: target))
     }
 
     private func updateSourceSlots(_ slots: [Int], subcommand word: String) async throws(RepairError) {
         let numbers = slots.map { RESPCommand.Argument.number($0) }
         let reply = try await connections.send(RESPCommand("CLUSTER", arguments: [.text(word)] + numbers), to: source)
-        if let error = reply.error { throw RepairError("\(source) rejected CLUSTER \(word): \(error)") }
+        if let error = reply.error { throw .node(.rejected(source, command: "CLUSTER \(word)", reply: error)) }
     }
 }

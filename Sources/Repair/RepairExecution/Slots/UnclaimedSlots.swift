@@ -45,7 +45,7 @@ struct UnclaimedSlots {
             other.map { ["SETSLOT", number, "NODE", .text($0.id.text)] } ?? ["DELSLOTS", number]
         let commands = [["SETSLOT", number, "STABLE"], change].map { RESPCommand("CLUSTER", arguments: $0) }
         if let error = try await connections.sendAll(commands, to: target).compactMap(\.error).first {
-            throw RepairError("\(target) rejected a change to slot \(slot): \(error)")
+            throw .migration(.slotChangeRejected(target, slot: slot, reply: error))
         }
         var senders = [(source, from)]
         for name in move.others where name != source && name != target && other != nil {
@@ -61,10 +61,7 @@ struct UnclaimedSlots {
         }
         let restore = RESPCommand("CLUSTER", arguments: ["SETSLOT", number, "NODE", .text(move.source.id.text)])
         _ = try await connections.send(restore, to: target)
-        throw RepairError(
-            "\(target) receives no cluster bus messages from \(source), so no slot was migrated. Check the bus "
-                + "ports between them, then run rcdoctor fix again"
-        )
+        throw .migration(.noBusMessages(source: source, target: target))
     }
 
     /// MEET makes a node send a packet within 100 ms; where it is refused, the next ping does the same.

@@ -1,0 +1,55 @@
+package import ClusterModel
+import Localization
+import Platform
+import Rules
+
+/// A backup could not be saved or restored.
+package enum BackupError: Error {
+    case restoreInterrupted
+    case slotsWithoutOwner
+    case directoryNotCreated(any Error)
+    case diskFull(directory: String, neededBytes: Int, freeBytes: Int)
+    case fileNotCreated(path: String, error: any Error)
+    case fileNotWritten(path: String, error: any Error)
+    case unreadableFunctions(NodeName, errorCode: String)
+    case unreadableKeys(NodeName, errorCode: String)
+    case keysNotListed(NodeName)
+    case hiddenKeys(NodeName, count: Int)
+    case dataFilesNotFound
+    case failed(NodeName, cause: RepairError)
+    case syncedMeanwhile(NodeName)
+}
+
+extension BackupError: CustomStringConvertible {
+    package var description: String {
+        switch self {
+        case .restoreInterrupted:
+            "the restore was interrupted. Run the command again to restore the remaining keys"
+        case .slotsWithoutOwner:
+            "some of these keys are in slots that have no single owner. Repair the cluster first"
+        case .directoryNotCreated(let error):
+            "\(error)"
+        case .diskFull(let directory, let neededBytes, let freeBytes):
+            "the backup needs about \(Formatter.bytes(Int64(neededBytes))), but \(directory) has only "
+                + "\(Formatter.bytes(Int64(freeBytes))) free. Set XDG_STATE_HOME to a directory with more space"
+        case .fileNotCreated(let path, let error):
+            "\(path): \(error)"
+        case .fileNotWritten(let path, let error):
+            "\(path): \(SystemReason.of(error))"
+        case .unreadableFunctions(let node, let errorCode):
+            "cannot read the functions of \(node): \(errorCode)"
+        case .unreadableKeys(let node, let errorCode):
+            "cannot read the keys of \(node): \(errorCode)"
+        case .keysNotListed(let node):
+            "cannot list the keys of \(node)"
+        case .hiddenKeys(let node, let count):
+            "\(node) has \(count.plural("unreadable key")) in slots that it does not own"
+        case .dataFilesNotFound:
+            "the data files could not be located"
+        case .failed(let node, let cause):
+            "the backup of \(node) failed: \(cause)"
+        case .syncedMeanwhile(let node):
+            "\(node) has synced during the backup, which may be incomplete"
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package import ClusterModel
+import Localization
+package import RepairPlanning
+
+/// Why a step's command was not sent, or got no reply.
+package enum StepError: Error {
+    case loopbackAddress(command: String, host: String, node: NodeName)
+    case memoryShortage(MemoryShortage)
+    case valueNotUTF8([CommandWord])
+    case notACommand([CommandWord])
+    case unknownPassword([CommandWord])
+    case forgottenNodeOwnsSlots(id: NodeID, slots: SlotSet, observer: NodeName)
+    case guardFailed(Condition)
+    case refusedByGate(GateRefusal)
+    case riskNotConfirmed(Gate.Verdict)
+    case outcomeUnknown(cause: RepairError)
+}
+
+extension StepError: CustomStringConvertible {
+    package var description: String {
+        switch self {
+        case .loopbackAddress(let command, let host, let node):
+            "\(command) was not sent, because \(node) is on another host, where \(host) refers to "
+                + "that host itself. Specify the addresses that the nodes use to reach each other"
+        case .memoryShortage(let reason):
+            reason.description
+        case .valueNotUTF8(let arguments):
+            "a value in \(arguments.shown) is not valid UTF-8. Run this command manually"
+        case .notACommand(let arguments):
+            "not a command: \(arguments.shown)"
+        case .unknownPassword(let arguments):
+            "rcdoctor does not have the password for this command: \(arguments.shown)"
+        case .forgottenNodeOwnsSlots(let id, let slots, let observer):
+            "node \(id.short) still owns slots \(slots.shortened), according to \(observer). Forgetting it would "
+                + "leave these slots without an owner"
+        case .guardFailed(let condition):
+            "precondition failed: expected that \(condition)"
+        case .refusedByGate(let refusal):
+            refusal.description
+        case .riskNotConfirmed(let verdict):
+            "the step is destructive, and you have not confirmed that risk. \(verdict.warning(in: .current))"
+        case .outcomeUnknown(let cause):
+            "\(cause). The command may or may not have run"
+        }
+    }
+}
