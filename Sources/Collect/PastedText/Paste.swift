@@ -69,7 +69,7 @@ package struct Paste: Sendable {
             if list.acceptsRaw(line, after: prompt?.command ?? "") { list.add([""], isRaw: true) }
             return
         }
-        if let log = line.label.map({ labelledLogs[$0] }) ?? currentLog, logs[log].appendContinuation(line) { return }
+        if let log = logIndex(for: line.label), logs[log].appendContinuation(line) { return }
         if let found = PastedLog.lines(in: line) { return addLog(found.lines, label: found.label) }
         if line.label != label {
             endReply()
@@ -148,10 +148,16 @@ package struct Paste: Sendable {
         return !entries.isEmpty
     }
 
+    /// The log that a line continues; a line without a label continues the current log.
+    private func logIndex(for label: String?) -> Int? {
+        guard let label else { return currentLog }
+        return labelledLogs[label]
+    }
+
     private mutating func addLog(_ lines: [String], label: String?) {
         if !nodes.isEmpty || !info.entries.isEmpty || !list.isEmpty { endReply() }
         isAnswered = true
-        if let known = label.map({ labelledLogs[$0] }) ?? currentLog { return logs[known].add(lines) }
+        if let known = logIndex(for: label) { return logs[known].add(lines) }
         guard logs.count < Self.maxCount else { return }
         var speaker = prompt?.command.isEmpty == true ? prompt?.speaker ?? Speaker() : Speaker()
         speaker.label = label ?? speaker.label

@@ -76,7 +76,8 @@ struct AdviceFacts {
 
     /// `valkey` or `redis`; an unreachable node is assumed to match the others.
     func flavour(of node: NodeName?) -> String {
-        self[node, "flavour"] ?? self[running.first, "flavour"] == "valkey" ? "valkey" : "redis"
+        let flavour = self[node, "flavour"] ?? self[running.first, "flavour"]
+        return flavour == "valkey" ? "valkey" : "redis"
     }
 
     /// The value of a property, with spaces between the items of a list; nil or empty if it is not known.

@@ -63,7 +63,8 @@ struct AdviceResolver {
         let arguments = step.arguments.map { self.arguments(from: $0, isShell: step.kind == .shell) }
         let names = [value(of: "node"), finding?.nodes.first?.text, value(of: "machine")].compactMap(\.self)
         let subject = names.first { !$0.hasPrefix("node ") } ?? ""
-        let target = step.nodes.map(argument) ?? (ShellLine.accepts(subject) ? subject : nil)
+        let defaultTarget = ShellLine.accepts(subject) ? subject : nil
+        let target = if let placeholder = step.nodes { argument(for: placeholder) } else { defaultTarget }
         guard let kind = step.kind, !arguments.contains(nil), let target else { return nil }
         // A finding about a host names none of its nodes.
         let nodes = Self.items(in: target).filter { $0 != Self.anyNode.text }.map { name in

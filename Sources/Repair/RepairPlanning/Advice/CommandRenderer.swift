@@ -140,7 +140,8 @@ struct CommandRenderer {
             // The container has its own certificates, and lacks the operator's environment.
             let user = options.drop { $0 != "--user" }.prefix(2)
             if container.clientOptions.count > 1 { options = container.clientOptions.map(ShellWord.quoted) + user }
-            let isLocked = facts[node, "auth_required"] ?? facts[facts.running.first, "auth_required"] == "1"
+            let authRequired = facts[node, "auth_required"] ?? facts[facts.running.first, "auth_required"]
+            let isLocked = authRequired == "1"
             let needed = container.clientOptions.prefix(1) + (isLocked || password != nil ? ["--askpass"] : [])
             options = options + needed.filter { !options.contains($0) }
             password = nil

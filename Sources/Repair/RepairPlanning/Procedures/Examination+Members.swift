@@ -175,7 +175,8 @@ extension Examination {
     /// The node with this ID or, after a failover, the master that it replicates from now.
     func master(of id: NodeID) -> NodeSample? {
         let node = member(sample.name(of: id))
-        return node?.nodes?.myself?.masterID.map { member(sample.name(of: $0)) } ?? node
+        guard let masterID = node?.nodes?.myself?.masterID else { return node }
+        return member(sample.name(of: masterID))
     }
 
     /// The master of the shard to which a node belonged before it was reset.
