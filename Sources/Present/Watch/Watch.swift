@@ -288,7 +288,7 @@ package struct Watch {
                 pod: old.pod,
                 memory: info?.integer("used_memory"),
                 clients: info?.integer("connected_clients"),
-                lag: nodes[NodeName(old.node)].flatMap { lags[$0.replicationEndpoint().description] } ?? old.lag,
+                lag: nodes[NodeName(old.node)].flatMap { lags[$0.addressAsReplica.description] } ?? old.lag,
                 latency: nodes[NodeName(old.node)]?.replyMilliseconds,
                 counters: NodeMetrics.counterFields.compactMapValues { info?.integer($0) }
             )

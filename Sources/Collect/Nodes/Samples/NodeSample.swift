@@ -305,19 +305,10 @@ extension NodeSample {
         return ports.announcedBus == ports.bus ? own.busPort ?? ports.bus : ports.bus
     }
 
-    /// Converts an address of this node to the one that `sender` must be given for a purpose.
-    ///
-    /// - Parameter sender: if its settings are unknown, they are assumed to be those of this node.
-    package func address(_ address: Endpoint, for purpose: NodePorts.Purpose, from sender: NodeSample? = nil)
-        -> Endpoint
-    {
+    /// The address under which its master is likely to list it.
+    package var addressAsReplica: Endpoint {
         let ports = ports
-        return ports.address(address, usingTLS: sender?.ports.usesTLS[purpose] ?? ports.usesTLS[purpose])
-    }
-
-    /// The address under which replicas and Sentinels know it.
-    package func replicationEndpoint(from sender: NodeSample? = nil) -> Endpoint {
-        address(internalEndpoints.first ?? endpoint, for: .replication, from: sender)
+        return ports.address(internalEndpoints.first ?? endpoint, usingTLS: ports.usesTLS[.replication])
     }
 
     /// The offset from the port type (TLS or plain) that the node lists for peers to the type that this scan uses.

@@ -4,7 +4,6 @@ package import RepairPlanning
 
 /// Why a step's command was not sent, or got no reply.
 package enum StepError: Error {
-    case loopbackAddress(command: String, host: String, node: NodeName)
     case memoryShortage(MemoryShortage)
     case valueNotUTF8([CommandWord])
     case notACommand([CommandWord])
@@ -19,9 +18,6 @@ package enum StepError: Error {
 extension StepError: CustomStringConvertible {
     package var description: String {
         switch self {
-        case .loopbackAddress(let command, let host, let node):
-            "\(command) was not sent, because \(node) is on another host, where \(host) refers to "
-                + "that host itself. Specify the addresses that the nodes use to reach each other"
         case .memoryShortage(let reason):
             reason.description
         case .valueNotUTF8(let arguments):

@@ -29,8 +29,8 @@ enum FileEditor {
             }
             let base = name == "requirepass" ? withoutOpenDefaultUser(old) : old
             return Data(ConfigFile(bytes: base).setting(name, toValueOf: from, in: sourceFile).bytes)
-        case .startAsReplica(let host, let port):
-            return settingRole(in: old, master: Endpoint(host: host, port: port))
+        case .startAsReplica(let master):
+            return settingRole(in: old, master: master.endpoint)
         case .startAsMaster:
             return settingRole(in: old, master: nil)
         case .rebuild(let peer, let port):

@@ -44,8 +44,6 @@ actor RepairConnections {
     nonisolated var clock: any MonotonicClock { access.clock }
     /// Nodes by name, with the address at which they were reached.
     let endpoints: [NodeName: Endpoint]
-    /// Local nodes that are known by a loopback address; only these nodes may be sent a loopback address.
-    private let localNodes: Set<NodeName>
     /// Nodes whose files and processes are on this host.
     let nodesOnThisHost: Set<NodeName>
     private var vault: SecretVault
@@ -63,7 +61,6 @@ actor RepairConnections {
         let nodes = examination.sample.nodes
         self.access = access
         endpoints = Dictionary(nodes.map { ($0.name, $0.endpoint) }) { first, _ in first }
-        localNodes = Set(nodes.filter(\.isOnLoopback).map(\.name))
         nodesOnThisHost = examination.hosts.localNodes
         vault = examination.vault
         for node in nodes {
@@ -133,7 +130,6 @@ actor RepairConnections {
         database: Int = 0,
         within: Duration = .seconds(10)
     ) async throws(RepairError) -> [RESPValue] {
-        for command in commands { try refuseLocalAddress(in: command, to: node) }
         let line = ConnectionKey(node: node, lane: lane, database: database)
         // An unstructured task is not cancelled with its parent.
         let work = Task {
@@ -233,22 +229,6 @@ actor RepairConnections {
             .node(.oversizedReply(node))
         default: .node(.connection(error))
         }
-    }
-
-    /// Throws if the command would give a loopback address to a node on another host.
-    ///
-    /// A server pointed at 127.0.0.1 reaches itself, and gossips that address to all others.
-    func refuseLocalAddress(in command: RESPCommand, to node: NodeName) throws(RepairError) {
-        let hostArgument: (name: String, place: Int)? =
-            switch (command.name, command.keyword(at: 1)) {
-            case ("CLUSTER", "MEET"): ("CLUSTER MEET", 2)
-            case ("MIGRATE", _): ("MIGRATE", 1)
-            default: nil
-            }
-        guard let hostArgument, let host = command.keyword(at: hostArgument.place)?.lowercased(),
-            Endpoint(host: host, port: 1).isOnlyLocal, !localNodes.contains(node)
-        else { return }
-        throw .step(.loopbackAddress(command: hostArgument.name, host: host, node: node))
     }
 
     // MARK: - Queries

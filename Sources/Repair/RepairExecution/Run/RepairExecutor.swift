@@ -381,7 +381,6 @@ package struct RepairExecutor: Sendable {
             for arguments in try await currentActions(of: step).flatMap(\.commands) {
                 commands.append(try await connections.command(arguments))
             }
-            for command in commands { try await connections.refuseLocalAddress(in: command, to: step.node) }
         } catch {
             return .failure(error)
         }
@@ -420,7 +419,7 @@ package struct RepairExecutor: Sendable {
         let replicas = ReplicationInfo(InfoText(reply.string ?? ""))?.replicas.filter { $0.port == planned.port } ?? []
         // The step's guard has shown that the target is connected, so a single replica with its port is the target.
         guard replicas.count == 1 else { return step.actions }
-        return step.actions.dropLast() + [.switchOver(Endpoint(host: replicas[0].ip, port: planned.port))]
+        return step.actions.dropLast() + [.switchOver(PeerAddress(listedByReceiver: replicas[0]))]
     }
 
     private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {

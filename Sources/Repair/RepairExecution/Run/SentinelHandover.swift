@@ -75,11 +75,11 @@ struct SentinelHandover {
     }
 
     /// Returns the address of the replica that has become a master.
-    private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> Endpoint {
+    private func awaitPromotion(until deadline: ContinuousClock.Instant) async throws(RepairError) -> PeerAddress {
         while connections.clock.now < deadline {
             for (replica, address) in plan.successors
             where (try? await connections.holds(Condition(replica, kind: .isMaster))) == true {
-                if let endpoint = Endpoint(address) { return endpoint }
+                return address
             }
             await connections.clock.wait(for: .milliseconds(10))
         }

@@ -202,7 +202,7 @@ struct KeyMigrator {
         -> RESPCommand
     {
         var arguments: [RESPCommand.Argument] = [
-            .text(move.target.host), .number(move.target.port), "", .number(database),
+            .text(move.target.address.host), .number(move.target.address.port), "", .number(database),
             .number(Int(batch.timeout.milliseconds)),
         ]
         if replace { arguments.append("REPLACE") }

@@ -195,12 +195,17 @@ struct CommandRenderer {
         guard let address = addresses.first, let peer = facts.examination.member(NodeName(address)) else {
             return command
         }
+        let purpose: PeerAddress.Purpose =
+            switch command.first {
+            case "CLUSTER": .membership
+            case "MIGRATE": .migration
+            default: .replication
+            }
+        let target = facts.examination.peerAddress(address, of: peer, for: sender, purpose: purpose)
         if case .meet(_, nil) = Action(command.map { .text($0) }) {
-            return Action.meet(peer, at: address).argv.map(\.shown)
+            return Action.meet(peer, at: target).argv.map(\.shown)
         }
-        let purpose: NodePorts.Purpose = ["CLUSTER", "MIGRATE"].contains(command.first) ? .cluster : .replication
-        let port = peer.address(address, for: purpose, from: facts.examination.member(sender)).port
-        return command.replacing([address.host, String(address.port)], with: [address.host, String(port)])
+        return command.replacing([address.host, String(address.port)], with: [target.host, String(target.port)])
     }
 
     // MARK: - Processes and logs

@@ -118,10 +118,7 @@ package struct Gate: Sendable {
     private var authentication: AuthenticationModel?
     /// The nodes on which earlier actions have changed the outgoing or the accepted credentials.
     private var newLogins: (sent: Set<NodeName>, accepted: Set<NodeName>) = ([], [])
-    /// The local ends of tunnels, which servers can't use to reach each other.
-    private var tunnels: Set<Endpoint> = []
-    /// The nodes on other hosts, where a loopback address means a different server than it does for rcdoctor.
-    private var remoteNodes: Set<NodeName> = []
+    private var reachability = Reachability()
     private var unqueried = UnqueriedMembers()
     /// The replicas whose next sync an earlier action has evaluated, while the replication IDs still showed the order.
     private var superseded: Set<NodeName> = []
@@ -136,11 +133,7 @@ package struct Gate: Sendable {
         lost = examination.lost
         if examination.namesWithClusterView.isEmpty { authentication = examination.authentication }
         let nodes = examination.sample.nodes
-        // Where all servers are on one host, a tunnel may have the port of the server behind it.
-        tunnels = Set(nodes.filter(\.isBehindTunnel).map(\.endpoint)).subtracting(nodes.flatMap(\.internalEndpoints))
-        // A replica that already replicates over loopback is on the host of its master.
-        let remote = nodes.filter { !$0.endpoint.isOnlyLocal && $0.masterAddress?.isOnlyLocal != true }
-        remoteNodes = examination.kind == .live ? Set(remote.map(\.name)).subtracting(examination.hosts.localNodes) : []
+        reachability = Reachability(examination)
         unqueried = UnqueriedMembers(examination)
         for node in nodes {
             guard let info = node.info else { continue }
@@ -153,15 +146,11 @@ package struct Gate: Sendable {
     /// Computes the verdict on running an action on a node; nothing is sent.
     package func evaluate(_ action: Action, on node: NodeName) -> Verdict {
         var verdict = Verdict()
-        if let address = action.address, tunnels.contains(address) {
-            verdict.refusal = .tunnelAddress(address, receiver: node)
-            return verdict
-        }
         if action.replacesMaster, let back = lost?.sorted().first(where: { copies[$0].process != nil }) {
             verdict.refusal = .lostNodeResponds(back)
             return verdict
         }
-        verdict.refusal = objection(toAddressIn: action, on: node) ?? objection(toRoleChangeBy: action, on: node)
+        verdict.refusal = reachability.refusal(of: action, on: node) ?? objection(toRoleChangeBy: action, on: node)
         if verdict.refusal != nil { return verdict }
         switch action {
         case .saveCopy:
@@ -275,15 +264,6 @@ package struct Gate: Sendable {
         case .move(let move): evaluate(move, into: &verdict)
         }
         return refusingUnsaved(verdict)
-    }
-
-    private func objection(toAddressIn action: Action, on node: NodeName) -> GateRefusal? {
-        switch action {
-        case .replicaOf, .sentinelMonitor, .onHost(.edit):
-            guard let address = action.address, address.isOnlyLocal, remoteNodes.contains(node) else { return nil }
-            return .loopbackAddress(address, receiver: node)
-        default: return nil
-        }
     }
 
     /// Why the action must not decide which server outside a cluster is the master.
@@ -558,13 +538,13 @@ package struct Gate: Sendable {
         switch edit {
         case .startAsMaster: break
         case .set(let name, let value) where Action.set(name, .text(value)).effects.isEmpty: break
-        case .startAsReplica(let host, let port):
+        case .startAsReplica(let address):
             verdict.risk = .disruptive
             if copies[node].process?.isMaster == true {
                 verdict.refusal = .startedAsMaster(node)
             }
             // A supervisor may start the server at any time after the edit.
-            let master = copies[copies.node(at: Endpoint(host: host, port: port))]
+            let master = copies[copies.node(at: address)]
             for copy in datasets(behind: node, following: master.node) {
                 evaluateSync(copy, from: master, into: &verdict)
             }

@@ -225,19 +225,21 @@ struct HandoverPlanner {
         let warning = language.localized(
             "Without Sentinel, clients get READONLY errors until you point them at \(successor.name)."
         )
+        let listed = state.links[successor.name].map {
+            examination.peerAddress($0.address, usedBy: master, for: master.name)
+        }
+        let target = listed ?? examination.peerAddress(of: successor, for: master.name, purpose: .replication)
         var handover = step(
             on: master.name,
             title: language.localized("promote \(successor.name) in place of \(master.name)"),
-            action: .switchOver(
-                state.links[successor.name]?.address ?? examination.replicationAddress(of: successor, for: master.name)
-            ),
+            action: .switchOver(target),
             notes: [warning] + caveats(of: successor.name)
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
         handover.checks = [Condition(successor.name, kind: .isMaster), demotion(of: master)]
         let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
         let following = others.compactMap(examination.member).flatMap { replica in
-            let address = examination.replicationAddress(of: successor, for: replica.name)
+            let address = examination.peerAddress(of: successor, for: replica.name, purpose: .replication)
             var step = step(
                 on: replica.name,
                 title: language.localized("replicate from the new master"),
@@ -254,7 +256,7 @@ struct HandoverPlanner {
         throws(PlanningError) -> [RepairStep]
     {
         let files = ConfigEdits(examination.store, language: language)
-        var successors: [NodeName: Endpoint] = [:]
+        var successors: [NodeName: PeerAddress] = [:]
         var obstacles: [String] = []
         var rewritten: [NodeName] = []
         for replica in sentinel.members where replica != master.name {
@@ -263,7 +265,8 @@ struct HandoverPlanner {
             guard entry.integer("slave-priority") != 0 || state.copies[replica].noFailoverSetting == nil else {
                 continue
             }
-            successors[replica] = entry.endpoint
+            // A Sentinel learns the addresses of the replicas from their master.
+            successors[replica] = entry.endpoint.map { examination.peerAddress($0, usedBy: master, for: master.name) }
             let problem =
                 drained.contains(replica)
                 ? language.localized("The replica \(replica) is being drained, too.")
@@ -318,7 +321,7 @@ struct HandoverPlanner {
         )
         step.handover = RepairStep.Handover(
             master: master.name,
-            successors: successors.mapValues(\.description),
+            successors: successors,
             catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5),
             editedFiles: editedFiles.isEmpty ? nil : editedFiles
         )

@@ -97,7 +97,7 @@ extension RepairStep {
     }
 
     fileprivate func needs(in examination: Examination) -> [Need] {
-        let peers = [action.address.map(NodeName.init), move?.target.node].compactMap(\.self)
+        let peers = [action.address.map { NodeName($0.endpoint) }, move?.target.node].compactMap(\.self)
         let parties = [node] + peers
         let stopped = (saves ?? []).filter { examination.member($0) == nil }
         let functions: [String] =

@@ -23,7 +23,7 @@ package enum Action: Sendable, Hashable {
     case sentinelSet(group: String, name: String, CommandWord)
     case sentinelReset(group: String)
     case sentinelRemove(group: String)
-    case sentinelMonitor(group: String, Endpoint, quorum: Int)
+    case sentinelMonitor(group: String, PeerAddress, quorum: Int)
     /// CLUSTER FAILOVER, on a replica.
     case failover(Failover)
     /// CLUSTER REPLICATE.
@@ -31,12 +31,12 @@ package enum Action: Sendable, Hashable {
     /// REPLICAOF NO ONE.
     case promote
     /// REPLICAOF.
-    case replicaOf(Endpoint)
+    case replicaOf(PeerAddress)
     /// FAILOVER TO, on a master outside of a cluster: it changes roles with a replica that has caught up.
-    case switchOver(Endpoint)
+    case switchOver(PeerAddress)
     /// SENTINEL FAILOVER of the group with this name.
     case sentinelFailover(String)
-    case meet(Endpoint, busPort: Int?)
+    case meet(PeerAddress, busPort: Int?)
     case forget(NodeID)
     /// CLUSTER RESET, which a master with keys refuses; a replica drops its keys.
     case reset(isHard: Bool)
@@ -135,15 +135,20 @@ package enum Action: Sendable, Hashable {
     }
 
     /// The address that the action makes its node connect to.
-    package var address: Endpoint? {
+    package var address: PeerAddress? {
         switch self {
         case .replicaOf(let address), .switchOver(let address), .meet(let address, _),
             .sentinelMonitor(_, let address, _):
             address
-        case .move(let move): Endpoint(host: move.target.host, port: move.target.port)
+        case .move(let move): move.target.address
         case .onHost(.edit(let step, _)):
-            if case .startAsReplica(let host, let port) = step.edit { Endpoint(host: host, port: port) } else { nil }
-        default: nil
+            if case .startAsReplica(let master) = step.edit { master } else { nil }
+        // Listed in full, so that a new action with an address can't bypass the gate's check.
+        case .set, .rewriteConfig, .setUser, .deleteUser, .saveUsers, .sentinelSet, .sentinelReset, .sentinelRemove,
+            .failover, .replicate, .promote, .sentinelFailover, .forget, .reset, .addSlots, .addSlotRange, .deleteSlots,
+            .flushSlots, .assignSlot, .openSlots, .closeSlots, .setEpoch, .bumpEpoch, .saveNodesConf, .unpause,
+            .killScript, .flushScripts, .loadLibrary, .deleteLibrary, .erase, .shutDown, .onHost, .saveCopy, .unknown:
+            nil
         }
     }
 
@@ -153,7 +158,9 @@ package enum Action: Sendable, Hashable {
         let first = texts.first?.uppercased() ?? ""
         func text(_ index: Int) -> String { index < texts.count ? texts[index] : "" }
         func slot(_ index: Int) -> Int? { Int(text(index)).flatMap { SlotSet.all.contains($0) ? $0 : nil } }
-        func address(_ index: Int) -> Endpoint? { Int(text(index + 1)).map { Endpoint(host: text(index), port: $0) } }
+        func address(_ index: Int) -> PeerAddress? {
+            Int(text(index + 1)).map { PeerAddress(parsedFromCommand: Endpoint(host: text(index), port: $0)) }
+        }
         var slots: SlotSet? {
             let numbers = texts.indices.dropFirst(2).compactMap(slot)
             return numbers.count == texts.count - 2 ? SlotSet(numbers.map { $0...$0 }) : nil

@@ -12,7 +12,7 @@ package struct FileStep: Sendable, Hashable, Codable {
         /// Rebuilds a node's nodes.conf from a peer's.
         case rebuild(peer: String, port: Int)
         /// Sets `replicaof`.
-        case startAsReplica(host: String, port: Int)
+        case startAsReplica(of: PeerAddress)
         /// Removes `replicaof`.
         case startAsMaster
     }
@@ -39,7 +39,7 @@ package struct FileStep: Sendable, Hashable, Codable {
         case .set(let name, let value): "\(name) \(value)"
         case .copySecret(let name, let from, _): "\(name) <\(from)>"
         case .rebuild(let peer, _): "rebuild from \(peer)"
-        case .startAsReplica(let host, let port): "replicaof \(host) \(port)"
+        case .startAsReplica(let master): "replicaof \(master.host) \(master.port)"
         case .startAsMaster: "remove replicaof"
         }
     }

@@ -9,7 +9,7 @@ package struct RepairStep: Sendable, Hashable, Codable {
     package struct Handover: Sendable, Hashable, Codable {
         package let master: NodeName
         /// The replicas that the Sentinel may promote, each with the address that the Sentinel has for it.
-        package let successors: [NodeName: String]
+        package let successors: [NodeName: PeerAddress]
         /// The time allowed for catching up; a pause of down-after-milliseconds would make the master appear down.
         package let catchUpMilliseconds: Int
         /// The paths of the config files whose pending edits are put back after the failover, by server.

@@ -10,18 +10,10 @@ package struct SlotMove: Sendable, Hashable, Codable {
     }
 
     /// A master, with the address at which the other master reaches it.
-    package struct MigrationPeer: Sendable, Hashable, Codable {
-        package var node: NodeName
-        package var id: NodeID
-        package var host: String
-        package var port: Int
-
-        package init(node: NodeName, id: NodeID, host: String, port: Int) {
-            self.node = node
-            self.id = id
-            self.host = host
-            self.port = port
-        }
+    package struct MigrationPeer: Sendable, Hashable {
+        package let node: NodeName
+        package let id: NodeID
+        package let address: PeerAddress
     }
 
     package var kind: Kind
@@ -45,5 +37,25 @@ package struct SlotMove: Sendable, Hashable, Codable {
     /// The pseudo-command that represents the migration in plans and journals.
     package var argv: [CommandWord] {
         .plain("MOVE", kind == .slots ? "SLOTS" : "KEYS-OF-SLOTS", slots.description, "TO", target.node.text)
+    }
+}
+
+/// Plans and journals store the host and the port as separate values.
+extension SlotMove.MigrationPeer: Codable {
+    private struct Record: Codable {
+        let node: NodeName
+        let id: NodeID
+        let host: String
+        let port: Int
+    }
+
+    package init(from decoder: any Decoder) throws {
+        let record = try Record(from: decoder)
+        let address = PeerAddress(parsedFromCommand: Endpoint(host: record.host, port: record.port))
+        self.init(node: record.node, id: record.id, address: address)
+    }
+
+    package func encode(to encoder: any Encoder) throws {
+        try Record(node: node, id: id, host: address.host, port: address.port).encode(to: encoder)
     }
 }

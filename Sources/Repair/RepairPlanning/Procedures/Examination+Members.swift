@@ -91,46 +91,11 @@ extension Examination {
     /// The servers that reject rcdoctor's password, or require one.
     var lockedNodes: [NodeSample] { sample.nodes.filter { $0.state == .wrongPassword || $0.state == .noPassword } }
 
-    /// The address at which `other` can reach `node`.
-    ///
-    /// Prefers the address that members already use for it, then the one at which it was scanned, then the announced
-    /// one.
-    ///
-    /// Nil if every known address would point another host to itself.
-    func address(of node: NodeSample, for other: NodeSample) -> Endpoint? {
-        // A link to an address that the node has left may still count as connected.
-        let dead = Set(
-            sample.probes.filter { $0.kind == .announcedAddress && $0.node == node.name && !$0.ok }.map(\.target)
-        )
-        let used = node.id.flatMap { id in
-            clusterMembers.lazy.compactMap { $0.nodes?[id] }.first { line in
-                guard line.isResponsive, !line.isMyself, let address = line.endpoint else { return false }
-                // The address may be reachable only by the nodes, in which case no ping is pending.
-                return !dead.contains(address.description)
-                    || line.pingSent == 0 && address == node.nodes?.myself?.endpoint
-            }?.endpoint
-        }
-        let known = [used].compactMap { $0 } + node.internalEndpoints
-        return known.first { !$0.isOnlyLocal } ?? (other.isOnLoopback ? known.first : nil)
-    }
-
-    /// The address of a server outside a cluster that `receiver` is given in REPLICAOF or SENTINEL MONITOR.
-    ///
-    /// If rcdoctor has reached the server on loopback, this is an address that other hosts use for it. If there is no
-    /// such address, the gate refuses to send the loopback address to another host.
-    func replicationAddress(of node: NodeSample, for receiver: NodeName) -> Endpoint {
-        let own = node.replicationEndpoint(from: member(receiver))
-        guard own.isOnlyLocal, receiver.endpoint?.isOnlyLocal != true else { return own }
-        let alias = sample.aliases.first { $0.node == node.name && !$0.address.isOnlyLocal }
-        return alias.map { node.address($0.address, for: .replication, from: member(receiver)) } ?? own
-    }
-
     /// The source or target of a slot migration, at the address that its peer has for it.
     func party(_ node: NodeSample, knownTo other: NodeSample) -> SlotMove.MigrationPeer? {
         guard let id = node.id else { return nil }
-        let advertised = other.nodes?[id]?.endpoint ?? node.internalEndpoints.first ?? node.endpoint
-        let address = node.address(advertised, for: .cluster, from: other)
-        return SlotMove.MigrationPeer(node: node.name, id: id, host: address.host, port: address.port)
+        let address = peerAddress(of: node, for: other.name, purpose: .migration)
+        return SlotMove.MigrationPeer(node: node.name, id: id, address: address)
     }
 
     func move(_ kind: SlotMove.Kind, slots: SlotSet, from source: NodeSample, to target: NodeSample) -> SlotMove? {

@@ -51,7 +51,7 @@ struct ClusterRecovery {
         }
         if let member = examination.clusterMembers.first,
             let node = examination.sample.nodes.first(where: {
-                $0.isNew && examination.address(of: $0, for: member) == nil
+                $0.isNew && examination.introduction(of: $0, to: member) == nil
             })
         {
             return language.localized(
@@ -330,13 +330,13 @@ struct ClusterRecovery {
     }
 
     private func introduce(_ node: NodeSample, to members: [NodeSample]) -> [RepairStep] {
-        guard let introducer = members.first, let address = examination.address(of: node, for: introducer) else {
+        guard let introducer = members.first, let meet = examination.introduction(of: node, to: introducer) else {
             return []
         }
         var step = Recovery.step(
             on: introducer.name,
             title: "introduce \(node.name) to the cluster",
-            action: .meet(node, at: address)
+            action: meet
         )
         step.checks = members.map { Condition($0.name, kind: .knows(members.compactMap(\.id))) }
         return [step]

@@ -151,7 +151,7 @@ struct ReplicationRecovery {
         }
         guard hasScripts || examination.requiresPassword(replica) && examination.acceptedPassword(at: [replica]) == nil
         else { return nil }
-        let address = examination.replicationAddress(of: replica, for: sentinel.node)
+        let address = examination.peerAddress(of: replica, for: sentinel.node, purpose: .replication)
         return language.localized(
             """
             the Sentinels don't list the replica \(name), and SENTINEL MONITOR would discard their script or user \
@@ -261,7 +261,7 @@ struct ReplicationRecovery {
         sentinels.flatMap { sentinel -> [RepairStep] in
             guard let entry = examination.entry(of: sentinel), let quorum = entry.integer("quorum") else { return [] }
             let group = sentinel.group
-            let address = examination.replicationAddress(of: master, for: sentinel.node)
+            let address = examination.peerAddress(of: master, for: sentinel.node, purpose: .replication)
             var actions: [Action] = [
                 .sentinelRemove(group: group), .sentinelMonitor(group: group, address, quorum: quorum),
             ]
@@ -315,7 +315,7 @@ struct ReplicationRecovery {
 
     private func follow(_ master: NodeSample, nodes: [NodeSample]) -> [RepairStep] {
         nodes.filter { $0.name != master.name }.flatMap { node -> [RepairStep] in
-            let address = examination.replicationAddress(of: master, for: node.name)
+            let address = examination.peerAddress(of: master, for: node.name, purpose: .replication)
             var step = Recovery.step(on: node.name, title: "replicate from \(master.name)", action: .replicaOf(address))
             // A wrong password may have disconnected the replica, and must not stop the recovery.
             if node.replicationUser == nil, let password = examination.acceptedPassword(at: [master]),

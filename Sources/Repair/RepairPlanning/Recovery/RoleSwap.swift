@@ -42,7 +42,7 @@ struct RoleSwap {
 
     /// The steps that make a running master a replica of its own replica.
     var demotion: [RepairStep] {
-        let address = examination.replicationAddress(of: replica, for: master)
+        let address = examination.peerAddress(of: replica, for: master, purpose: .replication)
         var follow = step(
             on: master,
             title: "stop accepting writes, and sync from \(replica.name)",
@@ -61,7 +61,10 @@ struct RoleSwap {
     func plan(starting startup: [RepairStep] = []) -> ProcedureResult {
         let copies = examination.copies
         let directReplica = copies.chain(from: replica.name).last { copies[$0].master == master }
-        guard let address = examination.member(directReplica)?.masterAddress ?? master.endpoint else {
+        let used = examination.member(directReplica).flatMap { direct in
+            direct.masterAddress.map { examination.peerAddress($0, usedBy: direct, for: replica.name) }
+        }
+        guard let address = used ?? examination.peerAddress(ofMaster: master, for: replica.name) else {
             return ProcedureResult()
         }
         var promote = step(on: replica.name, title: "promote the replica with the most recent data", action: .promote)
@@ -85,7 +88,7 @@ struct RoleSwap {
         return requiringAccess(steps + handBack(to: address), grantsAt: reversal.count)
     }
 
-    private func handBack(to address: Endpoint) -> [RepairStep] {
+    private func handBack(to address: PeerAddress) -> [RepairStep] {
         let passwords = credentials(of: replica.name, for: master)
         var failover = step(on: replica.name, title: "make \(master) the master again", action: .switchOver(address))
         failover.guards = [Condition(master, kind: .linkUp)]
@@ -100,7 +103,8 @@ struct RoleSwap {
         if let former = replica.masterAddress,
             upstream.node == master ? !former.hostIsAddress : upstream.process?.linkIsUp == true
         {
-            var follow = step(on: replica.name, title: "restore the original replicaof", action: .replicaOf(former))
+            let original = examination.peerAddress(former, usedBy: replica, for: replica.name)
+            var follow = step(on: replica.name, title: "restore the original replicaof", action: .replicaOf(original))
             follow.first = credentialChanges(of: replica.name, for: upstream.node)
             follow.checks = [Condition(replica.name, kind: .linkUp)]
             follow.checkWithin = Self.syncMilliseconds

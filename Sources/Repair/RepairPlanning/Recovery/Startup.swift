@@ -163,15 +163,14 @@ enum Startup {
         {
             return []
         }
-        let running = examination.member(master).map { examination.replicationAddress(of: $0, for: node) }
-        guard let address = running ?? master.endpoint else { return [] }
+        guard let address = examination.peerAddress(ofMaster: master, for: node) else { return [] }
         var edits: [RepairStep] = []
         if config.master == nil, config.text("replica-read-only")?.lowercased() == "no" {
             let change = FileStep.Edit.set(name: "replica-read-only", value: "yes")
             edits.append(edit(config.file, on: node, change: change, title: RoleSwap.readOnlyTitle))
         }
         let title = "make the server start as a replica of \(master), so that it accepts no writes"
-        let change = FileStep.Edit.startAsReplica(host: address.host, port: address.port)
+        let change = FileStep.Edit.startAsReplica(of: address)
         return edits + [edit(config.file, on: node, change: change, title: title)]
     }
 

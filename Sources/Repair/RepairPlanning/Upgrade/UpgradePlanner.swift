@@ -23,8 +23,7 @@ package struct UpgradePlanner {
     private var gate: Gate
     private let servers: [UpgradeServer]
     private let sentinels: [Copies.Sentinel]
-    /// The addresses under which replicas and Sentinels know the servers, by name.
-    private let addresses: [NodeName: Endpoint]
+    private let examination: Examination
     private let files: ConfigEdits
     private let shell: UpgradeShell
     private let language: Language
@@ -56,7 +55,7 @@ package struct UpgradePlanner {
     private init(to target: UpgradeTarget, executable: String?, examination: Examination) throws {
         servers = try examination.store.read { try UpgradeServer.read($0) }
         sentinels = examination.copies.sentinels
-        addresses = examination.sample.nodes.reduce(into: [:]) { $0[$1.name] = $1.replicationEndpoint() }
+        self.examination = examination
         plan = UpgradePlan(to: target, from: servers.map(\.version))
         plan.needsPassword = servers.contains(where: \.needsPassword)
         gate = Gate(examination)
@@ -312,7 +311,8 @@ package struct UpgradePlanner {
     private mutating func handOver(_ master: UpgradeServer) throws(PlanningError) -> Bool {
         let replicas = replicas(of: master)
         let candidates = gate.copies.successors(among: replicas.map(\.node), areCurrent: true)
-        guard let best = candidates.first, let address = addresses[best.node] ?? best.node.endpoint else {
+        guard let best = candidates.first, let address = examination.peerAddress(ofMaster: best.node, for: master.node)
+        else {
             return false
         }
         if let setting = best.noFailoverSetting {

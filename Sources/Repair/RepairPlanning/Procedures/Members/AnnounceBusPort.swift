@@ -27,7 +27,8 @@ struct AnnounceBusPort: Procedure {
             // Two nodes that have the wrong port for each other can't exchange the right one.
             for peer in examination.clusterMembers {
                 guard let line = peer.nodes?[id], line.busPort != port, let address = line.endpoint else { continue }
-                let action = Action.meet(node.address(address, for: .cluster, from: peer), busPort: port)
+                let target = examination.peerAddress(address, of: node, for: peer.name, purpose: .membership)
+                let action = Action.meet(target, busPort: port)
                 meetings.append(RepairStep(finding, on: peer.name, title: "reconnect to \(node.name)", action: action))
             }
         }

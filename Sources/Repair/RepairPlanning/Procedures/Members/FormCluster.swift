@@ -41,13 +41,13 @@ struct FormCluster: Procedure {
         var meeting: [RepairStep] = []
         for endpoint in layout.nodes.dropFirst() {
             guard let first = samples[layout.nodes[0]], let node = samples[endpoint] else { continue }
-            guard let address = examination.address(of: node, for: first) else {
+            guard let meet = examination.introduction(of: node, to: first) else {
                 return ProcedureResult(advice: [
                     "\(first.name) can't reach \(node.name) at this address. Specify the addresses that the "
                         + "nodes use to reach each other."
                 ])
             }
-            meeting.append(base("add the node to the cluster", first.name, .meet(node, at: address)))
+            meeting.append(base("add the node to the cluster", first.name, meet))
         }
         meeting = meeting.checked(by: names.map { .init($0, kind: .knows(ids)) })
         return ProcedureResult(

@@ -100,12 +100,15 @@ struct MeetNode: Procedure {
         in examination: Examination
     ) -> ProcedureResult {
         var outdated = others.filter { other in
-            other.nodes?[id].map { !$0.isResponsive || $0.endpoint != examination.address(of: node, for: other) }
+            other.nodes?[id].map {
+                !$0.isResponsive
+                    || $0.endpoint != examination.knownAddress(of: node, for: other.name, purpose: .membership)
+            }
                 ?? false
         }
         // A node learns its own address only from a MEET, and sends clients to the old one until then.
         if outdated.isEmpty, let other = others.first, let own = node.nodes?.myself?.endpoint,
-            own != examination.address(of: node, for: other)
+            own != examination.knownAddress(of: node, for: other.name, purpose: .membership)
         {
             outdated = [other]
         }
@@ -147,7 +150,7 @@ struct MeetNode: Procedure {
         let members = examination.clusterMembers.filter { $0.name != node.name }
         var result = ProcedureResult()
         for introducer in introducers {
-            guard let address = examination.address(of: node, for: introducer) else {
+            guard let meet = examination.introduction(of: node, to: introducer) else {
                 result.advice.append(
                     "\(node.name) has no address that \(introducer.name) can reach. Set bind or "
                         + "cluster-announce-ip to a reachable address, then run rcdoctor fix again."
@@ -158,7 +161,7 @@ struct MeetNode: Procedure {
                 finding,
                 on: introducer.name,
                 title: "introduce \(node.name) to the cluster",
-                action: .meet(node, at: address)
+                action: meet
             )
             step.undo = .forget(id)
             step.undoNodes = (isNewcomer ? members : [introducer]).map(\.name)
@@ -188,8 +191,7 @@ struct MeetNode: Procedure {
 
 extension Action {
     /// MEET defaults to a cluster bus port of port + 10000.
-    static func meet(_ node: NodeSample, at address: Endpoint) -> Action {
-        let address = node.address(address, for: .cluster)
+    static func meet(_ node: NodeSample, at address: PeerAddress) -> Action {
         let bus = node.busEndpoint?.port
         return .meet(address, busPort: bus == address.port + NodePorts.busOffset ? nil : bus)
     }

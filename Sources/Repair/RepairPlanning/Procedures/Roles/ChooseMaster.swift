@@ -54,7 +54,7 @@ struct ChooseMaster: Procedure {
             steps[0].checks = [Condition(master.name, kind: .isMaster)]
         }
         for copy in unattached where copy.node != master.name {
-            let address = examination.replicationAddress(of: master, for: copy.node)
+            let address = examination.peerAddress(of: master, for: copy.node, purpose: .replication)
             var step = RepairStep(
                 finding,
                 on: copy.node,

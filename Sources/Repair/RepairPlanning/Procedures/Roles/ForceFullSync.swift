@@ -33,7 +33,7 @@ struct ForceFullSync: Procedure {
             finding,
             on: replica.name,
             title: "force a full sync from the master",
-            action: .replicaOf(master),
+            action: .replicaOf(examination.peerAddress(master, usedBy: replica, for: replica.name)),
             risk: .disruptive
         )
         // The promotion changes the replication ID, which prevents a partial resync.

@@ -1,0 +1,127 @@
+package import ClusterModel
+package import Derivations
+import Examination
+import Facts
+import Nodes
+
+/// The address of a server as another server, the receiver, must be given it.
+///
+/// The address that rcdoctor uses may be a loopback address, the local end of a tunnel, or the wrong one of two ports. So
+/// planning code gets a peer address only from `Examination`, by naming the receiver. If no known address suits the
+/// receiver, ``Gate`` refuses the action.
+package struct PeerAddress: Sendable, Hashable {
+    /// Why the receiver connects to the server.
+    enum Purpose {
+        /// CLUSTER MEET; the receiver passes the address on to all members.
+        case membership
+        /// MIGRATE.
+        case migration
+        /// REPLICAOF, FAILOVER TO and SENTINEL MONITOR.
+        case replication
+    }
+
+    package let endpoint: Endpoint
+
+    package var host: String { endpoint.host }
+    package var port: Int { endpoint.port }
+
+    fileprivate init(_ endpoint: Endpoint) {
+        self.endpoint = endpoint
+    }
+
+    /// An address in a command that has been written for its receiver already: in a rule, a plan or a journal.
+    init(parsedFromCommand endpoint: Endpoint) {
+        self.endpoint = endpoint
+    }
+
+    /// The address under which the receiver lists one of its replicas.
+    package init(listedByReceiver replica: AttachedReplica) {
+        endpoint = Endpoint(host: replica.ip, port: replica.port)
+    }
+}
+
+extension PeerAddress: CustomStringConvertible {
+    package var description: String { endpoint.description }
+}
+
+/// A peer address is encoded as `host:port`.
+extension PeerAddress: Codable {
+    package init(from decoder: any Decoder) throws {
+        self.init(try Endpoint(from: decoder))
+    }
+
+    package func encode(to encoder: any Encoder) throws { try endpoint.encode(to: encoder) }
+}
+
+extension Examination {
+    /// The address at which `receiver` is most likely to reach a running server.
+    func peerAddress(of node: NodeSample, for receiver: NodeName, purpose: PeerAddress.Purpose) -> PeerAddress {
+        let known = knownAddress(of: node, for: receiver, purpose: purpose)
+        return peerAddress(known, of: node, for: receiver, purpose: purpose)
+    }
+
+    /// The address at which `receiver` can replicate from a server that may be stopped; nil if the server has none.
+    func peerAddress(ofMaster master: NodeName, for receiver: NodeName) -> PeerAddress? {
+        guard let running = member(master) else { return master.endpoint.map { PeerAddress($0) } }
+        return peerAddress(of: running, for: receiver, purpose: .replication)
+    }
+
+    /// Passes on an address that one server uses for another; loopback stands for the host of that `user`.
+    func peerAddress(_ address: Endpoint, usedBy user: NodeSample, for receiver: NodeName) -> PeerAddress {
+        PeerAddress(user.name == receiver ? address : address.advertised(by: user.endpoint))
+    }
+
+    /// Gives an address of `node` the port, TLS or plain, that `receiver` connects to.
+    func peerAddress(_ address: Endpoint, of node: NodeSample, for receiver: NodeName?, purpose: PeerAddress.Purpose)
+        -> PeerAddress
+    {
+        let ports = node.ports
+        let setting: NodePorts.Purpose = purpose == .replication ? .replication : .cluster
+        // If the receiver's settings are unknown, they are assumed to be those of the node.
+        let usesTLS = member(receiver)?.ports.usesTLS[setting] ?? ports.usesTLS[setting]
+        return PeerAddress(ports.address(address, usingTLS: usesTLS))
+    }
+
+    /// The CLUSTER MEET that introduces `node` to `receiver`; nil if the node has no address that the receiver can use.
+    func introduction(of node: NodeSample, to receiver: NodeSample) -> Action? {
+        let address = peerAddress(of: node, for: receiver.name, purpose: .membership)
+        if address.endpoint.isOnlyLocal, !sharesLoopback(with: receiver) { return nil }
+        return .meet(node, at: address)
+    }
+
+    /// The best address of `node` for `receiver`, with the kind of port that this scan uses.
+    func knownAddress(of node: NodeSample, for receiver: NodeName, purpose: PeerAddress.Purpose) -> Endpoint {
+        var candidates = node.internalEndpoints
+        switch purpose {
+        case .membership:
+            if let used = addressUsedByMembers(of: node) { candidates.insert(used, at: 0) }
+        case .migration:
+            if let id = node.id, let listed = member(receiver)?.nodes?[id]?.endpoint { return listed }
+        case .replication:
+            let receiverAddress = member(receiver)?.internalEndpoints.first ?? receiver.endpoint
+            if receiverAddress?.isOnlyLocal == true { return candidates.first ?? node.endpoint }
+            candidates += sample.aliases.filter { $0.node == node.name }.map(\.address)
+        }
+        return candidates.first { !$0.isOnlyLocal } ?? candidates.first ?? node.endpoint
+    }
+
+    /// The address at which another member has a working link to the node.
+    private func addressUsedByMembers(of node: NodeSample) -> Endpoint? {
+        guard let id = node.id else { return nil }
+        // A link to an address that the node has left may still count as connected.
+        let failedProbes = sample.probes.filter { $0.kind == .announcedAddress && $0.node == node.name && !$0.ok }
+        let dead = Set(failedProbes.map(\.target))
+        let line = clusterMembers.lazy.compactMap { $0.nodes?[id] }.first { line in
+            guard line.isResponsive, !line.isMyself, let address = line.endpoint else { return false }
+            // The address may be reachable only by the nodes, in which case no ping is pending.
+            let isInternal = line.pingSent == 0 && address == node.nodes?.myself?.endpoint
+            return isInternal || !dead.contains(address.description)
+        }
+        return line?.endpoint
+    }
+}
+
+extension Copies {
+    /// The name of the node that an action refers to.
+    package func node(at address: PeerAddress) -> NodeName { node(at: address.endpoint) }
+}
