@@ -35,6 +35,12 @@ import Testing
         try await expectMatches(of: forbidden, onlyIn: Self.shellPlaces)
     }
 
+    @Test("only the parsers of commands make a peer address without naming its receiver")
+    func peerAddresses() async throws {
+        let parsers = ["Action", "SlotMove"].map { "Repair/RepairPlanning/Plan/\($0).swift" }
+        try await expectMatches(of: "parsedFromCommand:", onlyIn: parsers)
+    }
+
     @Test("only the lab refers to a rule by its id")
     func noRuleIDs() async throws {
         let files = try FileManager.default.subpathsOfDirectory(atPath: ProjectDirectory.url().path + "/rules")

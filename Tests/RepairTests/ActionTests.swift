@@ -35,7 +35,8 @@ import Testing
 
     @Test("the table in docs/repair.md is that of the code; make golden updates it")
     func table() throws {
-        let node = SlotMove.MigrationPeer(node: "h:1", id: try #require(NodeID(Self.id)), host: "h", port: 1)
+        let address = PeerAddress(parsedFromCommand: Endpoint(host: "h", port: 1))
+        let node = SlotMove.MigrationPeer(node: "h:1", id: try #require(NodeID(Self.id)), address: address)
         let edit = FileStep(rule: "", finding: "", title: "", file: "", edit: .set(name: "", value: ""), risk: .safe)
         let server = ServerStart(executable: "", config: "", directory: "")
         let others: [(String, Action)] = [

@@ -254,7 +254,7 @@ import Testing
         var cluster = try SampleCluster()
         cluster[9001].endpoint = Endpoint(host: "10.0.0.1", port: 9001)
         let gate = Gate(try Examining(cluster).examination)
-        let action = Action.replicaOf(Endpoint(host: "127.0.0.1", port: 9002))
+        let action = Action(.plain("REPLICAOF", "127.0.0.1", "9002"))
         guard case .loopbackAddress(_, receiver: "10.0.0.1:9001") = gate.evaluate(action, on: "10.0.0.1:9001").refusal
         else {
             Issue.record("the gate must refuse a loopback address for a node on another host")

@@ -4,6 +4,7 @@ import Examination
 import Facts
 import Foundation
 import Hosts
+import Localization
 import Nodes
 import Platform
 import RESP
