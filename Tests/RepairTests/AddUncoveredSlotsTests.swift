@@ -24,7 +24,7 @@ import Testing
                     slots: "\($0)",
                     slotCount: 1,
                     owner: $1.map(NodeName.init(_:)),
-                    ownerReason: "keys"
+                    ownerReason: .keys
                 )
             }
         )

@@ -3,6 +3,7 @@ import Derivations
 import Diagnosis
 import Examination
 import Facts
+import Localization
 import SampleCluster
 import TestSupport
 import Testing
@@ -29,7 +30,8 @@ import Testing
         let refusal = #expect(throws: PlanningError.self) {
             try LostNodes.plan(lost: silent.map { "127.0.0.1:\($0)" }, in: early)
         }
-        #expect(refusal?.description.hasPrefix("127.0.0.1:9005 could not be examined but may still be running") == true)
+        let risk: UnexaminedRisk = early.hasMajority ? .lastDataset : .partition
+        #expect(refusal?.refusals as? [RecoveryObjection] == [.mayBeRunning(["127.0.0.1:9005"], risk: risk)])
 
         let command = try #require(RepairPlanner.plan(examination(silent: silent + [9005])).next?.command)
         #expect(command.contains("127.0.0.1:9002,127.0.0.1:9005 --apply"))
@@ -68,7 +70,7 @@ import Testing
         let absent = try hosts([9001: .refused, 9002: .timedOut, 9006: .unresponsive, 9005: .wrongPassword])
             .absentMembers
         #expect(absent.map(\.node) == ["10.0.0.1:9001", "10.0.0.1:9006", "10.0.0.2:9002"])
-        #expect(absent.map { Absence(rawValue: $0.reason) } == [.stopped, .hung, .hostUnreachable])
+        #expect(absent.map(\.reason) == [.stopped, .hung, .hostUnreachable])
     }
 
     @Test("a stopped master beside a lost host is not a partition: --ssh comes first, and no takeover is planned")
@@ -90,12 +92,16 @@ import Testing
         sample.nodes[4].nodes = ClusterNodes.parse(lines.map { $0.joined(separator: " ") }.joined(separator: "\n"))
         sample.nodes[4].clockMilliseconds = 9000
         let examination = try Examining(cluster).with(sample)
-        let expected = "127.0.0.1:9005 can't replace 127.0.0.1:9002 without a vote from 127.0.0.1:9001."
-        #expect(RepairPlanner.plan(examination).next?.text.hasPrefix(expected) == true)
+        let expected = RecoveryObjection.blockedVoters(
+            ["127.0.0.1:9001"],
+            replica: "127.0.0.1:9005",
+            master: "127.0.0.1:9002"
+        )
+        #expect(RepairPlanner.plan(examination).next?.text.hasPrefix(expected.text(in: .english)) == true)
         let refusal = #expect(throws: PlanningError.self) {
             try LostNodes.plan(lost: [cluster[9002].name], in: examination)
         }
-        #expect(refusal?.description.hasPrefix(expected) == true)
+        #expect(refusal?.refusals as? [RecoveryObjection] == [expected])
     }
 
     @Test("a member that has lost its address is looked for at the cluster's ports on the cluster's hosts")

@@ -30,24 +30,24 @@ import Testing
     func keys() throws {
         let gap = try #require(gaps(around42, keys: [("h:1", 42, 0), ("h:2", 42, 3), ("h:3", 42, 1)]).first)
         #expect(
-            gap.slots == "42" && gap.slotCount == 1 && gap.owner == "h:2" && gap.ownerReason == "keys" && gap.keys == 3
+            gap.slots == "42" && gap.slotCount == 1 && gap.owner == "h:2" && gap.ownerReason == .keys && gap.keys == 3
         )
     }
 
     @Test("without keys the owner of both sides is named")
     func neighbours() throws {
         let gap = try #require(gaps(around42).first)
-        #expect(gap.owner == "h:1" && gap.ownerReason == "neighbours" && gap.keys == nil)
+        #expect(gap.owner == "h:1" && gap.ownerReason == .neighbours && gap.keys == nil)
         let counted = try #require(gaps(around42, keys: [("h:1", 42, 0)]).first)
-        #expect(counted.owner == "h:1" && counted.ownerReason == "neighbours" && counted.keys == 0)
+        #expect(counted.owner == "h:1" && counted.ownerReason == .neighbours && counted.keys == 0)
     }
 
     @Test("between two owners, one is chosen and marked as adjacent on one side only")
     func oneNeighbour() throws {
         let gap = try #require(gaps(between).first)
-        #expect(gap.firstSlot == 5460 && gap.owner == "h:1" && gap.ownerReason == "one_neighbour")
+        #expect(gap.firstSlot == 5460 && gap.owner == "h:1" && gap.ownerReason == .oneNeighbour)
         let silent = try #require(gaps(between, silent: ["h:1"]).first)
-        #expect(silent.owner == "h:2" && silent.ownerReason == "one_neighbour")
+        #expect(silent.owner == "h:2" && silent.ownerReason == .oneNeighbour)
     }
 
     @Test("where neither neighbour responds, the master with the fewest slots is named")
@@ -55,7 +55,7 @@ import Testing
         let owned = [("h:1", "0-99"), ("h:2", "200-8000"), ("h:3", "8001-16383")]
         let gap = try #require(gaps(owned, silent: ["h:1", "h:2"]).first)
         #expect(
-            gap.slots == "100-199" && gap.slotCount == 100 && gap.owner == "h:3" && gap.ownerReason == "fewest_slots"
+            gap.slots == "100-199" && gap.slotCount == 100 && gap.owner == "h:3" && gap.ownerReason == .fewestSlots
         )
     }
 
@@ -71,7 +71,7 @@ import Testing
         let found = try gaps(owned, keys: [("h:1", 10, 1), ("h:1", 11, 2), ("h:2", 12, 5)])
         #expect(found.map(\.slots) == ["10-11", "12", "13-19"])
         #expect(found.map(\.owner) == ["h:1", "h:2", "h:1"])
-        #expect(found.map(\.ownerReason) == ["keys", "keys", "one_neighbour"] && found.map(\.keys) == [3, 5, 0])
+        #expect(found.map(\.ownerReason) == [.keys, .keys, .oneNeighbour] && found.map(\.keys) == [3, 5, 0])
     }
 
     @Test("a slot that most nodes assign to an unreachable master is not a gap")

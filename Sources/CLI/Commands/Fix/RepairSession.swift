@@ -37,7 +37,7 @@ struct RepairSession {
             .fixFailed,
             localized:
                 """
-                the servers have changed since the plan was shown. \(change.text(in: now.language)) Run the command \
+                the servers have changed since the plan was shown. \(change.text(in: .current)) Run the command \
                 again. Nothing was changed.
                 """
         )

@@ -91,7 +91,9 @@ struct OkToStopCommand: ResultCommand {
             let selection = try await NodeSelection(arguments: names, in: examination)
             let check = try StopCheck(selection, willRestart: restartCheck, in: examination)
             if let reason = check.reasons.first,
-                await poll.waits(because: examination.diagnosis.labels.applied(to: reason))
+                await poll.waits(
+                    because: examination.diagnosis.labels.applied(to: reason.text(in: languageFlags.language))
+                )
             {
                 continue
             }
@@ -119,7 +121,10 @@ struct OkToStopCommand: ResultCommand {
             ? style.localized("Yes, \(names) can be stopped now.") : style.localized("No, do not stop \(names) now.")
         return TerminalText.paragraph(answer, indent: 0, width: style.width)
             + entries(style.localized("nodes\(hint: "label")"), texts: nodes == names ? [] : [nodes])
-            + entries(style.localized("reason\(hint: "label")"), texts: check.reasons)
+            + entries(
+                style.localized("reason\(hint: "label")"),
+                texts: check.reasons.map { $0.text(in: style.language) }
+            )
             + entries(style.localized("note\(hint: "label")"), texts: check.notes)
             + (check.next?.text(style, labels: labels) ?? "")
     }
@@ -130,7 +135,8 @@ struct OkToStopCommand: ResultCommand {
         }
         return [
             "schema": 1, "ok": .bool(check.isSafe), "nodes": .strings(check.selection.nodes.map(\.text)),
-            "reasons": .strings(check.reasons), "notes": .strings(check.notes), "next": next ?? .null,
+            "reasons": .strings(check.reasons.map { $0.text(in: languageFlags.language) }),
+            "notes": .strings(check.notes), "next": next ?? .null,
         ]
     }
 }

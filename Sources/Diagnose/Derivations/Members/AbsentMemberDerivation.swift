@@ -1,23 +1,6 @@
 package import Facts
 package import GRDB
 
-/// Why a member does not respond; the raw values are those of `absent_member.reason`.
-package enum Absence: String, Sendable {
-    /// The host responds, and the server is not running on it.
-    case stopped
-    /// The server is stopped, and its config file or nodes.conf no longer exists.
-    case removed
-    /// The server accepts connections, and does not reply.
-    case hung
-    case hostUnreachable = "host_unreachable"
-    /// A server with another node ID has its address or its pod.
-    case replaced
-    /// The other nodes list it as `noaddr`.
-    case addressLost = "address_lost"
-    /// Only empty replicas that have never synced name this master, so the address may be wrong.
-    case neverReached = "never_reached"
-}
-
 /// Classifies the members that do not respond.
 ///
 /// A server that replies with an error is not absent, and neither is one that only rcdoctor can't reach.
@@ -31,7 +14,7 @@ package enum AbsentMemberDerivation: Derivation {
                 node: row["node"],
                 id: row["id"],
                 host: row["host"],
-                reason: reason.rawValue,
+                reason: reason,
                 suspected: row["suspected"],
                 mayServe: [.hostUnreachable, .addressLost].contains(reason) || mayHaveMoved
             )

@@ -47,7 +47,7 @@ package enum SlotGapDerivation: Derivation {
 
     private struct Owner {
         var node: NodeName
-        var reason: String
+        var reason: SlotOwnerEvidence
         var keys = 0
     }
 
@@ -70,11 +70,11 @@ package enum SlotGapDerivation: Derivation {
                 """
             )
             let hidden = try db.nodeNames("SELECT node FROM key_census WHERE hidden_keys > 0")
-            hiddenKeyOwner = hidden.count == 1 ? Owner(node: hidden[0], reason: "hidden_keys") : nil
+            hiddenKeyOwner = hidden.count == 1 ? Owner(node: hidden[0], reason: .hiddenKeys) : nil
             hasKeyCounts = !keys.isEmpty && hidden.isEmpty
             // Ascending order: the master with the most keys of a slot is written last and stays.
             holders = keys.filter { $0["keys"] as Int > 0 }
-                .reduce(into: [:]) { $0[$1["slot"]] = Owner(node: $1["node"], reason: "keys", keys: $1["keys"]) }
+                .reduce(into: [:]) { $0[$1["slot"]] = Owner(node: $1["node"], reason: .keys, keys: $1["keys"]) }
         }
 
         func holder(of slot: Int) -> Owner? { holders[slot] }
@@ -83,12 +83,12 @@ package enum SlotGapDerivation: Derivation {
             let left = masters.first { $0.slots.contains(range.lowerBound - 1) }?.node
             let right = masters.first { $0.slots.contains(range.upperBound + 1) }?.node
             guard let node = left ?? right else { return nil }
-            return Owner(node: node, reason: left == right ? "neighbours" : "one_neighbour")
+            return Owner(node: node, reason: left == right ? .neighbours : .oneNeighbour)
         }
 
         var smallest: Owner? {
             masters.filter { !$0.slots.isEmpty }.min { $0.slots.count < $1.slots.count }
-                .map { Owner(node: $0.node, reason: "fewest_slots") }
+                .map { Owner(node: $0.node, reason: .fewestSlots) }
         }
     }
 }

@@ -174,7 +174,7 @@ struct AdviceGate {
     private func warning(forHung replica: NodeName) -> String? {
         let examination = facts.examination
         guard let master = gate.copies[replica].master,
-            examination.absentMembers.contains(where: { $0.node == replica && $0.reason == Absence.hung.rawValue }),
+            examination.absentMembers.contains(where: { $0.node == replica && $0.reason == .hung }),
             examination.diagnosis.findings.contains(where: {
                 $0.clientEffect == .keysMissing && $0.nodes.first == master
             })

@@ -29,7 +29,7 @@ struct HandoverPlanner {
         do {
             state = try ServiceState(examination)
         } catch {
-            throw PlanningError(description: "the scan results can't be read: \(error)")
+            throw PlanningError(RequestObstacle.unreadableScan(error))
         }
         gate = Gate(examination)
         self.rule = rule
@@ -49,16 +49,11 @@ struct HandoverPlanner {
             }
             guard let successor = ready.compactMap(examination.member).min(by: { rank($0) < rank($1) }) else {
                 let details = replicas.compactMap { obstacle(toPromoting: $0, over: master) }
-                let summary =
+                let refusal: HandoverObstacle =
                     replicas.isEmpty
-                    ? language.localized(
-                        """
-                        The master \(master.name) has no replica that could replace it. Add a replica on a host that \
-                        stays up.
-                        """
-                    )
-                    : language.localized("No replica of \(master.name) can be promoted.")
-                throw PlanningError(description: language.sentences([summary] + details))
+                    ? .noReplica(master: master.name)
+                    : .noEligibleReplica(master: master.name, obstacles: details)
+                throw PlanningError(refusal)
             }
             load[examination.host(of: successor), default: 0] += 1
             if state.isCluster {
@@ -96,7 +91,7 @@ struct HandoverPlanner {
     }
 
     /// What a restarted replica is still waiting for: its sync, or discovery by the nodes that would elect it.
-    func delay(of replica: NodeName) -> String? {
+    func delay(of replica: NodeName) -> ServiceObstacle? {
         if let obstacle = state.syncObstacle(of: replica) { return obstacle }
         let master = state.copies[replica].master
         let voter: NodeName?
@@ -108,7 +103,7 @@ struct HandoverPlanner {
         } else {
             voter = state.copies.sentinels.first { $0.master == master && entry(for: replica, at: $0) == nil }?.node
         }
-        return voter.map { language.localized("\($0) does not list \(replica) as a working replica.") }
+        return voter.map { .unlistedReplica(replica, voter: $0) }
     }
 
     /// Nil unless the Sentinel considers the replica to be up.
@@ -120,49 +115,44 @@ struct HandoverPlanner {
         }
     }
 
-    private func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> String? {
-        if let service = master.service { return language.localized("\(service) manages the roles of these nodes.") }
+    private func obstacle(toPromoting replica: NodeName, over master: NodeSample) -> PromotionObstacle? {
+        if let service = master.service { return .managed(service: service) }
         let versionNumber = gate.nodes[master.name]?.version?.number ?? 0
         if !state.isCluster, versionNumber < 60_200 {
-            return language.localized("A planned failover without cluster mode requires version 6.2 or later.")
+            return .noFailoverCommand
         }
-        if let delay = delay(of: replica) { return delay }
+        if let delay = delay(of: replica) { return .service(delay) }
         if let setting = state.copies[replica].noFailoverSetting {
-            return language.localized("The replica \(replica) is configured with \(setting).")
+            return .forbiddenBySetting(replica, setting: setting)
         }
         let connected = replicas(of: master).filter { state.links[$0] != nil }
         for node in [master.name] + connected where node != replica {
-            if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal?.text(
-                in: language
-            ) {
-                return refusal
+            if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal {
+                return .authentication(refusal)
             }
             if isForUpgrade, node == master.name { continue }
             if gate.formatIncompatibility(from: replica, at: node) != nil {
-                return language.localized("\(node) can't read the RDB format of \(replica). Use rcdoctor upgrade.")
+                return .incompatibleFormat(writer: replica, reader: node)
             }
         }
         if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) {
-            return language.localized("The replica \(replica) is writable, and has keys that its master lacks.")
+            return .ownKeys(replica)
         }
-        if let obstacle = state.contentObstacle(of: replica) { return obstacle }
+        if let obstacle = state.contentObstacle(of: replica) { return .service(obstacle) }
         if let user = state.differingUsers[replica] {
-            return language.localized(
-                """
-                The ACL user \"\(user)\" of \(master.name) is missing or different on \(replica), so its clients \
-                could be refused.
-                """
-            )
+            return .differentUser(user, master: master.name, replica: replica)
         }
         let fault = examination.diagnosis.unmutedFindings.first {
             $0.severity >= .error && $0.nodes.first == replica
                 && ($0.clientEffect != .unproved || !Self.neededByMasters.isDisjoint(with: $0.rule.breaks))
         }
-        if let fault { return fault.sentence }
+        if let fault { return .service(fault.obstacle) }
         // All three kinds of handover have the same effect on the data.
         let verdict = gate.evaluate(.failover(.coordinated), on: replica)
-        if verdict.mayLoseData { return verdict.warning(in: language) }
-        return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }
+        if verdict.mayLoseData { return .mayLoseData(verdict) }
+        return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }.map {
+            .service($0)
+        }
     }
 
     /// What makes a replica a worse master than the current one, without ruling out its promotion.
@@ -257,7 +247,7 @@ struct HandoverPlanner {
     {
         let files = ConfigEdits(examination.store, language: language)
         var successors: [NodeName: PeerAddress] = [:]
-        var obstacles: [String] = []
+        var obstacles: [any Refusal] = []
         var rewritten: [NodeName] = []
         for replica in sentinel.members where replica != master.name {
             guard let entry = entry(for: replica, at: sentinel) else { continue }
@@ -269,18 +259,15 @@ struct HandoverPlanner {
             successors[replica] = entry.endpoint.map { examination.peerAddress($0, usedBy: master, for: master.name) }
             let problem =
                 drained.contains(replica)
-                ? language.localized("The replica \(replica) is being drained, too.")
+                ? .drained(replica)
                 : obstacle(toPromoting: replica, over: master)
-            let consequence = language.localized(
-                "Sentinel could promote that replica unless its replica-priority is 0."
-            )
-            if let problem { obstacles.append(language.sentences([problem, consequence])) }
+            if let problem { obstacles.append(HandoverObstacle.unfitCandidate(problem)) }
         }
         // A failover closes the connections of all Sentinels to the servers whose role changes.
         let servers = [master.name] + rewritten
         let links = state.authentication.links.filter { $0.purpose == .sentinelServer && servers.contains($0.target) }
         let answers = links.map { state.authentication.check($0) }
-        obstacles += answers.compactMap { $0.refusal?.text(in: language) }.prefix(1)
+        if let refusal = answers.compactMap(\.refusal).first { obstacles.append(refusal) }
         let unverified = state.copies.sentinels.filter { monitor in
             monitor.master == master.name
                 && answers.contains { $0.origin == monitor.node && $0.target == master.name && $0.result == .unknown }
@@ -343,17 +330,13 @@ struct HandoverPlanner {
     }
 
     /// Why Sentinel's CONFIG REWRITE on a replica could erase edits that rcdoctor can't put back.
-    private func obstacle(toRewritingFileOf replica: NodeName, files: ConfigEdits) -> String? {
+    private func obstacle(toRewritingFileOf replica: NodeName, files: ConfigEdits) -> ServiceObstacle? {
         if hasUnreadFile(replica, files: files), examination.sample.commandLine.hasRemoteShell {
-            return language.localized(
-                "rcdoctor could not read the config file of \(replica). Check access to the host, or add --sudo."
-            )
+            return .unreadConfigFile(replica)
         }
         let rewrite = files.rewrite(by: .rewriteConfig, on: replica, changing: [.role])
         guard !canEditFile(of: replica), files.objection(to: .rewriteConfig, on: replica, permitting: rewrite) != nil
         else { return nil }
-        return language.localized(
-            "A Sentinel failover would overwrite pending edits in the config file of \(replica). Restart that replica first, or revert the edits."
-        )
+        return .pendingEdits(replica: replica)
     }
 }

@@ -2,7 +2,6 @@ import ClusterModel
 import Derivations
 import Diagnosis
 package import Examination
-import Localization
 import Nodes
 import RuleFormat
 
@@ -48,10 +47,11 @@ package enum Maintenance: Sendable, Hashable, Codable {
             case .password(let request): try PasswordPlanner(request, in: examination).plan()
             }
         let gated = RepairPlanner.gated(plan, in: examination)
-        if gated.steps.count < plan.steps.count { try PlanningError.requireNone(of: gated.advice.map(\.text)) }
+        if gated.steps.count < plan.steps.count {
+            try PlanningError.requireNone(of: gated.advice.map(RequestObstacle.withheldStep))
+        }
         if case .password = self, gated.risk == .destructive {
-            let advice = examination.language.localized("Repair the replication with rcdoctor fix first.")
-            try PlanningError.requireNone(of: gated.steps.compactMap(\.copies) + [advice])
+            throw PlanningError(PasswordObstacle.mayLoseData(steps: gated.steps))
         }
         return gated
     }
@@ -75,11 +75,5 @@ package enum Maintenance: Sendable, Hashable, Codable {
         }
         RepairPlanner.dropRewrites(&plan, in: examination)
         return plan
-    }
-}
-
-extension PlanningError {
-    static func requireNone(of obstacles: [String]) throws(PlanningError) {
-        if !obstacles.isEmpty { throw PlanningError(description: obstacles.joined(separator: "\n")) }
     }
 }

@@ -39,11 +39,7 @@ package struct NodeSelection: Sendable, Hashable, Codable {
             }
             guard !matches.isEmpty else {
                 let examples = examination.diagnosis.labels[Array(known.keys.sorted().prefix(12))]
-                throw PlanningError(
-                    description: examination.language.localized(
-                        "'\(name)' matches no node, host or pod of this cluster. Its nodes include \(examination.language.names(examples))."
-                    )
-                )
+                throw PlanningError(RequestObstacle.unknownName(name, examples: examples))
             }
             selected.formUnion(matches.keys)
         }

@@ -27,7 +27,7 @@ struct RestartCheck {
         "cluster-replica-no-failover",
     ]
 
-    private(set) var reasons: [String] = []
+    private(set) var reasons: [any Refusal] = []
     private(set) var notes: [String] = []
     /// Whether the running credentials are among the reasons, which a repair may correct.
     private(set) var hasRefusedLink = false
@@ -48,7 +48,7 @@ struct RestartCheck {
             let scope = finding.rule.blocksRestart
             return running.contains { scope == .cluster || scope == .node && finding.nodes.first == $0.name }
         }
-        reasons = findings.map(\.sentence)
+        reasons = findings.map(\.obstacle)
         let withoutRole = try select(Self.withoutRole)
         for server in running where !server.isSentinel {
             let changes = try examination.store.read { try RuntimeChanges(of: server.name, in: $0) }
@@ -77,14 +77,14 @@ struct RestartCheck {
             let restarted = authentication.check(link, restarted: nodes)
             // Files that could not be read are not assumed to correct a fault.
             let answer = restarted.result == .unknown ? running : restarted
-            guard let refusal = answer.refusal?.text(in: language), reported.insert(link.purpose).inserted else {
+            guard let refusal = answer.refusal, reported.insert(link.purpose).inserted else {
                 continue
             }
-            let lead =
+            let obstacle: RestartObstacle =
                 running.result.isRefusal
-                ? language.localized("A restart closes the open connections.")
-                : language.localized("A restart loads the saved credentials.")
-            reasons.append(language.sentences([lead, refusal]))
+                ? .refusedRunningCredentials(refusal)
+                : .refusedSavedCredentials(refusal)
+            reasons.append(obstacle)
             if running.result.isRefusal { hasRefusedLink = true }
         }
     }
@@ -96,10 +96,7 @@ struct RestartCheck {
             examination.startsFromFile(node)
             ? files.hasReadFile(of: node, for: .rewriteConfig) : examination.copies.sentinels.isEmpty
         if isCertain, let master = server.masterAddress {
-            let text = language.localized(
-                "\(node) would restart in its former role. Add this line to its configuration:"
-            )
-            reasons.append(text + "\n  replicaof \(master.host) \(master.port)")
+            reasons.append(RestartObstacle.unsavedRole(node, master: master))
         } else {
             notes.append(
                 language.localized(
@@ -116,21 +113,11 @@ struct RestartCheck {
             $0.start.settingNames?.contains("masterauth") ?? true
         }
         if examination.startsFromFile(node), examination.sample.commandLine.hasRemoteShell {
-            reasons.append(
-                language.localized(
-                    "rcdoctor could not read the config file of \(node). Check access to the host, or add --sudo."
-                )
-            )
+            reasons.append(ServiceObstacle.unreadConfigFile(node))
         } else if hasUnsavedChanges, examination.hosts.containers[node] == nil, try !matchesUnchangedPeer(server) {
-            let text = language.localized(
-                "\(node) has run CONFIG SET, but no CONFIG REWRITE, so a restart may revert settings such as maxmemory."
-            )
-            refuseUnread(text, on: node, savingBy: .rewriteConfig)
+            refuseUnread(.unsavedSettings(node), on: node, savingBy: .rewriteConfig)
         } else if hasUnsavedChanges, getsPassword != true, examination.vault[node, "masterauth"]?.isEmpty == false {
-            let text = language.localized(
-                "The masterauth of \(node) may not be saved: the server has run CONFIG SET, but no CONFIG REWRITE."
-            )
-            refuseUnread(text, on: node, savingBy: .rewriteConfig)
+            refuseUnread(.unsavedMasterauth(node), on: node, savingBy: .rewriteConfig)
         } else if examination.startsFromFile(node) {
             notes.append(
                 language.localized(
@@ -159,19 +146,13 @@ struct RestartCheck {
             .filter { Self.protectiveSettings.contains($0["name"]) }
         let names: [String] = rows.map { $0["name"] }
         guard !names.isEmpty else { return [] }
-        let text = language.localized(
-            "A restart of \(node) would change \(language.names(names)), because the config file does not have the running configuration."
-        )
+        let change = RestartChange.protectiveSettings(node, names: names)
         if canSave(names.map(ConfigEntry.setting), on: node, by: .rewriteConfig) {
-            refuse(text, on: node, savingBy: .rewriteConfig)
+            refuse(change, on: node, savingBy: .rewriteConfig)
         } else {
-            let paths = language.names(Set(rows.compactMap { $0["file"] as String? }).sorted())
-            let advice = language.localized("If the running values are correct, set them in \(paths) manually:")
-            let lines = rows.map { row in
-                let value: String = row["running"] ?? ""
-                return "\n  \(row["name"] as String) \(value.isEmpty ? "\"\"" : value)"
-            }
-            reasons.append(language.sentences([text, advice]) + lines.joined())
+            let paths = Set(rows.compactMap { $0["file"] as String? }).sorted()
+            let values = rows.map { (name: $0["name"] as String, value: $0["running"] as String? ?? "") }
+            reasons.append(RestartObstacle.needsManualSettings(change, files: paths, values: values))
         }
         return names
     }
@@ -181,27 +162,21 @@ struct RestartCheck {
         let save = server.saveUsersAction
         guard files.hasReadFile(of: node, for: save) else {
             guard changes.hasNeverSavedUsers(hasACLFile: save == .saveUsers) else { return }
-            let text = language.localized(
-                "The ACL users of \(node) were changed at runtime and never saved, so a restart may lock clients out."
-            )
-            return refuseUnread(text, on: node, savingBy: save)
+            return refuseUnread(.unsavedUsers(node), on: node, savingBy: save)
         }
         let entries = files.differingEntries(of: node, for: save).filter(\.isUser)
         let users = Set(entries.compactMap(\.userName))
         guard !users.isEmpty else { return }
-        let names = language.names(users.sorted().map { "\"\($0)\"" })
-        let text = language.localized("A restart of \(node) would add, change or remove these ACL users: \(names).")
+
+        let change = RestartChange.users(node, names: users.sorted())
         // Even an intended edit of these users can break replication while only some nodes have restarted.
         let linkUsers = ["default"] + examination.sample.nodes.compactMap { $0.config?["masteruser"]?.text }
         if !changes.mayIncludeUsers, users.isDisjoint(with: linkUsers) {
-            notes.append(text)
+            notes.append(change.text(in: language))
         } else if canSave(Array(entries), on: node, by: save) {
-            refuse(text, on: node, savingBy: save)
+            refuse(change, on: node, savingBy: save)
         } else {
-            let advice = language.localized(
-                "If the running users are correct, copy their lines from ACL LIST into the config file."
-            )
-            reasons.append(language.sentences([text, advice]))
+            reasons.append(RestartObstacle.needsManualUsers(change))
         }
     }
 
@@ -212,24 +187,21 @@ struct RestartCheck {
             && files.objection(to: action, on: node, permitting: rewrite) == nil
     }
 
-    private mutating func refuseUnread(_ reason: String, on node: NodeName, savingBy action: Action) {
-        let hint = language.localized("Add --ssh to check the file, which may have edits that saving would erase.")
-        refuse(
-            examination.startsFromFile(node) ? language.sentences([reason, hint]) : reason,
-            on: node,
-            savingBy: action
-        )
+    private mutating func refuseUnread(_ change: RestartChange, on node: NodeName, savingBy action: Action) {
+        refuse(change, on: node, savingBy: action, isFileUnread: examination.startsFromFile(node))
     }
 
     /// Adds a reason with the command that saves the running configuration, or with why there is no such command.
-    private mutating func refuse(_ reason: String, on node: NodeName, savingBy action: Action) {
+    private mutating func refuse(
+        _ change: RestartChange,
+        on node: NodeName,
+        savingBy action: Action,
+        isFileUnread: Bool = false
+    ) {
         var gate = AdviceGate(AdviceFacts(examination))
         let save = Instruction.Action(.run, arguments: action.argv.map(\.shown), on: [node])
-        let advice = gate.render([Instruction(reason, actions: [save])], for: nil)
-        let commands = advice.flatMap(\.commands)
-        let lead = commands.isEmpty ? [] : [language.localized("If the running values are correct, save them:")]
-        let text = language.sentences([reason] + advice.flatMap(\.notes) + lead)
-        reasons.append(([text] + commands).joined(separator: "\n  "))
+        let advice = gate.render([Instruction("", actions: [save])], for: nil)
+        reasons.append(RestartObstacle.needsSaving(change, isFileUnread: isFileUnread, advice: advice))
     }
 
     /// Most differences are only noted, because a restart is how an edit of the file takes effect.
@@ -239,16 +211,12 @@ struct RestartCheck {
             .compactMap(\.settingName).filter { !(["masterauth", "requirepass"] + reported).contains($0) }
         let prefixes = Self.linkSettings + (examination.startsFromFile(node) ? Self.locationSettings : [])
         let vital = entries.filter { prefixes.contains(where: $0.hasPrefix) }
-        let names = language.names((vital.isEmpty ? entries : vital).sorted())
-        let text = language.localized(
-            "The config file of \(node) differs from the running server. A restart would change \(names)."
-        )
+        let names = (vital.isEmpty ? entries : vital).sorted()
+        let change = RestartChange.settings(node, names: names)
         if !vital.isEmpty {
-            reasons.append(
-                language.sentences([text, language.localized("The node might then fail to start or to rejoin.")])
-            )
+            reasons.append(RestartObstacle.mayNotRejoin(change))
         } else if !entries.isEmpty {
-            notes.append(text)
+            notes.append(change.text(in: language))
         }
     }
 

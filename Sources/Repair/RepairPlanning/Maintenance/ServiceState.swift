@@ -11,14 +11,14 @@ import Rules
 
 /// Which masters serve clients, and which replicas keep up with them.
 ///
-/// An obstacle is a sentence for the operator. Whatever could not be examined is an obstacle, too.
+/// Whatever could not be examined is an obstacle, too.
 struct ServiceState {
     /// A replica that its master lists as online.
     struct Link {
         /// The address that the replica has announced.
         let address: Endpoint
         /// The time since the replica's last acknowledgement.
-        let lagSeconds: Int
+        let lag: Duration
     }
 
     let examination: Examination
@@ -51,7 +51,7 @@ struct ServiceState {
         suspectedMasters = owners.filter { $0["votes"] as Int > 0 }.map { $0["node"] }
         links = try rows("SELECT * FROM attached_replica WHERE state = 'online'").reduce(into: [:]) {
             let address = Endpoint(host: $1["host"], port: $1["port"])
-            $0[$1["replica"] as NodeName] = Link(address: address, lagSeconds: $1["lag_seconds"] ?? .max)
+            $0[$1["replica"] as NodeName] = Link(address: address, lag: .seconds($1["lag_seconds"] as Int? ?? .max))
         }
         differingUsers = try rows(Self.userDifferences).reduce(into: [:]) {
             $0[$1["node"] as NodeName] = $1["user"] as String
@@ -71,57 +71,50 @@ struct ServiceState {
         """
 
     /// Why no node should be stopped or change its role now.
-    var obstacles: [String] {
+    var obstacles: [ServiceObstacle] {
         let silent = masters.compactMap(failure)
         guard silent.isEmpty else { return silent }
-        guard !masters.isEmpty else { return [language.localized("rcdoctor found no master that is serving clients.")] }
+        guard !masters.isEmpty else { return [.noMaster] }
         let dangers = examination.diagnosis.unmutedFindings.filter { $0.rule.harm == .loss || $0.rule.stopsRepairs }
-        return dangers.map(\.sentence) + masters.compactMap(departure)
+        return dangers.map(\.obstacle) + masters.compactMap(departure)
             + (isCluster ? clusterObstacles : sentinelObstacles)
     }
 
     /// Why a master that still responds is about to depend on its replicas.
-    private func departure(of master: NodeName) -> String? {
+    private func departure(of master: NodeName) -> ServiceObstacle? {
         let info = examination.member(master)?.info
         if info?["shutdown_in_milliseconds"] != nil {
-            return language.localized("The master \(master) is shutting down, and is waiting for its replicas.")
+            return .shuttingDown(master)
         }
         guard let failover = info?["master_failover_state"], failover != "no-failover" else { return nil }
-        return language.localized("A FAILOVER command on \(master) has not finished.")
+        return .unfinishedFailover(master)
     }
 
-    private var clusterObstacles: [String] {
+    private var clusterObstacles: [ServiceObstacle] {
         let uncovered = HashSlot.count - min(slotCount, examination.claimedSlots.count)
-        if uncovered > 0 { return [language.localized("The cluster has \(uncovered, "slot") without a master.")] }
+        if uncovered > 0 { return [.uncoveredSlots(count: uncovered)] }
         if let node = examination.clusterMembers.first(where: { $0.clusterInfo?.state != "ok" }) {
-            return [language.localized("\(node.name) does not report cluster_state:ok.")]
+            return [.clusterDown(node.name)]
         }
         if let node = migratingNodes.first {
-            return [language.localized("A slot migration on \(node) has not finished.")]
+            return [.unfinishedMigration(node)]
         }
-        return suspectedMasters.map { language.localized("Some nodes flag the master \($0) as failing.") }
+        return suspectedMasters.map { .suspectedMaster($0) }
     }
 
-    private var sentinelObstacles: [String] {
+    private var sentinelObstacles: [ServiceObstacle] {
         if copies.sentinels.isEmpty { return examination.obstacles(fromUnqueriedSentinelsOf: examination.servers) }
         let unsettled = copies.sentinels.first {
             examination.entry(of: $0)?.isUnflaggedMaster != true || !masters.contains($0.master)
         }
         guard let unsettled else { return [] }
-        return [
-            language.localized(
-                """
-                Sentinel \(unsettled.node) does not report the master \"\(unsettled.group)\" as healthy. A failover \
-                may be in progress.
-                """
-            )
-        ]
+        return [.unsettledSentinel(unsettled.node, group: unsettled.group)]
     }
 
     /// Whether the node's host has confirmed that the server is not running.
     func isStopped(_ node: NodeName) -> Bool {
         examination.absentMembers.contains {
-            $0.node == node && [.stopped, .removed].contains(Absence(rawValue: $0.reason))
+            $0.node == node && [.stopped, .removed].contains($0.reason)
         } && examination.member(node) == nil
     }
 
@@ -131,33 +124,33 @@ struct ServiceState {
     }
 
     /// Why a node could not be examined; nil if the node has responded.
-    func failure(of node: NodeName) -> String? {
+    func failure(of node: NodeName) -> ServiceObstacle? {
         guard examination.member(node) == nil else { return nil }
-        if isStopped(node) { return language.localized("\(node) is not running.") }
+        if isStopped(node) { return .stopped(node) }
         let state = examination.sample.nodes.first { $0.name == node }?.state ?? .unreachable
-        return language.localized("rcdoctor could not examine \(node) (\(state.rawValue.replacing("_", with: " "))).")
+        return .unexamined(node, state: state)
     }
 
     /// Why a replica is not fully synced with its master; nil if it is.
-    func syncObstacle(of replica: NodeName) -> String? {
+    func syncObstacle(of replica: NodeName) -> ServiceObstacle? {
         if let failure = failure(of: replica) { return failure }
         let copy = copies[replica]
         guard let master = examination.member(copy.master), let link = links[replica], copy.process?.linkIsUp == true,
             let own = copy.position, let latest = copies[master.name].position, own.id == latest.id
-        else { return language.localized("The replica \(replica) has not synced with its master.") }
+        else { return .notSynced(replica) }
         // The two servers reply at different moments, so one second of the master's output is tolerated.
         let kilobytesPerSecond = master.info?["instantaneous_output_kbps"].flatMap { Double($0) } ?? 0
         let behind = max(0, latest.offset.minus(own.offset))
         // What the replica has received and not applied needs no such tolerance.
         let unapplied = examination.member(replica)?.info?.integer("slave_read_repl_offset")?.minus(own.offset) ?? 0
-        if link.lagSeconds <= 2, unapplied <= 1 << 20, Double(behind) <= (kilobytesPerSecond + 16) * 1024 { return nil }
-        return language.localized(
-            "The replica \(replica) is \(Formatter.bytes(Int64(behind))) behind its master, and last acknowledged \(link.lagSeconds) s ago."
-        )
+        if link.lag <= .seconds(2), unapplied <= 1 << 20, Double(behind) <= (kilobytesPerSecond + 16) * 1024 {
+            return nil
+        }
+        return .lagging(replica, bytes: behind, lag: link.lag)
     }
 
     /// Why a synced replica may lack keys of its master: its own evictions leave no trace in the replication offset.
-    func contentObstacle(of replica: NodeName) -> String? {
+    func contentObstacle(of replica: NodeName) -> ServiceObstacle? {
         guard let own = examination.member(replica), let master = examination.member(copies[replica].master) else {
             return nil
         }
@@ -168,35 +161,29 @@ struct ServiceState {
             let keys = copies[replica].keys, let masterKeys = copies[master.name].keys
         {
             guard keys < masterKeys else { return nil }
-            return language.localized(
-                "The replica \(replica) lacks \(masterKeys.minus(keys), "key") of its master. Restart the replica without its RDB and AOF files to force a full sync."
-            )
+            return .missingKeys(replica, count: masterKeys.minus(keys))
         }
         guard let evicted = own.info?.integer("evicted_keys"), evicted > 0 else { return nil }
         // The counter includes the evictions of a former master, which were replicated.
         let mayHaveBeenMaster = master.info?["second_repl_offset"] != "-1"
         if mayHaveBeenMaster, hasSamePolicy, own.config?["replica-ignore-maxmemory"]?.text != "no" { return nil }
-        return language.localized(
-            "The replica \(replica) has evicted \(evicted, "key") that its master may still have. Restart the replica without its RDB and AOF files to force a full sync."
-        )
+        return .evictedKeys(replica, count: evicted)
     }
 
     /// Why `master` would refuse writes if it had only these replicas.
-    func writeObstacle(of master: NodeSample, replicas: some Sequence<NodeName>) -> String? {
+    func writeObstacle(of master: NodeSample, replicas: some Sequence<NodeName>) -> ServiceObstacle? {
         func setting(_ name: String) -> Int? { master.config?[name]?.text.flatMap { Int($0) } }
         // INFO has this field only while both settings are in effect.
         guard master.info?["min_slaves_good_slaves"] != nil else { return nil }
         guard let required = setting("min-replicas-to-write"), let limit = setting("min-replicas-max-lag") else {
-            return language.localized("\(master.name) uses min-replicas-to-write, and rcdoctor can't read its value.")
+            return .unknownMinReplicas(master.name)
         }
         let good = replicas.count {
-            let lagSeconds = links[$0]?.lagSeconds ?? .max
-            return lagSeconds <= limit && examination.member($0) != nil
+            guard let link = links[$0] else { return false }
+            return link.lag <= .seconds(limit) && examination.member($0) != nil
         }
         guard good < required else { return nil }
-        return language.localized(
-            "\(master.name) would refuse writes: min-replicas-to-write is \(required), and the shard would have \(good, "replica"). Add a replica, or lower that setting."
-        )
+        return .tooFewReplicas(master.name, required: required, remaining: good)
     }
 }
 
@@ -212,6 +199,6 @@ extension Examination {
 }
 
 extension Finding {
-    /// The message as an obstacle, with the rule that `rcdoctor explain` and `--ignore` take.
-    var sentence: String { "\(rule.id): \(message)" }
+    /// The finding as a reason to refuse planned work.
+    var obstacle: ServiceObstacle { .finding(rule: rule.id, message: message) }
 }

@@ -10,8 +10,8 @@ import RuleFormat
 /// Whether some nodes can be stopped together now, without a failover, a loss of service or a loss of data.
 package struct StopCheck {
     package let selection: NodeSelection
-    /// Why the answer is no, in sentences; empty if the answer is yes.
-    package private(set) var reasons: [String] = []
+    /// Why the answer is no; empty if the answer is yes.
+    package private(set) var reasons: [any Refusal] = []
     /// The redundancy that would be lost, and what could not be checked about a restart.
     package private(set) var notes: [String] = []
     /// The drain or repair that would help; nil if there is none, and if the answer is yes.
@@ -43,7 +43,7 @@ package struct StopCheck {
             checkMasters()
         }
         let needsRepair = examination.diagnosis.unmutedFindings.contains {
-            $0.severity >= .error || reasons.contains($0.sentence)
+            $0.severity >= .error || hasReason($0.obstacle)
         }
         if !isSafe, next == nil, needsRepair || hasRefusedLink { next = RepairPlanner.plan(examination).next }
         if next == nil, hasRefusedLink {
@@ -52,30 +52,28 @@ package struct StopCheck {
         }
     }
 
+    /// Whether the obstacle is among the reasons; several checks may find the same one.
+    private func hasReason(_ obstacle: ServiceObstacle) -> Bool {
+        reasons.contains { $0 as? ServiceObstacle == obstacle }
+    }
+
     /// Refusing to stop any master with slots also preserves the majority of masters.
     private mutating func checkMasters() {
         let masters = state.masters.filter(selection.nodes.contains)
         guard !masters.isEmpty else { return }
-        var own = masters.map {
-            language.localized(
-                "\($0) is a master. Stopping it would cause client errors until a failover or a restart."
-            )
-        }
+        var own: [any Refusal] = masters.map { StopObstacle.master($0) }
         if state.isCluster, masters.count * 2 >= state.masters.count {
-            own.append(
-                language.localized(
-                    """
-                    Stopping \(masters.count, "master") would leave no majority to vote for a failover.
-                    """
-                )
-            )
+            own.append(StopObstacle.noMajority(stoppedMasters: masters.count))
         }
         do {
             let plan = try Maintenance.drain(selection).plan(in: examination)
             let text = language.localized("Move the master roles to other nodes, then run ok-to-stop again:")
             if reasons.isEmpty { next = NextStep(text, command: examination.command(applying: plan)) }
         } catch {
-            own += error.description.split(separator: "\n").map(String.init).filter { !reasons.contains($0) }
+            for refusal in error.refusals {
+                if let obstacle = refusal as? ServiceObstacle, hasReason(obstacle) { continue }
+                own.append(refusal)
+            }
         }
         reasons = own + reasons
     }
@@ -88,7 +86,7 @@ package struct StopCheck {
         if let id = sample.id,
             let observer = examination.clusterMembers.first(where: { $0.nodes?[id]?.slots.isEmpty == false })
         {
-            return reasons.append(language.localized("\(observer.name) still redirects clients to \(node)."))
+            return reasons.append(StopObstacle.redirectTarget(node, observer: observer.name))
         }
         let copy = state.copies[node]
         // A selected master is refused separately.
@@ -96,7 +94,7 @@ package struct StopCheck {
             $0.place == .memory && ($0.node == copy.master || !selection.nodes.contains($0.node))
         }
         if !copy.isEmpty, !others.contains(where: { $0.containment(of: copy) == .contained }) {
-            reasons.append(language.localized("\(node) may have data that no other running node has."))
+            reasons.append(StopObstacle.uniqueData(node))
         }
     }
 
@@ -135,7 +133,7 @@ package struct StopCheck {
     private mutating func checkQuorum(of group: String) {
         func remains(_ node: NodeName) -> Bool { examination.member(node) != nil && !selection.nodes.contains(node) }
         let sentinels = state.copies.sentinels.filter { $0.group == group }.compactMap { examination.member($0.node) }
-        var denials: [String] = []
+        var denials: [AuthenticationRefusal] = []
         let counts = sentinels.compactMap { sentinel -> (votes: Int, needed: Int)? in
             guard let view = sentinel.sentinel?.masters.first(where: { $0.line.text("name") == group }) else {
                 return nil
@@ -144,26 +142,19 @@ package struct StopCheck {
                 state.copies.node(at: $0.advertised(by: sentinel.endpoint))
             }
             let answers = peers.map { state.authentication.check(.sentinelPeer, from: sentinel.name, to: $0) }
-            denials += answers.filter(\.preventsFailover).compactMap { $0.refusal?.text(in: language) }
+            denials += answers.filter(\.preventsFailover).compactMap(\.refusal)
             let voters = answers.filter { !$0.preventsFailover }.map(\.target)
             let votes = remains(sentinel.name) ? Set(voters + [sentinel.name]).count(where: remains) : 0
             return (votes, max(view.line.integer("quorum") ?? 0, (view.sentinels.count + 1) / 2 + 1))
         }
         guard let best = counts.max(by: { $0.votes - $0.needed < $1.votes - $1.needed }) else { return }
-        let text = language.localized(
-            """
-            \(best.votes, "Sentinel") would be left to monitor the master \"\(group)\", but a failover needs \
-            \(best.needed).
-            """
-        )
+        let quorum = SentinelQuorum(group: group, votes: best.votes, needed: best.needed)
         if best.votes < best.needed, let denial = denials.first {
             reasons.append(denial)
         } else if best.votes < best.needed {
-            reasons.append(
-                language.sentences([text, language.localized("Stop fewer Sentinels, or start another one first.")])
-            )
+            reasons.append(StopObstacle.noQuorum(quorum))
         } else if sentinels.contains(where: { !remains($0.name) }) {
-            notes.append(text)
+            notes.append(quorum.text(in: language))
         }
     }
 }

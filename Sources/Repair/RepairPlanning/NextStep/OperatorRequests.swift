@@ -2,6 +2,7 @@ import ClusterModel
 import Derivations
 import Diagnosis
 import Examination
+import Facts
 import Hosts
 import Localization
 import Nodes
@@ -92,7 +93,7 @@ struct OperatorRequests {
         let elections = recovery.elections
         let replicas = language.names(elections.map(\.replica))
         let masters = language.names(elections.map(\.master))
-        let seconds = elections.map(\.seconds).max() ?? 0
+        let seconds = Int(elections.map(\.timeLeft).max()?.components.seconds ?? 0)
         var step = NextStep(
             language.localized(
                 "Wait \(seconds) s for \(replicas) to be promoted. Don't start \(masters) before the promotion."
@@ -107,7 +108,7 @@ struct OperatorRequests {
         down.compactMap { master in
             let replica = master.line.flatMap { examination.successor(among: examination.liveReplicas(of: $0.id)) }
             return replica.flatMap { ClusterRecovery(recovery).blockedVoters(of: $0.name, replacing: master) }
-                .map { request(NextStep($0), for: [master]) }
+                .map { request(NextStep($0.text(in: language)), for: [master]) }
         }
     }
 
@@ -137,15 +138,15 @@ struct OperatorRequests {
         }
         let withMaster = members.contains(master) ? members : [master] + members
         var step = NextStep(language.localized("Make sure that rcdoctor can query all members, then scan again."))
-        if let offer = LostNodes.offer(for: members, in: examination) {
-            step = bringBack(members, or: offer)
-        } else if let offer = LostNodes.offer(for: withMaster, in: examination) {
-            step = bringBack(withMaster, or: offer)
+        var warning = master.absence == .stopped ? wipeWarning(for: master) : nil
+        for candidates in [members, withMaster] {
+            guard let offer = LostNodes.offer(for: candidates, in: examination) else { continue }
+            step = bringBack(candidates, or: offer)
+            // A step with a command already has the warnings for its members.
+            if offer.command != nil, candidates.contains(master) { warning = nil }
+            break
         }
-        let warning = master.absence == .stopped ? wipeWarning(for: master) ?? "" : ""
-        step.text = language.sentences([
-            reason.text(in: language), step.text.contains(warning) ? "" : warning, step.text,
-        ])
+        step.text = language.sentences([reason.text(in: language), warning ?? "", step.text])
         return request(step, for: withMaster)
     }
 
@@ -224,7 +225,8 @@ struct OperatorRequests {
                 )
             case .hung: sentences.append(language.localized("Recover \(member.name), whose process does not respond."))
             case .stopped:
-                if case .manual(let reason)? = recovery.startups[member.name] {
+                if case .manual(let obstacle, let correction)? = recovery.startups[member.name] {
+                    let reason = language.sentences([obstacle.text(in: language), correction?.text(in: language) ?? ""])
                     sentences = sentences.filter { $0 != reason } + [reason]
                 }
             case .hostUnreachable, .neverReached, nil: break

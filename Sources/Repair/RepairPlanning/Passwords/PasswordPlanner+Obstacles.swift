@@ -10,88 +10,58 @@ import Nodes
 import Platform
 import RuleFormat
 
-/// The reasons to refuse a password change, each a sentence for the operator.
+/// The reasons to refuse a password change.
 extension PasswordPlanner {
     /// Why the password can be neither added nor retired.
-    var obstacles: [String] {
+    var obstacles: [PasswordObstacle] {
         var obstacles = servers.compactMap(obstacle)
         for sentinel in scope.sentinels where examination.user(of: sentinel) == nil {
-            obstacles.append(
-                language.localized(
-                    "rcdoctor can't determine the auth-user of Sentinel \(sentinel.node). Add --ssh to read its file."
-                )
-            )
+            obstacles.append(.unknownSentinelUser(sentinel.node))
         }
         // Redis 6.2.6, 7.2.11 and Valkey 9.1.0 save auth-pass without quotes; Redis 8.8.0 quotes it.
         if !sentinels.isEmpty, change.password.reveal().contains(where: { $0.isWhitespace || "\"'".contains($0) }) {
-            obstacles.append(
-                language.localized(
-                    "Most versions of Sentinel can't save a password with spaces or quotes. Choose another password."
-                )
-            )
+            obstacles.append(.unsavableBySentinel)
         }
         return obstacles
     }
 
-    private func obstacle(on server: NodeSample) -> String? {
+    private func obstacle(on server: NodeSample) -> PasswordObstacle? {
         let node = server.name
         guard server.service == nil else {
-            return language.localized("\(node) is a managed server. Change its password through the provider.")
+            return .managedServer(node)
         }
         guard server.hasACL else {
-            return language.localized(
-                "\(node) is older than Redis 6.0, and can't accept two passwords. Upgrade the server first."
-            )
+            return .noACL(node)
         }
         guard server.config != nil, server.hasUser(user) != nil else {
-            return language.localized(
-                "\(node) rejected CONFIG GET or ACL LIST. Use --user with a user that may run CONFIG and ACL."
-            )
+            return .deniedCommands(node)
         }
         guard server.rules(of: user)?.isOn == true else {
-            return language.localized(
-                "The user \"\(user)\" is missing or disabled on \(node). Enable the user, or select another with --for."
-            )
+            return .unavailableUser(user, node: node)
         }
-        return saved(node)?.includedUsersFile.map {
-            language.localized(
-                """
-                \(node) loads users from the included file \($0), which CONFIG REWRITE can't update. Move the users to \
-                the main config file or to an aclfile.
-                """
-            )
-        }
+        return saved(node)?.includedUsersFile.map { .includedUsers(node, file: $0) }
     }
 
     // MARK: - Retiring
 
     /// The members that still depend on the old password, now or after a restart.
-    var unfinishedRotation: [String] {
+    var unfinishedRotation: [PasswordObstacle] {
         let rejecting = servers.filter { !$0.hasPassword(change.password, for: user) }
         let running = senders.filter { examination.vault[$0.name, "masterauth"] != change.password }
         let restarted = senders.filter { saved($0.name) != nil && !hasSavedMasterauth($0) && isInMainFile($0) }
         let monitors = sentinels.filter { saved($0.node) != nil && savedPassword(of: $0) != change.password }
         let nodes = Set((rejecting + running + restarted).map(\.name) + monitors.map(\.node)).sorted()
         guard !nodes.isEmpty else { return [] }
-        return [
-            language.localized(
-                """
-                The password in \(request.newPasswordFile) is not yet in use and saved on \(language.names(nodes)). \
-                Run the command without --retire first.
-                """
-            )
-        ]
+        return [.unfinishedRotation(nodes, file: request.newPasswordFile)]
     }
 
     /// Objects to an `--old-password-file` that matches none of the remaining passwords.
-    var unknownOldPassword: [String] {
+    var unknownOldPassword: [PasswordObstacle] {
         guard let file = request.oldPasswordFile, let old = examination.vault[request.oldWord], !otherHashes.isEmpty
         else { return [] }
         let hashes = otherHashes.union(servers.flatMap { saved($0.name)?.passwordHashes(of: user) ?? [] })
         if hashes.contains(ACLRules.hash(of: old)) { return [] }
-        return [
-            language.localized("No server accepts the password in \(file), and the user has others. Check that file.")
-        ]
+        return [.unknownOldPassword(file: file)]
     }
 
     private func isInMainFile(_ server: NodeSample) -> Bool {
@@ -101,7 +71,7 @@ extension PasswordPlanner {
     /// Why a restart would bring the old password back.
     ///
     /// - Parameter changed: the servers that still have the old password; the others may have restarted without it.
-    func restartObstacles(changing changed: [NodeSample]) -> [String] {
+    func restartObstacles(changing changed: [NodeSample]) -> [PasswordObstacle] {
         guard !changed.isEmpty else { return includedPasswords }
         let runs = unsavedMembers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") }
         return includedPasswords + restartWarning(for: runs + changed.filter(startsWithOldPassword))
@@ -109,7 +79,9 @@ extension PasswordPlanner {
 
     /// What the operator must do besides the plan.
     var warnings: [String] {
-        guard request.retires else { return includedPasswords + restartWarning(for: unsavedMembers) }
+        guard request.retires else {
+            return (includedPasswords + restartWarning(for: unsavedMembers)).map { $0.text(in: language) }
+        }
         let unread = (servers.map(\.name) + sentinels.map(\.node)).filter { saved($0) == nil }
         let general = language.localized(
             "Make sure that no command line, start script or template of a config file still has the old password."
@@ -128,18 +100,10 @@ extension PasswordPlanner {
             + servers.filter { request.unsavedRuns.contains($0.info?["run_id"] ?? "") || startsWithOldPassword($0) }
     }
 
-    private func restartWarning(for members: [NodeSample]) -> [String] {
+    private func restartWarning(for members: [NodeSample]) -> [PasswordObstacle] {
         guard !members.isEmpty else { return [] }
-        let names = language.names(Set(members.map(\.name)).sorted())
-        return [
-            language.localized(
-                """
-                A restart would undo the change on \(names), because the settings come from a command line, or from a \
-                read-only or generated file. Put the new password there. Once all applications use it, restart one \
-                node at a time.
-                """
-            )
-        ]
+        let names = Set(members.map(\.name)).sorted()
+        return [.undoneByRestart(names)]
     }
 
     /// The settings of a server that hold the user's password.
@@ -148,18 +112,13 @@ extension PasswordPlanner {
             + (examination.replicates(server, as: user) ? ["masterauth"] : [])
     }
 
-    private var includedPasswords: [String] {
+    private var includedPasswords: [PasswordObstacle] {
         servers.flatMap { server in
-            passwordSettings(of: server).compactMap { name -> String? in
+            passwordSettings(of: server).compactMap { name -> PasswordObstacle? in
                 guard let saved = saved(server.name), saved.password(name) != change.password,
                     let file = saved.includedFile(setting: name)
                 else { return nil }
-                return language.localized(
-                    """
-                    \(server.name) loads \(name) from the included file \(file), which CONFIG REWRITE can't update. Put \
-                    the new password there before you retire the old one.
-                    """
-                )
+                return .includedPassword(server.name, setting: name, file: file)
             }
         }
     }
@@ -188,11 +147,11 @@ extension PasswordPlanner {
 
     // MARK: - Undoing
 
-    func obstacles(toUndoing steps: [RepairStep]) -> [String] {
+    func obstacles(toUndoing steps: [RepairStep]) -> [PasswordObstacle] {
         let undos = steps.compactMap(\.undo)
         let old = knownOldWord.flatMap { examination.vault[$0] }
         if old == nil, undos.contains(where: \.argv.needsOldPasswordFile) {
-            return [language.localized("The undo needs the old password. Specify it with --old-password-file.")]
+            return [.undoNeedsOldPassword]
         }
         guard !request.retires, undos.contains(.setUser(user, rules: [change.word.marked("<")])) || old != nil else {
             return []
@@ -203,14 +162,7 @@ extension PasswordPlanner {
             return !hasOld && !reopens && !server.isOpen(to: user)
         }
         guard retired.isEmpty else {
-            return [
-                language.localized(
-                    """
-                    The old password is not valid on \(language.names(retired.map(\.name))). If it has been retired, \
-                    undo that run first.
-                    """
-                )
-            ]
+            return [.oldPasswordRetired(retired.map(\.name))]
         }
         guard undos.contains(where: { if case .setUser = $0 { true } else { false } }) else { return [] }
         let reverted = steps.filter { $0.run.last == change.word }.map(\.node)
@@ -219,13 +171,6 @@ extension PasswordPlanner {
             + sentinels.filter { savedPassword(of: $0) == change.password }.map(\.node)
         let remaining = users.filter { !reverted.contains($0) }
         guard !remaining.isEmpty else { return [] }
-        return [
-            language.localized(
-                """
-                Another run has set the new password on \(language.names(remaining)), so the undo would break \
-                authentication. Undo that run first.
-                """
-            )
-        ]
+        return [.setByAnotherRun(remaining)]
     }
 }

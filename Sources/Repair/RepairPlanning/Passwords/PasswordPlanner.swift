@@ -72,7 +72,7 @@ struct PasswordPlanner {
         let saves = plan.steps.filter { $0.action.rewritesFile && canSave(by: $0.action, on: $0.node) }
         RepairPlanner.dropRewrites(&plan, in: examination)
         if plan.steps.count(where: \.action.rewritesFile) < saves.count {
-            try PlanningError.requireNone(of: plan.advice.map(\.text))
+            try PlanningError.requireNone(of: plan.advice.map(RequestObstacle.withheldStep))
         }
         guard !plan.steps.isEmpty else { return RepairPlan(maintenance: plan.maintenance) }
         plan.advice += warnings.map { RepairPlan.Advice(rule: change.rule, finding: change.finding, text: $0) }
@@ -115,14 +115,7 @@ struct PasswordPlanner {
         let changed = servers.filter { server in removals.contains { $0.node == server.name } }
         let unsaved = servers.filter { server in changed.contains { $0.name == server.name } || !hasSavedUser(server) }
         if retired == nil, unsaved.isEmpty || !hasNewRequirepass {
-            throw PlanningError(
-                description: language.localized(
-                    """
-                    The user \"\(user)\" has \(otherHashes.count, "password") besides the new one, and rcdoctor can't \
-                    identify the old one. Specify the password to remove with --old-password-file.
-                    """
-                )
-            )
+            throw PlanningError(PasswordObstacle.ambiguousOldPassword(user: user, count: otherHashes.count))
         }
         try PlanningError.requireNone(of: restartObstacles(changing: changed))
         // A Sentinel never reveals the password that it uses, and only a rewrite proves that a file is writable.

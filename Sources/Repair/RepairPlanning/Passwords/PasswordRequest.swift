@@ -1,6 +1,5 @@
 package import ClusterModel
 package import Examination
-import Localization
 import Nodes
 import RuleFormat
 
@@ -66,14 +65,7 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
     /// - Parameter steps: the steps that have run, and were not undone.
     package func requireSamePassword(asIn steps: [RepairStep], in examination: Examination) throws(PlanningError) {
         if hasSamePassword(asIn: steps, in: examination) { return }
-        throw PlanningError(
-            description: examination.language.localized(
-                """
-                The password in \(newPasswordFile) is not the one that this change has set. Use the file of the first \
-                run. If the servers have lost that password in a restart, begin a new change.
-                """
-            )
-        )
+        throw PlanningError(PasswordObstacle.differentPassword(file: newPasswordFile))
     }
 
     private func hasSamePassword(asIn steps: [RepairStep], in examination: Examination) -> Bool {

@@ -5,7 +5,6 @@ import Examination
 import Facts
 import GRDB
 import Hosts
-import Localization
 import Nodes
 
 /// The members whose passwords change together: a cluster, or one replication group with its Sentinels.
@@ -15,17 +14,13 @@ struct PasswordScope {
 
     /// - Throws: if a member can't be examined, or if the targets are Sentinels of several groups.
     init(_ examination: Examination) throws(PlanningError) {
-        let language = examination.language
+
         let all = examination.copies.sentinels
         let seeds = Set(examination.servers.filter(\.isSeed).map(\.name))
         let groups = all.filter { seeds.isEmpty || !seeds.isDisjoint(with: $0.members) }
         if seeds.isEmpty, Set(groups.map(\.group)).count > 1 {
-            let masters = language.names(Set(groups.map(\.master)).sorted())
-            throw PlanningError(
-                description: language.localized(
-                    "The Sentinels monitor several masters (\(masters)). Add the one that you mean to the targets."
-                )
-            )
+            let masters = Set(groups.map(\.master)).sorted()
+            throw PlanningError(PasswordObstacle.severalGroups(masters: masters))
         }
         let own = Set((seeds + groups.map(\.master)).flatMap { examination.copies.shard(of: $0).map(\.node) })
         let foreign = Set(all.flatMap { examination.copies.shard(of: $0.master).map(\.node) }).subtracting(own)
@@ -37,21 +32,13 @@ struct PasswordScope {
         let unlisted = examination.absentMembers.map(\.node).filter { examination.member($0) == nil }
         let absent = Set(silent.map(\.name) + unlisted).subtracting(foreign).sorted()
         guard absent.isEmpty else {
-            throw PlanningError(
-                description: language.localized(
-                    """
-                    A password change needs every member, but rcdoctor could not examine \(language.names(absent)). \
-                    Start each stopped member, or supply its password with --sentinel-password-file or \
-                    --node-password. If you have removed a member permanently, run rcdoctor scan first.
-                    """
-                )
-            )
+            throw PlanningError(PasswordObstacle.unexaminedMembers(absent))
         }
         if sentinels.isEmpty {
             try PlanningError.requireNone(of: examination.obstacles(fromUnqueriedSentinelsOf: servers))
         }
         if servers.isEmpty {
-            throw PlanningError(description: language.localized("rcdoctor found no master that is serving clients."))
+            throw PlanningError(ServiceObstacle.noMaster)
         }
         if !isCluster { try requireNoUnlistedReplica(in: examination) }
     }
@@ -66,17 +53,10 @@ struct PasswordScope {
         do {
             masters = try examination.store.read { try NodeName.fetchSet($0, sql: sql) }
         } catch {
-            throw PlanningError(description: "The command counters can't be read: \(error)")
+            throw PlanningError(PasswordObstacle.unreadableCounters(error))
         }
         guard let master = servers.first(where: { masters.contains($0.name) }) else { return }
-        throw PlanningError(
-            description: examination.language.localized(
-                """
-                An unknown replica fails to authenticate to \(master.name), and a sync could overwrite its data. Add \
-                that replica to the targets. ACL LOG shows its host.
-                """
-            )
-        )
+        throw PlanningError(PasswordObstacle.unknownReplica(master: master.name))
     }
 }
 

@@ -64,7 +64,7 @@ extension Examination {
 
     /// The masters with slots that were not reached and may be running: a timeout, unlike a refusal, proves nothing.
     var unreachedOwners: [ClusterNode] {
-        let excluded = Set(absentMembers.filter { !$0.mayServe || $0.reason == Absence.replaced.rawValue }.map(\.id))
+        let excluded = Set(absentMembers.filter { !$0.mayServe || $0.reason == .replaced }.map(\.id))
         let connected = Set(sample.nodes.filter { $0.connectMilliseconds != nil }.map(\.endpoint))
         return slotOwners.filter {
             sample.name(of: $0.id) == nil && !excluded.contains($0.id.text)

@@ -45,36 +45,26 @@ struct ClusterRecovery {
     }
 
     /// Why the lost nodes can't be replaced now; nil if the known preconditions hold.
-    var objection: String? {
+    var objection: RecoveryObjection? {
         for case (let master, .promote(let replica)) in recovery.outages {
-            if let text = blockedVoters(of: replica, replacing: master) { return text }
+            if let objection = blockedVoters(of: replica, replacing: master) { return objection }
         }
         if let member = examination.clusterMembers.first,
             let node = examination.sample.nodes.first(where: {
                 $0.isNew && examination.introduction(of: $0, to: member) == nil
             })
         {
-            return language.localized(
-                """
-                the cluster can't reach \(node.name) at this address. Specify an address that the other nodes can \
-                reach.
-                """
-            )
+            return .unreachableAddress(node.name)
         }
         return partialView
     }
 
     /// Says which bus links keep a replica from being elected; nil if none does.
-    func blockedVoters(of replica: NodeName, replacing master: Member) -> String? {
+    func blockedVoters(of replica: NodeName, replacing master: Member) -> RecoveryObjection? {
         guard let voters = voters(for: replica, replacing: master), !voters.areEnough, !voters.blocked.isEmpty else {
             return nil
         }
-        return language.localized(
-            """
-            \(replica) can't replace \(master.name) without a vote from \(language.names(voters.blocked)). Allow \
-            connections between their cluster bus ports, in both directions.
-            """
-        )
+        return .blockedVoters(voters.blocked, replica: replica, master: master.name)
     }
 
     private func voters(for replica: NodeName, replacing master: Member) -> Voters? {
@@ -84,7 +74,7 @@ struct ClusterRecovery {
     }
 
     /// Names the members that were neither examined nor declared lost, if they may serve clients or hold unique data.
-    private var partialView: String? {
+    private var partialView: RecoveryObjection? {
         let unexamined = recovery.members.filter { member in
             !recovery.lost.contains(member) && member.line.map { examination.sample.name(of: $0.id) == nil } == true
                 && recovery.start(member.name).isEmpty && !(member.isGhost && member.slots.isEmpty)
@@ -98,20 +88,12 @@ struct ClusterRecovery {
             !hasMajority && recovery.copies[$0.name].place == .unknown || lastCopies.joined().contains($0)
         }
         guard !missing.isEmpty else { return nil }
-        let why =
-            hasMajority
-            ? language.localized("it may hold the only remaining data of a shard")
-            : language.localized("this may be the minority side of a network partition")
+        let risk: UnexaminedRisk = hasMajority ? .lastDataset : .partition
         let silent = missing.filter { $0.signOfLife == nil }
-        let list = (silent.isEmpty ? missing : silent).map(\.name).joined(separator: ",")
+        let nodes = (silent.isEmpty ? missing : silent).map(\.name)
         return silent.isEmpty
-            ? language.localized(
-                """
-                \(list) could not be examined but may still be running, and \(why). If the node has just failed, try \
-                again in a moment. Otherwise, run a scan to see why it does not respond.
-                """
-            )
-            : language.localized("\(list) can't be reached either, and \(why). Recover the node, or add it to --gone.")
+            ? .mayBeRunning(nodes, risk: risk)
+            : .alsoUnreachable(nodes, risk: risk)
     }
 
     // MARK: - Promotions

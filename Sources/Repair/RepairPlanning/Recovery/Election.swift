@@ -10,22 +10,22 @@ import RuleFormat
 /// An automatic failover that is under way, and that can succeed.
 struct Election {
     /// With a longer node timeout, a repair is faster than waiting.
-    private static let maxSeconds = 60
+    private static let maxTime = Duration.seconds(60)
     /// The time for the failure reports, the candidate's delay and the votes.
-    private static let votingSeconds = 3
+    private static let votingTime = Duration.seconds(3)
     /// Sentinels that have not replaced a master this long after they marked it as down are stuck.
-    private static let maxSentinelMilliseconds = 20_000
+    private static let maxSentinelTime = Duration.seconds(20)
 
     /// The time allowed for a start, until the server replies to pings.
-    static let startSeconds = 4
+    static let startTime = Duration.seconds(4)
 
     let master: NodeName
     let replica: NodeName
-    /// The estimated time that is left.
-    let seconds: Int
+    /// The estimated time that is left, rounded down to seconds.
+    let timeLeft: Duration
 
     /// Whether the old master can be started before the election begins; otherwise both might accept writes.
-    var leavesTimeToStart: Bool { seconds - Self.votingSeconds >= 2 * Self.startSeconds }
+    var leavesTimeToStart: Bool { timeLeft - Self.votingTime >= Self.startTime * 2 }
 
     /// Nil if no replica is eligible, too few voters are reachable, or the election is overdue.
     init?(replacing master: Member, among members: [Member], in examination: Examination) {
@@ -35,12 +35,12 @@ struct Election {
         guard let pending else { return nil }
         self.master = master.name
         replica = pending.replica
-        seconds = max(0, pending.milliseconds) / 1000 + Self.votingSeconds
-        if seconds > Self.maxSeconds { return nil }
+        timeLeft = .seconds(max(.zero, pending.delay).components.seconds) + Self.votingTime
+        if timeLeft > Self.maxTime { return nil }
     }
 
     private static func byMasters(_ master: Member, among members: [Member], in examination: Examination)
-        -> (replica: NodeName, milliseconds: Int)?
+        -> (replica: NodeName, delay: Duration)?
     {
         // Some versions never mark a node as failed once they have lost its address.
         guard let id = master.line?.id, !master.isGhost || master.line?.flags.contains(.fail) == true else {
@@ -54,14 +54,14 @@ struct Election {
             eligible.contains($0.name) && Voters(for: $0, replacing: id, among: members, in: examination).areEnough
         }
         guard let replica = examination.successor(among: candidates),
-            let silence = replica.pendingPing(to: id) ?? (master.absence == .stopped ? 0 : nil)
+            let silence = replica.pendingPing(to: id) ?? (master.absence == .stopped ? .zero : nil)
         else { return nil }
-        let timeout = replica.config?["cluster-node-timeout"]?.text.flatMap { Int($0) } ?? 15_000
-        return silence > timeout.times(2).plus(votingSeconds * 1000) ? nil : (replica.name, timeout.minus(silence))
+        let timeout = Duration.milliseconds(replica.config?["cluster-node-timeout"]?.text.flatMap { Int($0) } ?? 15_000)
+        return silence > timeout * 2 + votingTime ? nil : (replica.name, timeout - silence)
     }
 
     private static func bySentinels(_ master: Member, in examination: Examination)
-        -> (replica: NodeName, milliseconds: Int)?
+        -> (replica: NodeName, delay: Duration)?
     {
         let isBlocked = examination.diagnosis.findings.contains {
             $0.rule.breaks.contains("sentinel_failover") && $0.severity >= .error
@@ -69,9 +69,10 @@ struct Election {
         let sentinels = examination.copies.sentinels.filter { $0.master == master.name }
         guard !isBlocked, let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),
             let replica = sentinel.candidate, let entry = examination.entry(of: sentinel),
-            let silence = entry.integer("last-ok-ping-reply"),
-            silence < sentinel.downAfterMilliseconds.plus(maxSentinelMilliseconds)
+            let silence = entry.integer("last-ok-ping-reply")
         else { return nil }
+        let delay = Duration.milliseconds(sentinel.downAfterMilliseconds) - .milliseconds(silence)
+        guard delay + maxSentinelTime > .zero else { return nil }
         // The Sentinels may not have noticed yet that some of them are down, too.
         let majority = (entry.integer("num-other-sentinels") ?? 0).plus(1) / 2 + 1
         let neededVotes = max(majority, entry.integer("quorum") ?? 1)
@@ -83,14 +84,14 @@ struct Election {
             return votes >= neededVotes
                 && model?.check(.sentinelServer, from: leader, to: replica).preventsFailover != true
         }
-        return canSucceed ? (replica, sentinel.downAfterMilliseconds.minus(silence)) : nil
+        return canSucceed ? (replica, delay) : nil
     }
 }
 
 /// The masters that would vote for a replica.
 struct Voters {
     /// A ping that has waited for longer shows a broken bus link.
-    private static let maxPingMilliseconds = 1500
+    private static let maxPingAge = Duration.milliseconds(1500)
 
     /// Whether they are a majority of the masters with slots.
     let areEnough: Bool
@@ -100,8 +101,8 @@ struct Voters {
     /// - Parameter replica: nil for a replica that has yet to be started.
     init(for replica: NodeSample?, replacing master: NodeID, among members: [Member], in examination: Examination) {
         func isBroken(from node: NodeSample?, to id: NodeID?) -> Bool {
-            let pendingMilliseconds = id.flatMap { node?.pendingPing(to: $0) } ?? 0
-            return pendingMilliseconds > Self.maxPingMilliseconds
+            let age = id.flatMap { node?.pendingPing(to: $0) } ?? .zero
+            return age > Self.maxPingAge
         }
         let owners = members.filter { !$0.slots.isEmpty }
         // A master does not vote for the replica of a node that it has forgotten.
@@ -118,10 +119,10 @@ struct Voters {
 }
 
 extension NodeSample {
-    /// The age in milliseconds of its unanswered ping to a member; nil if there is none.
-    fileprivate func pendingPing(to id: NodeID) -> Int? {
+    /// The age of its unanswered ping to a member; nil if there is none.
+    fileprivate func pendingPing(to id: NodeID) -> Duration? {
         guard let sent = nodes?[id]?.pingSent, sent > 0, let now = clockMilliseconds else { return nil }
-        return Int(now.minus(sent))
+        return .milliseconds(now.minus(sent))
     }
 }
 

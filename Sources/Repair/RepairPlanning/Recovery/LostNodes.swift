@@ -6,11 +6,6 @@ import Localization
 import Nodes
 import RuleFormat
 
-/// Why a requested recovery, handover or upgrade can't be planned.
-package struct PlanningError: Error, CustomStringConvertible {
-    package let description: String
-}
-
 /// Checks the operator's declaration that nodes are permanently lost, and plans the recovery without them.
 ///
 /// A dead host can't be distinguished from a network partition, so rcdoctor never decides that itself.
@@ -26,36 +21,25 @@ enum LostNodes {
         guard let choice = openChoices(in: plan, of: examination).first(where: { !chosen.contains($0.node) }) else {
             return plan
         }
-        throw PlanningError(description: choice.text)
+        throw PlanningError(choice.objection)
     }
 
     /// The replicas that a plan promotes although their settings forbid it, each with the options.
     private static func openChoices(in plan: RepairPlan, of examination: Examination) -> [(
-        node: NodeName, text: String
+        node: NodeName, objection: RecoveryObjection
     )] {
         let copies = examination.copies
-        let language = examination.language
         return plan.steps.compactMap { step in
             let node = step.node
             let copy = copies[step.node]
             guard [.promote, .failover(.force), .failover(.takeover)].contains(step.action),
                 let setting = copy.noFailoverSetting
             else { return nil }
-            var text = language.localized(
-                """
-                \(node) has the newest data, but is configured with \(setting). Use --promote \(node) to promote it \
-                anyway.
-                """
-            )
             let others = (copy.master.map(copies.attachedReplicas) ?? []).filter {
                 $0.place == .memory && $0.noFailoverSetting == nil
             }
-            if let other = copies.successors(among: others.map(\.node)).first {
-                text += language.localized(
-                    " With --promote \(other.node), any writes that did not reach that replica are lost."
-                )
-            }
-            return (node, text)
+            let alternative = copies.successors(among: others.map(\.node)).first?.node
+            return (node, .forbiddenBySetting(node, setting: setting, alternative: alternative))
         }
     }
 
@@ -79,17 +63,13 @@ enum LostNodes {
         where examination.copies[name].master.map((followed + addresses).contains) != true
             || examination.member(name) == nil
         {
-            throw PlanningError(
-                description: examination.language.localized(
-                    "--promote \(name): this node is not a running replica of a lost master."
-                )
-            )
+            throw PlanningError(RecoveryObjection.notAReplica(name))
         }
         let recovery = Recovery(examination, lost: lost, promoting: chosen)
         if let objection = recovery.isCluster
             ? ClusterRecovery(recovery).objection : ReplicationRecovery(recovery).objection
         {
-            throw PlanningError(description: objection)
+            throw PlanningError(objection)
         }
         var plan = recovery.plan()
         plan.lost = RepairPlan.DeclaredLoss(
@@ -122,7 +102,9 @@ enum LostNodes {
         if let failure = examination.failure(repeatedBy: plan) { return examination.manualStep(after: failure) }
         let choices = openChoices(in: plan, of: examination)
         plan.lost?.promoted = choices.isEmpty ? nil : choices.map(\.node)
-        var caveats = [unlistedReplicasWarning(in: examination)].compactMap(\.self) + choices.map(\.text)
+        var caveats =
+            [unlistedReplicasWarning(in: examination)].compactMap(\.self)
+            + choices.map { $0.objection.text(in: examination.language) }
         if plan.risk == .destructive {
             caveats.append(
                 examination.language.localized("Some data will be lost, and the plan shows the details.")
@@ -147,22 +129,13 @@ enum LostNodes {
         throws(PlanningError)
         -> Member
     {
-        let language = examination.language
         // A new server may run at the address of the lost one.
         let matches = members.filter { $0.matches(name: name) }
         if let member = matches.first(where: { $0.signOfLife == nil }) { return member }
         if let member = matches.first, let sign = member.signOfLife {
-            throw PlanningError(
-                description: language.localized("\(member.name) can't be declared lost: \(sign)")
-            )
+            throw PlanningError(RecoveryObjection.alive(member.name, sign: sign))
         }
-        let silent = members.filter { $0.signOfLife == nil }.map(\.name).joined(separator: ", ")
-        let targets = examination.targets.joined(separator: " ")
-        throw PlanningError(
-            description: language.localized("\(name) is not a member of the deployment at \(targets). ")
-                + (silent.isEmpty
-                    ? language.localized("All members are reachable.")
-                    : language.localized("Unreachable members: \(silent)."))
-        )
+        let silent = members.filter { $0.signOfLife == nil }.map(\.name)
+        throw PlanningError(RecoveryObjection.unknownMember(name, targets: examination.targets, unreachable: silent))
     }
 }

@@ -2,7 +2,6 @@ import ClusterModel
 import Derivations
 import Examination
 import Facts
-import Localization
 import Nodes
 
 /// A server known to the reachable nodes, with the reason why it does not respond.
@@ -13,8 +12,8 @@ struct Member: Equatable {
     var address: NodeName?
     /// Nil if the member responds, or is unreachable only for rcdoctor.
     var absence: Absence?
-    /// Why the member can't be declared lost, as a sentence.
-    var signOfLife: String?
+    /// Why the member can't be declared lost.
+    var signOfLife: SignOfLife?
     /// The member's slots; for an absent member, excludes the slots that a running master now owns.
     var slots = SlotSet()
 
@@ -28,24 +27,20 @@ struct Member: Equatable {
     }
 
     static func all(in examination: Examination) -> [Member] {
-        let language = examination.language
+
         let facts = examination.absentMembers
         let nodes = examination.sample.nodes
         let silent = Set(nodes.filter { $0.connectMilliseconds == nil && $0.id == nil && $0.state != .tls }.map(\.name))
-        func signOfLife(heardBy node: NodeSample?, isAbsent: Bool) -> String? {
+        func signOfLife(heardBy node: NodeSample?, isAbsent: Bool) -> SignOfLife? {
             guard isAbsent else {
-                return language.localized("it still responds. Stop it first, or remove it from --gone.")
+                return .responds
             }
-            return node.map {
-                language.localized(
-                    "\($0.name) is still in contact with it. If the node has just failed, try again in a moment."
-                )
-            }
+            return node.map { .inContact(peer: $0.name) }
         }
         let formed = examination.clusterMembers
         guard !formed.isEmpty else {
             return nodes.map { node in
-                let absence = facts.first { $0.node == node.name }.flatMap { Absence(rawValue: $0.reason) }
+                let absence = facts.first { $0.node == node.name }?.reason
                 let sign = signOfLife(
                     heardBy: examination.peer(hearing: node),
                     isAbsent: absence != nil || silent.contains(node.name)
@@ -63,10 +58,10 @@ struct Member: Equatable {
             !line.flags.contains(.handshake) && seen.insert(line.id).inserted
         }
         let unlisted = facts.filter { $0.id == nil }.map {
-            Member(address: $0.node, absence: Absence(rawValue: $0.reason))
+            Member(address: $0.node, absence: $0.reason)
         }
         let members = lines.map { line, address in
-            let absence = reasons[line.id.text].flatMap { Absence(rawValue: $0) }
+            let absence = reasons[line.id.text]
             let isAbsent = absence != nil || !line.isMyself && address.map(silent.contains) == true
             let peer = !isAbsent ? nil : formed.first { $0.hasBusLink(to: line.id) }
             return Member(

@@ -7,6 +7,7 @@ import Facts
 import Hosts
 import Localization
 import Nodes
+import Platform
 import RuleFormat
 
 /// The commands of a ``Recovery`` outside of a cluster, with or without Sentinels.
@@ -86,7 +87,7 @@ struct ReplicationRecovery {
         guard let index = steps.firstIndex(where: { $0.edit == nil }) else { return steps }
         let sentinels = copies.sentinels.filter { $0.master == master.name }
         let canElect = Election(replacing: master, among: recovery.members, in: examination) != nil
-        let margin = canElect ? Election.startSeconds * 1000 : nil
+        let margin = canElect ? Int(Election.startTime.milliseconds) : nil
         let announcements = sentinels.map { examination.announcement(of: [master.name], by: $0) }
         steps[index].guards =
             copies.attachedReplicas(of: master.name).compactMap(\.unchangedReplica) + announcements
@@ -125,11 +126,10 @@ struct ReplicationRecovery {
     }
 
     /// Why the plan of `--gone` can't give each group a master; nil if the known preconditions hold.
-    var objection: String? {
+    var objection: RecoveryObjection? {
         for (master, remedy) in recovery.outages {
             if let reason = recovery.objection(toReplacing: master) {
-                let remedy = language.localized("Make each of them accessible, or add it to --gone if it is lost.")
-                return language.sentences([reason.text(in: language), remedy])
+                return .partialView(reason)
             }
             if case .promote(let replica) = remedy,
                 let reason = objection(toMonitoring: replica, replacing: master.name)
@@ -141,7 +141,7 @@ struct ReplicationRecovery {
     }
 
     /// Why Sentinels that don't list a replica can't be made to monitor it; nil if they list it, or can.
-    func objection(toMonitoring name: NodeName, replacing master: NodeName) -> String? {
+    func objection(toMonitoring name: NodeName, replacing master: NodeName) -> RecoveryObjection? {
         let sentinels = copies.sentinels.filter { $0.master == master }
         guard let sentinel = sentinels.first, let replica = examination.member(name),
             !sentinels.contains(where: { $0.members.contains(name) })
@@ -152,13 +152,7 @@ struct ReplicationRecovery {
         guard hasScripts || examination.requiresPassword(replica) && examination.acceptedPassword(at: [replica]) == nil
         else { return nil }
         let address = examination.peerAddress(of: replica, for: sentinel.node, purpose: .replication)
-        return language.localized(
-            """
-            the Sentinels don't list the replica \(name), and SENTINEL MONITOR would discard their script or user \
-            settings. Stop each Sentinel, add 'sentinel known-replica \(sentinel.group) \(address.host) \
-            \(String(address.port))' to its config file, and start it again.
-            """
-        )
+        return .unlistedBySentinels(name, group: sentinel.group, address: address)
     }
 
     private func runningReplicas(of master: NodeName) -> [NodeSample] {

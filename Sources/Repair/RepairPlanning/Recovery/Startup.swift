@@ -5,7 +5,6 @@ import Diagnosis
 import Examination
 import Facts
 import Hosts
-import Localization
 import Nodes
 import RuleFormat
 
@@ -19,8 +18,8 @@ enum Startup {
     case needsShell
     /// The server would exit again, because of this finding.
     case blocked(Finding)
-    /// A person has to start it; the text says why.
-    case manual(String)
+    /// A person has to start it, after making the correction to its role, if any.
+    case manual(StartupObstacle, correction: GateRefusal? = nil)
 
     /// The steps that start the server; nil unless it is ready.
     var steps: [RepairStep]? { if case .ready(let steps) = self { steps } else { nil } }
@@ -44,9 +43,9 @@ enum Startup {
             let objection =
                 Self.objection(to: server, of: node, isReplica: master != nil, in: examination)
                 ?? Self.objection(toRoleOf: node, needsEdit: !edits.isEmpty, in: examination)
-            let roleAdvice = Self.roleCorrection(for: node, in: examination)?.text(in: examination.language)
+            let correction = Self.roleCorrection(for: node, in: examination)
             self =
-                objection.map { .manual(examination.language.sentences([$0, roleAdvice ?? ""])) }
+                objection.map { .manual($0, correction: correction) }
                 ?? .ready(edits + Self.steps(server, on: node))
         } else {
             self = Self.withoutCommand(node, in: examination)
@@ -55,24 +54,16 @@ enum Startup {
 
     private static func withoutCommand(_ node: NodeName, in examination: Examination) -> Startup {
         let hosts = examination.hosts
-        let language = examination.language
         guard hosts.allContainers.isEmpty else {
-            return .manual(language.localized("rcdoctor does not start containers."))
+            return .manual(.container)
         }
         if hosts.canAccessHost(of: node) {
-            return .manual(
-                language.localized(
-                    """
-                    rcdoctor could not identify the config file of \(node). Specify it with --server-config \
-                    \(node)=PATH.
-                    """
-                )
-            )
+            return .manual(.unknownConfigFile(node))
         }
         guard examination.sample.commandLine.hasRemoteShell || node.endpoint?.isOnlyLocal == true else {
             return .needsShell
         }
-        return .manual(language.localized("rcdoctor can't start servers without access to their host."))
+        return .manual(.noHostAccess)
     }
 
     private static func objection(
@@ -81,25 +72,16 @@ enum Startup {
         isReplica: Bool,
         in examination: Examination
     )
-        -> String?
+        -> StartupObstacle?
     {
-        let language = examination.language
         if server.unit == nil, examination.hosts.stoppedServer(named: node)?.daemonize != true {
-            return language.localized(
-                "\(server.config) runs the server in the foreground, and rcdoctor found no systemd unit for it."
-            )
+            return .foreground(file: server.config)
         }
-        guard server.unit == nil,
-            let lacking = missingSettings(of: node, isSentinel: server.isSentinel == true, in: examination)
-        else { return nil }
+        let lacking = missingSettings(of: node, isSentinel: server.isSentinel == true, in: examination)
+        guard server.unit == nil, !lacking.isEmpty else { return nil }
         // An AOF that was switched off is out of date, which does not matter if a sync replaces it.
-        if lacking == "appendonly", isReplica, examination.copies[node].files.readsAOF { return nil }
-        return language.localized(
-            """
-            \(node) probably ran with settings that are missing from \(server.config) (\(lacking)). Add them \
-            first.
-            """
-        )
+        if lacking == ["appendonly"], isReplica, examination.copies[node].files.readsAOF { return nil }
+        return .missingSettings(node, file: server.config, names: lacking)
     }
 
     // MARK: - Roles outside a cluster
@@ -110,30 +92,20 @@ enum Startup {
         return examination.hosts.config(ofStopped: node)
     }
 
-    private static func objection(toRoleOf node: NodeName, needsEdit: Bool, in examination: Examination) -> String? {
+    private static func objection(toRoleOf node: NodeName, needsEdit: Bool, in examination: Examination)
+        -> StartupObstacle?
+    {
         guard let config = roleConfig(of: node, in: examination) else { return nil }
-        let language = examination.language
         let isOwnFile = node.endpoint.map { config.listens(on: $0.port) } ?? false
         if needsEdit, !isOwnFile || config.clusterEnabled == nil {
-            return language.localized(
-                """
-                \(node) would start in the wrong role, and \(config.file) is only a part of its configuration. Correct \
-                its replicaof setting first.
-                """
-            )
+            return .partialConfig(node, file: config.file)
         }
         guard examination.copies[node].master == nil else { return nil }
         if let other = otherName(of: node, in: examination) {
-            return language.localized("\(node) appears to be the same server as \(other). Remove it from the targets.")
+            return .duplicateTarget(node, other: other)
         }
         return examination.copies.rival(of: node).map { rival in
-            language.localized(
-                """
-                \(node) could start as a second master, because \(rival.node) may have replaced it. If so, first \
-                back up the data files of \(node), and add a replicaof line to \(config.file). Only one of the two \
-                servers may run as a master.
-                """
-            )
+            .secondMaster(node, rival: rival.node, file: config.file)
         }
     }
 
@@ -211,15 +183,15 @@ enum Startup {
     }
 
     /// Settings that came from its command line or from CONFIG SET, which a start from its file would drop.
-    private static func missingSettings(of node: NodeName, isSentinel: Bool, in examination: Examination) -> String? {
-        if let seen = examination.hosts.stoppedServer(named: node)?.unsavedSettings { return seen }
+    private static func missingSettings(of node: NodeName, isSentinel: Bool, in examination: Examination) -> [String] {
+        if let seen = examination.hosts.stoppedServer(named: node)?.unsavedSettingNames, !seen.isEmpty { return seen }
         // The server may never have been scanned, but its peers show whether it needs a password.
         let peers =
             isSentinel
             ? examination.sample.nodes.filter(\.isSentinel).compactMap(\.authRequired)
             : examination.servers.map(examination.requiresPassword)
         let isLocked = !peers.isEmpty && !peers.contains(false)
-        return isLocked && examination.hosts.stoppedServer(named: node)?.hasPassword == false ? "requirepass" : nil
+        return isLocked && examination.hosts.stoppedServer(named: node)?.hasPassword == false ? ["requirepass"] : []
     }
 
     /// How a stopped node is started, if that is known.

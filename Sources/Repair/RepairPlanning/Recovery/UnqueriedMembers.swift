@@ -3,7 +3,6 @@ import Derivations
 import Examination
 import Facts
 import Hosts
-import Localization
 import Nodes
 
 /// The servers and Sentinels outside a cluster that may be running, and that rcdoctor could not query.
@@ -22,7 +21,7 @@ struct UnqueriedMembers: Sendable {
     init(_ examination: Examination) {
         guard examination.kind == .live, examination.isOutsideCluster else { return }
         copies = examination.copies
-        let excluded = examination.absentMembers.filter { $0.reason == Absence.neverReached.rawValue }.map(\.node)
+        let excluded = examination.absentMembers.filter { $0.reason == .neverReached }.map(\.node)
         nodes = examination.sample.nodes.filter { Self.mayBeRunningUnseen($0, in: examination) }.map(\.name).filter {
             !excluded.contains($0) && examination.lost?.contains($0) != true
         }
@@ -66,13 +65,9 @@ struct UnqueriedMembers: Sendable {
 
 extension Examination {
     /// Why planned work must wait if there is any sign of a Sentinel, given that no Sentinel of the servers was queried.
-    func obstacles(fromUnqueriedSentinelsOf servers: [NodeSample]) -> [String] {
+    func obstacles(fromUnqueriedSentinelsOf servers: [NodeSample]) -> [ServiceObstacle] {
         let isGuessed = sample.guessedServers.contains { $0.sought == .sentinel }
         guard isGuessed || servers.contains(where: \.hasSentinelClients) else { return [] }
-        return [
-            language.localized(
-                "Sentinels monitor these servers, but rcdoctor could not query them. Use a Sentinel as the target."
-            )
-        ]
+        return [.unqueriedSentinels]
     }
 }

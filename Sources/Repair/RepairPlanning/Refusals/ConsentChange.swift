@@ -21,7 +21,7 @@ package enum ConsentChange: Refusal {
         case .higherRisk(let verdict):
             verdict.warning(in: language)
         case .planningFailed(let error):
-            error.description
+            error.text(in: language)
         case .outdatedStep(let step):
             language.localized(
                 "The step \(step.run.prefix(6).shown) on \(step.node) no longer matches the current state."

@@ -47,7 +47,7 @@ package struct UpgradePlanner {
             try planner.addSteps()
         } catch {
             planner.plan.isBlocked = true
-            planner.plan.notes.append(error.description)
+            planner.plan.notes.append(error.text(in: examination.language))
         }
         return planner.plan
     }
@@ -125,20 +125,13 @@ package struct UpgradePlanner {
     /// Applies an action to the gate's model, or throws if the action is unsafe.
     private mutating func checkAndApply(_ action: Action, on node: NodeName) throws(PlanningError) {
         let verdict = gate.evaluate(action, on: node)
-        var reason = verdict.mayLoseData ? verdict.warning(in: language) : nil
+        var reason: (any Refusal)? = verdict.mayLoseData ? RequestObstacle.mayLoseData(verdict) : nil
         if action.rewritesFile {
             let rewrite = files.rewrite(by: action, on: node, changing: [.role])
-            reason = files.objection(to: action, on: node, permitting: rewrite)?.text(in: language)
+            reason = files.objection(to: action, on: node, permitting: rewrite)
         }
         if let reason {
-            throw PlanningError(
-                description: language.localized(
-                    """
-                    The plan ends before \(action.argv.shown) on \(node). \(reason) Then run rcdoctor upgrade \
-                    again.
-                    """
-                )
-            )
+            throw PlanningError(RequestObstacle.unsafeUpgradeStep(action, node: node, reason: reason))
         }
         gate.apply(action, on: node)
     }

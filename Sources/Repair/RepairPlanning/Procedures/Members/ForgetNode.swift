@@ -41,7 +41,7 @@ struct ForgetNode: Procedure {
         }
         // An unreachable member would reintroduce the ID through gossip.
         let hasAbsentMembers = examination.absentMembers.contains {
-            ![.replaced, .addressLost].contains(Absence(rawValue: $0.reason))
+            ![.replaced, .addressLost].contains($0.reason)
         }
         guard !hasAbsentMembers, examination.lockedNodes.isEmpty else {
             return ProcedureResult(advice: [
@@ -59,7 +59,7 @@ struct ForgetNode: Procedure {
     static func hasMissingSuccessor(_ id: NodeID, in examination: Examination) -> Bool {
         let members = examination.clusterMembers
         guard
-            examination.absentMembers.contains(where: { $0.id == id.text && $0.reason == Absence.addressLost.rawValue })
+            examination.absentMembers.contains(where: { $0.id == id.text && $0.reason == .addressLost })
         else { return false }
         if examination.sample.guessedServers.contains(where: { $0.sought == .lostMember }) { return true }
         // On this host, and among containers, the scan sees every server.

@@ -14,7 +14,9 @@ struct FormCluster: Procedure {
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
         let nodes = examination.sample.nodes.filter { $0.state == .answered && $0.id != nil }
-        if let objection = objection(nodes, in: examination) { return ProcedureResult(advice: [objection]) }
+        if let objection = objection(nodes, in: examination) {
+            return ProcedureResult(advice: [objection.text(in: examination.language)])
+        }
         let layout = ClusterLayout(nodes.map(\.endpoint))
         let samples = Dictionary(nodes.map { ($0.endpoint, $0) }) { first, _ in first }
         let ids = nodes.compactMap(\.id)
@@ -118,20 +120,17 @@ struct FormCluster: Procedure {
         return isLocked ? AlignPasswords().plan(finding, in: examination).steps : []
     }
 
-    private func objection(_ nodes: [NodeSample], in examination: Examination) -> String? {
+    private func objection(_ nodes: [NodeSample], in examination: Examination) -> FormationObjection? {
         guard nodes.count >= 3 else {
-            return "A cluster needs at least three nodes, but only \(nodes.count) responded. Specify all nodes: "
-                + "rcdoctor fix HOST:PORT HOST:PORT HOST:PORT … (six nodes for one replica per master). For a "
-                + "standalone server, set cluster-enabled no in its config file and restart it."
+            return .tooFewNodes(count: nodes.count)
         }
         let silent = examination.sample.nodes.filter { $0.state != .answered }.map(\.name)
-        guard silent.isEmpty else { return "These nodes did not respond: \(silent.joined(separator: ", "))" }
+        guard silent.isEmpty else { return .unresponsiveNodes(silent) }
         let full = nodes.filter { node in
             node.info?.entries(in: "keyspace").isEmpty == false
         }
         guard full.isEmpty else {
-            return "There are already keys on \(full.map(\.name).joined(separator: ", ")). Creating a cluster "
-                + "reassigns every slot, so empty these nodes or leave them out."
+            return .nodesWithKeys(full.map(\.name))
         }
         return nil
     }

@@ -37,7 +37,7 @@ struct SpreadMasters: Procedure {
             try PlanningError.requireNone(of: planner.state.obstacles)
             return ProcedureResult(steps: planner.spread())
         } catch {
-            return ProcedureResult(advice: [error.description])
+            return ProcedureResult(advice: [error.text(in: examination.language)])
         }
     }
 }

@@ -20,7 +20,9 @@ struct AddUncoveredSlots: Procedure {
     private struct Gap {
         let slots: ClosedRange<Int>
         let owner: NodeName
-        let reason: String
+        let reason: SlotOwnerEvidence
+
+        var ownerHasKeys: Bool { reason == .keys || reason == .hiddenKeys }
     }
 
     func plan(_ finding: Finding, in examination: Examination) -> ProcedureResult {
@@ -28,7 +30,9 @@ struct AddUncoveredSlots: Procedure {
         let gaps: [Gap]
         do {
             gaps = try examination.store.read { db in
-                try Row.fetchAll(db, sql: sql).map { Gap(slots: $0[0]...$0[1], owner: $0[2], reason: $0[3]) }
+                try Row.fetchAll(db, sql: sql).compactMap { row in
+                    SlotOwnerEvidence(rawValue: row[3]).map { Gap(slots: row[0]...row[1], owner: row[2], reason: $0) }
+                }
             }
         } catch {
             return ProcedureResult(advice: [
@@ -85,7 +89,7 @@ struct AddUncoveredSlots: Procedure {
         }
         // This many slots are not lost by accident: their owner may still be running with the keys.
         let masters = max(1, examination.masters.count)
-        let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.reason.hasSuffix("keys") }
+        let shares = gaps.filter { $0.slots.count * 2 * masters >= HashSlot.count && !$0.ownerHasKeys }
         let advice = shares.map { gap in
             "Slots \(SlotSet(range: gap.slots)) may belong to a master that was removed from the cluster. If "
                 + "that master is still running, add its address to the targets, because reassigning the slots would "
@@ -136,13 +140,13 @@ struct AddUncoveredSlots: Procedure {
         return Set(holding.map(\.node)).sorted()
     }
 
-    private func reason(_ code: String) -> String {
-        switch code {
-        case "keys": "holds their keys"
-        case "hidden_keys": "probably holds their keys"
-        case "neighbours": "owns the slots before and after them"
-        case "one_neighbour": "owns adjacent slots"
-        default: "has the fewest slots"
+    private func reason(_ evidence: SlotOwnerEvidence) -> String {
+        switch evidence {
+        case .keys: "holds their keys"
+        case .hiddenKeys: "probably holds their keys"
+        case .neighbours: "owns the slots before and after them"
+        case .oneNeighbour: "owns adjacent slots"
+        case .fewestSlots: "has the fewest slots"
         }
     }
 }

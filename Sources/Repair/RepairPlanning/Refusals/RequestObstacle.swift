@@ -1,0 +1,34 @@
+import ClusterModel
+import Localization
+
+/// Why the request for a handover, a password change or an upgrade has no complete plan.
+enum RequestObstacle: Refusal {
+    case unknownName(String, examples: [String])
+    case unsafeUpgradeStep(Action, node: NodeName, reason: any Refusal)
+    case mayLoseData(Gate.Verdict)
+    /// The planner has replaced a necessary step with this advice.
+    case withheldStep(RepairPlan.Advice)
+    case unreadableScan(any Error)
+
+    func text(in language: Language) -> String {
+        switch self {
+        case .unknownName(let name, let examples):
+            language.localized(
+                "'\(name)' matches no node, host or pod of this cluster. Its nodes include \(language.names(examples))."
+            )
+        case .unsafeUpgradeStep(let action, let node, let reason):
+            language.localized(
+                """
+                The plan ends before \(action.argv.shown) on \(node). \(reason.text(in: language)) Then run rcdoctor \
+                upgrade again.
+                """
+            )
+        case .mayLoseData(let verdict):
+            verdict.warning(in: language)
+        case .withheldStep(let advice):
+            advice.text
+        case .unreadableScan(let error):
+            "the scan results can't be read: \(error)"
+        }
+    }
+}

@@ -1,0 +1,46 @@
+import ClusterModel
+import Localization
+
+/// Why stopping the selected nodes would interrupt clients, prevent a failover or lose data.
+enum StopObstacle: Refusal, Equatable {
+    case master(NodeName)
+    case noMajority(stoppedMasters: Int)
+    case redirectTarget(NodeName, observer: NodeName)
+    case uniqueData(NodeName)
+    case noQuorum(SentinelQuorum)
+
+    func text(in language: Language) -> String {
+        switch self {
+        case .master(let node):
+            language.localized(
+                "\(node) is a master. Stopping it would cause client errors until a failover or a restart."
+            )
+        case .noMajority(let stoppedMasters):
+            language.localized("Stopping \(stoppedMasters, "master") would leave no majority to vote for a failover.")
+        case .redirectTarget(let node, let observer):
+            language.localized("\(observer) still redirects clients to \(node).")
+        case .uniqueData(let node):
+            language.localized("\(node) may have data that no other running node has.")
+        case .noQuorum(let quorum):
+            language.sentences([
+                quorum.text(in: language), language.localized("Stop fewer Sentinels, or start another one first."),
+            ])
+        }
+    }
+}
+
+/// The votes that would remain for the failover of a group, and the votes that it needs.
+struct SentinelQuorum: Equatable {
+    let group: String
+    let votes: Int
+    let needed: Int
+
+    func text(in language: Language) -> String {
+        language.localized(
+            """
+            \(votes, "Sentinel") would be left to monitor the master \"\(group)\", but a failover needs \
+            \(needed).
+            """
+        )
+    }
+}
