@@ -43,11 +43,14 @@ import Testing
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && result.advice.isEmpty)
         #expect(step.risk == .disruptive && step.title == "assign the slots to this master, which holds their keys")
-        #expect(step.undo?.argv.shown == "CLUSTER DELSLOTS 42 43")
+        #expect(step.undo?.action.argv.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
         #expect(step.guards == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: nil)) })
         let id = try SampleCluster.id(9001)
-        #expect(step.checks == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: id)) })
+        #expect(
+            step.verification.checks
+                == (9001...9006).map { Condition("127.0.0.1:\($0)", kind: .slotsBelong(slots, to: id)) }
+        )
     }
 
     @Test("nothing is done if an unreachable master may own the slots")
@@ -85,7 +88,7 @@ import Testing
     func severalOwners() throws {
         let result = try plan(cluster(), owners: ["127.0.0.1:9001", "127.0.0.1:9002"])
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42", "9002: CLUSTER ADDSLOTS 43"])
-        #expect(result.steps.map(\.checks.count) == [1, 11])
+        #expect(result.steps.map(\.verification.checks.count) == [1, 11])
     }
 
     @Test("without an owner there is no step")

@@ -38,11 +38,18 @@ import Testing
         let steps = try Examining(broken()).plan(AlignPasswords()).steps
         let word = CommandWord.secret(node: "127.0.0.1:9001", name: "requirepass", shown: "masterauth")
         #expect(steps[0].guards == [Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [.text("")]))])
-        #expect(steps[0].checks == [Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [word]))])
-        #expect(steps[0].undo?.argv.shown == "CONFIG SET masterauth \"\"" && !steps[0].undoLast)
-        #expect(steps[3].checks.last == Condition("127.0.0.1:9004", kind: .linkUp) && steps[3].checkWithin == 60_000)
-        #expect(steps[6].undo?.argv.shown == "CONFIG SET requirepass \"\"" && steps[6].loses != nil)
-        #expect(steps[9].undo?.argv.shown == "CONFIG REWRITE" && steps[9].undoLast)
+        #expect(
+            steps[0].verification.checks == [
+                Condition("127.0.0.1:9001", kind: .config(name: "masterauth", oneOf: [word]))
+            ]
+        )
+        #expect(steps[0].undo?.action.argv.shown == "CONFIG SET masterauth \"\"" && steps[0].undo?.runsLast == false)
+        #expect(
+            steps[3].verification.checks.last == Condition("127.0.0.1:9004", kind: .linkUp)
+                && steps[3].verification.timeout == .seconds(60)
+        )
+        #expect(steps[6].undo?.action.argv.shown == "CONFIG SET requirepass \"\"" && steps[6].impact.warning != nil)
+        #expect(steps[9].undo?.action.argv.shown == "CONFIG REWRITE" && steps[9].undo?.runsLast == true)
     }
 
     @Test("a password that is replaced is named in the rollback, never written")
@@ -50,7 +57,7 @@ import Testing
         var cluster = try broken()
         cluster[9004].masterauth = "wrong"
         let step = try #require(Examining(cluster).plan(AlignPasswords()).steps.first { $0.node == "127.0.0.1:9004" })
-        #expect(step.undo?.argv.shown == "CONFIG SET masterauth <old masterauth>")
+        #expect(step.undo?.action.argv.shown == "CONFIG SET masterauth <old masterauth>")
         #expect(step.guards.first?.description == "127.0.0.1:9004 has masterauth set to <old masterauth>")
     }
 
@@ -96,7 +103,7 @@ import Testing
         #expect(!steps.lines.contains("9003: CONFIG SET requirepass <requirepass>"))
         // The nodes accept both passwords meanwhile. Undoing that step would lock out all clients.
         #expect(steps.lines[0] == "9001: ACL SETUSER default ><requirepass>" && steps[0].undo == nil)
-        let holders = steps.flatMap(\.run).compactMap { word -> String? in
+        let holders = steps.flatMap(\.command).compactMap { word -> String? in
             if case .secret(let holder, "requirepass", _) = word { holder.text } else { nil }
         }
         #expect(Set(holders) == ["127.0.0.1:9003"])

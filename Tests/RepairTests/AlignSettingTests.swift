@@ -81,7 +81,7 @@ import Testing
             ]
         )
         #expect(
-            steps.map { $0.undo?.argv.shown } == [
+            steps.map { $0.undo?.action.argv.shown } == [
                 "CONFIG SET masterauth \"\"", "CONFIG SET masteruser \"\"", "CONFIG REWRITE",
             ]
         )
@@ -96,8 +96,10 @@ import Testing
         made = try Examining(SampleCluster())
         let steps = AlignPasswords().plan(made.finding, in: made.with(sample)).steps
         #expect(
-            steps.filter { $0.run != .plain("CONFIG", "REWRITE") }.lines == ["9004: CONFIG SET masterauth <masterauth>"]
+            steps.filter { $0.command != .plain("CONFIG", "REWRITE") }.lines == [
+                "9004: CONFIG SET masterauth <masterauth>"
+            ]
         )
-        #expect(steps.first?.run.last == .secret(node: "127.0.0.1:9005", name: "masterauth", shown: "masterauth"))
+        #expect(steps.first?.command.last == .secret(node: "127.0.0.1:9005", name: "masterauth", shown: "masterauth"))
     }
 }

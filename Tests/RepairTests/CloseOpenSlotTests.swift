@@ -31,8 +31,8 @@ import Testing
                 Condition(NodeName(importer), kind: .keysInSlot(SlotSet(slots: [10]), 0)),
             ]
         )
-        #expect(step.checks == [Condition("127.0.0.1:9001", kind: .slotClosed(SlotSet(slots: [10])))])
-        #expect(step.undo?.argv.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
+        #expect(step.verification.checks == [Condition("127.0.0.1:9001", kind: .slotClosed(SlotSet(slots: [10])))])
+        #expect(step.undo?.action.argv.shown == "CLUSTER SETSLOT 10 \(direction) \(try SampleCluster.id(9002).text)")
     }
 
     @Test("where nobody counted the keys, nothing is closed")
@@ -51,7 +51,7 @@ import Testing
         let there = [SlotKeysFact(node: "127.0.0.1:9002", slot: 10, keys: 3)]
         let forward = try Examining(cluster(">"), row: row, slotKeys: there).plan(CloseOpenSlot())
         #expect(forward.steps.lines == ["9001: MOVE SLOTS 10 TO 127.0.0.1:9002"])
-        #expect(forward.steps.first?.undo == forward.steps.first?.move.map { .move($0.reversed) })
+        #expect(forward.steps.first?.undo?.action == forward.steps.first?.move.map { .move($0.reversed) })
 
         var cluster = try SampleCluster()
         cluster[9002].openSlots = ["[10-<-\(try SampleCluster.id(9001).text)]"]

@@ -41,7 +41,9 @@ import Testing
     func failoverMargin(silence: Int, isSafe: Bool) {
         let fields = ["name", "main", "down-after-milliseconds", "30000", "last-ok-ping-reply", "\(silence)"]
         let reply = RESPValue.array(fields.map { text($0) })
-        #expect(holds(.postponesFailover(group: "main", milliseconds: 4000), for: reply) == isSafe)
+        #expect(
+            holds(.postponesFailover(group: "main", margin: .init(wrappedValue: .seconds(4))), for: reply) == isSafe
+        )
     }
 
     @Test("a Sentinel has switched only if both the host and the port are those of the new master")

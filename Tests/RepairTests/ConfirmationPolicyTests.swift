@@ -9,7 +9,14 @@ import Testing
 
 @Suite struct ConfirmationPolicyTests {
     private func step(_ risk: Risk) -> RepairStep {
-        RepairStep(rule: "a/b", findings: ["\(risk)"], title: "", node: "127.0.0.1:9002", action: .unpause, risk: risk)
+        RepairStep(
+            origin: .rule(id: "a/b"),
+            findings: ["\(risk)"],
+            title: "",
+            node: "127.0.0.1:9002",
+            action: .unpause,
+            risk: risk
+        )
     }
 
     private func decisions(of policy: ConfirmationPolicy) -> [ConfirmationPolicy.Decision] {

@@ -56,7 +56,7 @@ struct Examining {
 
 extension [RepairStep] {
     /// `port: command`, one for each step.
-    var lines: [String] { map { "\($0.node.text.suffix(4)): \($0.run.shown)" } }
+    var lines: [String] { map { "\($0.node.text.suffix(4)): \($0.command.shown)" } }
 }
 
 extension Examining {

@@ -69,7 +69,7 @@ import Testing
     @Test("a full disk prevents the backup of a stopped server", arguments: [0, 1 << 30] as [Int64])
     func fullDisk(freeBytes: Int64) throws {
         var step = try promotion()
-        step.saves = [NodeName(Self.master)]
+        step.impact.backedUpNodes = [NodeName(Self.master)]
         let now = try examination(breaking: ["disk"], on: Self.master, freeBytes: freeBytes)
         #expect((now.fullDisk(preventing: step) != nil) == (freeBytes == 0))
     }

@@ -32,7 +32,7 @@ import Testing
         plan.steps = commands.map { node, argv in
             let run = argv.split(separator: " ").map { CommandWord.text(String($0)) }
             return RepairStep(
-                rule: "a/b",
+                origin: .rule(id: "a/b"),
                 findings: [argv],
                 title: "",
                 node: NodeName(node),
@@ -55,7 +55,7 @@ import Testing
     )
     func destructive(node: String, argv: String) {
         let step = plan([(node, argv)], through: gate()).steps[0]
-        #expect(step.risk == .destructive && step.copies?.contains("190 keys") == true)
+        #expect(step.risk == .destructive && step.impact.dataAtRisk?.contains("190 keys") == true)
     }
 
     @Test("a command that is not in the list is destructive, wherever it runs")
@@ -100,7 +100,7 @@ import Testing
     )
     func unknownMaster(argv: String) {
         let step = plan([("h:2", argv)], through: gate(masterAnswers: false)).steps[0]
-        #expect(step.risk == .destructive && step.copies?.contains("rcdoctor can't back up") == true)
+        #expect(step.risk == .destructive && step.impact.dataAtRisk?.contains("rcdoctor can't back up") == true)
     }
 
     @Test("advice with an unspecified new master is checked too, and an unreadable dataset is not overwritten")

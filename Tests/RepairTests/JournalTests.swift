@@ -116,8 +116,8 @@ import Testing
         let made = try Examining(passwords())
         for step in made.plan(AlignPasswords()).steps {
             var entry = journal.entry(.begin)
-            entry.run = step.run.shown
-            entry.undo = step.undo?.argv
+            entry.run = step.command.shown
+            entry.undo = step.undo?.action.argv
             try journal.append(entry)
         }
         let text = try content(journal)

@@ -13,7 +13,14 @@ import Testing
 @Suite final class PreflightTests {
     private let directory: TemporaryDirectory
     private let plan = RepairPlan(steps: [
-        RepairStep(rule: "a/b", findings: [], title: "a title", node: "127.0.0.1:9001", action: .unpause, risk: .safe)
+        RepairStep(
+            origin: .rule(id: "a/b"),
+            findings: [],
+            title: "a title",
+            node: "127.0.0.1:9001",
+            action: .unpause,
+            risk: .safe
+        )
     ])
 
     init() throws { directory = try TemporaryDirectory("preflight", inMemory: true) }

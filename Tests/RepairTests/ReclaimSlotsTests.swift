@@ -19,12 +19,13 @@ import Testing
         let result = try Examining(cluster, row: row).plan(ReclaimSlots())
         let step = try #require(result.steps.first)
         #expect(result.steps.lines == ["9001: CLUSTER ADDSLOTS 42 43"] && step.risk == .safe)
-        #expect(step.undo?.argv.shown == "CLUSTER DELSLOTS 42 43")
+        #expect(step.undo?.action.argv.shown == "CLUSTER DELSLOTS 42 43")
         let slots = SlotSet(range: 42...43)
         #expect(step.guards == [Condition("127.0.0.1:9001", kind: .slotsBelong(slots, to: nil))])
         let id = try SampleCluster.id(9001)
         #expect(
-            step.checks.count == 6 && step.checks[1] == Condition("127.0.0.1:9002", kind: .slotsBelong(slots, to: id))
+            step.verification.checks.count == 6
+                && step.verification.checks[1] == Condition("127.0.0.1:9002", kind: .slotsBelong(slots, to: id))
         )
     }
 
@@ -51,8 +52,8 @@ import Testing
         let steps = ReclaimSlots().plan(made.finding, in: made.with(sample)).steps
         #expect(steps.lines == ["9002: CLUSTER SETSLOT 42 NODE \(successor.text)"])
         #expect(
-            steps[0].checks.count == 6
-                && steps[0].checks[0].kind == .slotsBelong(SlotSet(range: 42...42), to: successor)
+            steps[0].verification.checks.count == 6
+                && steps[0].verification.checks[0].kind == .slotsBelong(SlotSet(range: 42...42), to: successor)
         )
     }
 }

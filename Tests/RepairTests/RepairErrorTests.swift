@@ -1,5 +1,6 @@
 import ClusterModel
 import RESP
+import TestSupport
 import Testing
 
 @testable import RepairExecution

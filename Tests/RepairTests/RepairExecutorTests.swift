@@ -159,7 +159,7 @@ import Testing
     @Test("resume checks again that the problem is resolved")
     func remainingProblem() async throws {
         var (cluster, plan) = try Scenario.openSlot.make()
-        plan.steps[0].resolvedWithin = 0
+        plan.steps[0].verification.resolutionTimeout = .seconds(0)
         try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
             repair.findingRemains = true
             #expect(try await !repair.apply().isComplete)
@@ -200,7 +200,7 @@ import Testing
         var (earlier, forget) = (step(.rewriteConfig, on: 9003), step(.forget(cluster[9002].id), on: 9001))
         earlier.findings = ["other"]
         earlier.guards = [Condition(earlier.node, kind: earlierStepPasses ? .isMaster : .linkUp)]
-        forget.successor = successor.map { NodeName(cluster[$0].name) }
+        forget.parameters.newSlotOwner = successor.map { NodeName(cluster[$0].name) }
         try await SimulatedRepair.with(cluster, plan: RepairPlan(steps: [earlier, forget])) { repair throws in
             let outcome = try await repair.apply()
             #expect(repair.servers.cluster[9001].forgotten.isEmpty != isForgotten)
@@ -224,7 +224,7 @@ import Testing
     @Test("after an idle timeout, the repair reconnects with the new password and sends each command once")
     func idleTimeout() async throws {
         var (cluster, plan) = try Scenario.missingMasterauth.make()
-        for index in plan.steps.indices { plan.steps[index].settle = 600_000 }
+        for index in plan.steps.indices { plan.steps[index].verification.delay = .seconds(600) }
         try await SimulatedRepair.with(cluster, plan: plan) { repair throws in
             repair.servers.state.withLock { $0.idleTimeout = .seconds(300) }
             #expect(try await repair.apply().failures == [:])
@@ -258,7 +258,7 @@ import Testing
 
     private func step(_ action: Action, on port: Int) -> RepairStep {
         RepairStep(
-            rule: "a/b",
+            origin: .rule(id: "a/b"),
             findings: ["finding"],
             title: "",
             node: "127.0.0.1:\(port)",

@@ -38,9 +38,12 @@ import Testing
         )
         let (plan, made) = try plan([fix, .advice([AdviceStep("only where nothing is automatic")])])
         let step = try #require(plan.steps.first)
-        #expect(step.title == "repair 127.0.0.1:9001" && step.node == "127.0.0.1:9001" && step.checkWithin == 30_000)
-        #expect(step.run.last == .secret(node: "127.0.0.1:9001", name: "requirepass", shown: "requirepass"))
-        #expect(step.undo?.argv.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
+        #expect(
+            step.title == "repair 127.0.0.1:9001" && step.node == "127.0.0.1:9001"
+                && step.verification.timeout == .seconds(30)
+        )
+        #expect(step.command.last == .secret(node: "127.0.0.1:9001", name: "requirepass", shown: "requirepass"))
+        #expect(step.undo?.action.argv.shown == "CONFIG SET x 127.0.0.1:9001" && plan.advice.isEmpty)
         let summary = try #require(plan.summaries(of: [made.finding])[made.finding.id])
         #expect(summary.available && summary.risk == .safe && summary.advice.isEmpty)
         #expect(summary.steps.map(\.run) == ["CONFIG SET masterauth <requirepass>"])

@@ -6,7 +6,14 @@ import Testing
 @Suite struct RepairStepTests {
     private func step(_ rule: String, node: String, _ argv: String...) -> RepairStep {
         let run = argv.map { CommandWord.text($0) }
-        return RepairStep(rule: rule, findings: [], title: "", node: NodeName(node), action: Action(run), risk: .safe)
+        return RepairStep(
+            origin: .rule(id: rule),
+            findings: [],
+            title: "",
+            node: NodeName(node),
+            action: Action(run),
+            risk: .safe
+        )
     }
 
     @Test("a limit that was raised for a replica is not made equal to the other nodes' again")

@@ -5,7 +5,7 @@ package struct FailedStep: Sendable, Hashable, Codable {
     package let node: NodeName
     /// The command as plans show it, without passwords.
     package let command: String
-    /// The descriptions of its guards; with other guards, the same command belongs to the plan for another state.
+    /// Its guards as JSON; with other guards, the same command belongs to the plan for another state.
     package let guards: [String]
     /// The error that the step reported.
     package let reason: String

@@ -95,7 +95,7 @@ struct FileFixRun {
             // The edit itself overwrites nothing; the next start may.
             let warning =
                 planned.risk == .destructive
-                ? planned.copies.map { $0 + language.localized(" Make a backup first.") }
+                ? planned.impact.dataAtRisk.map { $0 + language.localized(" Make a backup first.") }
                 : nil
             let lines = [(language.localized("in"), step.file), (language.localized("why"), step.title)]
             for (label, detail) in lines + (warning.map { [(language.localized("data"), $0)] } ?? []) {

@@ -85,8 +85,10 @@ struct PlanText {
         var text = ""
         var rule = ""
         for group in StepGroup.group(plan.steps) {
-            if group.first.rule != rule { text += "\n  \(group.first.rule)\n" + reason(group.first.rule) }
-            rule = group.first.rule
+            if group.first.origin.label != rule {
+                text += "\n  \(group.first.origin.label)\n" + reason(group.first.origin.label)
+            }
+            rule = group.first.origin.label
             text += block(group)
         }
         return text + (plan.advice.isEmpty ? "" : "\n" + advice) + totals
@@ -134,16 +136,15 @@ struct PlanText {
         let isMerged = group.addresses.count > 1
         if isMerged {
             lines.append((style.localized("meet"), group.addresses.joined(separator: ", ")))
-        } else if procedureTitle(of: step.rule) == nil {
+        } else if procedureTitle(of: step.origin.label) == nil {
             lines.append((style.localized("why"), labels.applied(to: step.title)))
         }
-        let passwords = (step.run + (step.undo?.argv ?? [])).compactMap(passwordNote)
+        let passwords = (step.command + (step.undo?.action.argv ?? [])).compactMap(passwordNote)
         if let first = passwords.first { lines.append((style.localized("note\(hint: "label")"), first)) }
         for note in group.notes { lines.append((style.localized("note\(hint: "label")"), labels.applied(to: note))) }
-        let saves = step.saves.map {
-            style.localized("rcdoctor backs up \($0.joined(separator: ", ")) before this step.")
-        }
-        let data = [step.copies, saves].compactMap(\.self).joined(separator: " ")
+        let backedUp = step.impact.backedUpNodes.joined(separator: ", ")
+        let saves = backedUp.isEmpty ? nil : style.localized("rcdoctor backs up \(backedUp) before this step.")
+        let data = [step.impact.dataAtRisk, saves].compactMap(\.self).joined(separator: " ")
         if !data.isEmpty { lines.append((style.localized("data"), labels.applied(to: data))) }
         for pause in group.pauses {
             let text = style.localized(
@@ -154,7 +155,7 @@ struct PlanText {
             )
             lines.append((style.localized("note\(hint: "label")"), text))
         }
-        if let undo = step.undo?.argv {
+        if let undo = step.undo?.action.argv {
             let byHand =
                 undo.needsPassword
                 ? style.localized(" (run manually, because the journal stores no passwords)") : ""

@@ -13,7 +13,7 @@ struct StepGroup {
     /// The addresses of the group's CLUSTER MEET steps, in order.
     var addresses: [String]
     var pauses: [Gate.Pause] = []
-    /// The distinct `loses` of its steps.
+    /// The distinct warnings of its steps.
     var notes: [String] = []
 
     static func group(_ steps: [RepairStep]) -> [StepGroup] {
@@ -26,10 +26,10 @@ struct StepGroup {
                     StepGroup(number: index + 1, first: step, nodes: [step.node], addresses: step.meetAddresses)
                 )
             }
-            if let note = step.loses, groups.last?.notes.contains(note) == false {
+            if let note = step.impact.warning, groups.last?.notes.contains(note) == false {
                 groups[groups.count - 1].notes.append(note)
             }
-            if let pause = step.pause { groups[groups.count - 1].pauses.append(pause) }
+            if let pause = step.impact.writePause { groups[groups.count - 1].pauses.append(pause) }
         }
         return groups
     }
@@ -39,22 +39,25 @@ struct StepGroup {
         if !nodes.contains(step.node) { nodes.append(step.node) }
         addresses += step.meetAddresses.filter { !addresses.contains($0) }
         first.risk = max(first.risk, step.risk)
-        if let copies = step.copies { first.copies = first.copies.map { "\($0) \(copies)" } ?? copies }
-        if let saves = step.saves { first.saves = (first.saves ?? []) + saves }
+        if let copies = step.impact.dataAtRisk {
+            first.impact.dataAtRisk = first.impact.dataAtRisk.map { "\($0) \(copies)" } ?? copies
+        }
+        first.impact.backedUpNodes += step.impact.backedUpNodes
         guard let more = step.move?.slots, var move = first.move else { return }
         move.slots.formUnion(more)
         first.action = .move(move)
-        if first.undo != nil { first.undo = .move(move.reversed) }
+        if first.undo != nil { first.undo = Undo(.move(move.reversed)) }
     }
 
     private func canInclude(_ step: RepairStep) -> Bool {
-        if first.rule == step.rule, [first, step].allSatisfy({ $0.isMeet && $0.undo == nil }) { return true }
-        guard first.title == step.title, first.risk == step.risk, first.rule == step.rule
+        if first.origin == step.origin, [first, step].allSatisfy({ $0.isMeet && $0.undo == nil }) { return true }
+        guard first.title == step.title, first.risk == step.risk, first.origin == step.origin
         else { return false }
         if let move = first.move, let other = step.move {
             return (move.kind, move.source, move.target) == (other.kind, other.source, other.target)
         }
-        return first.run.shown == step.run.shown && first.undo?.argv.shown == step.undo?.argv.shown
+        return first.command.shown == step.command.shown
+            && first.undo?.action.argv.shown == step.undo?.action.argv.shown
     }
 }
 

@@ -12,7 +12,7 @@ import Rules
 enum StepText {
     private static var language: Language { .current }
 
-    static func command(_ step: RepairStep) -> String { shortened(step.run) }
+    static func command(_ step: RepairStep) -> String { shortened(step.command) }
 
     /// Abbreviates a long command, such as the ADDSLOTS with thousands of slots that an old server needs.
     static func shortened(_ arguments: [CommandWord]) -> String {

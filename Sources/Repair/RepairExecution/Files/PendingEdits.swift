@@ -25,7 +25,7 @@ struct PendingEdits: Sendable {
 
     /// Nil unless the step endangers pending edits.
     init?(of step: RepairStep, backupSuffix: String, connections: RepairConnections) {
-        guard let paths = step.handover?.editedFiles else { return nil }
+        guard let paths = step.parameters.handover?.editedFiles else { return nil }
         files = paths.sorted { $0.key < $1.key }.map { File(node: $0, path: $1, suffix: backupSuffix) }
         self.step = step
         self.connections = connections
@@ -67,9 +67,9 @@ struct PendingEdits: Sendable {
     }
 
     private func putBackAll() async -> [RepairError] {
-        for check in step.checks {
+        for check in step.verification.checks {
             guard case .failoverEnded = check.kind else { continue }
-            if await connections.wait(for: check, within: .milliseconds(step.checkWithin)) { continue }
+            if await connections.wait(for: check, within: step.verification.timeout) { continue }
             return [.edits(.failoverUnconfirmed(check))] + files.map(advice)
         }
         var failures: [RepairError] = []

@@ -32,7 +32,7 @@ extension Journal {
             guard state.isResumable, state.plan.maintenance == nil else { return nil }
             let copies = examination.copies
             guard let step = state.remainingSteps.first(where: isHandover),
-                let master = step.checks.first(where: { $0.kind == .isMaster })?.node
+                let master = step.verification.checks.first(where: { $0.kind == .isMaster })?.node
             else {
                 let edit = state.remainingSteps.first { $0.edit?.edit == .startAsMaster }
                 return edit.flatMap { copies[$0.node].process }?.isMaster == true ? journal : nil

@@ -89,9 +89,10 @@ package struct SavedPlan: Codable, Sendable {
         step.findings = []
         // Another version of rcdoctor may describe the same step in other words.
         step.title = ""
+        if step.impact.warning != nil { step.impact.warning = "" }
         // Counts and offsets change with every write.
-        step.copies = nil
-        step.saves = nil
+        step.impact.dataAtRisk = nil
+        step.impact.backedUpNodes = []
         return step
     }
 }
@@ -106,9 +107,9 @@ extension SavedPlan {
         package var description: String {
             switch self {
             case .conditions(let number, let step):
-                "the preconditions or checks of step \(number) (\(step.run.shown) on \(step.node)) have changed"
+                "the preconditions or checks of step \(number) (\(step.command.shown) on \(step.node)) have changed"
             case .action(let number, let saved, let now):
-                "step \(number) was \(saved.run.shown) on \(saved.node), but would now be \(now.run.shown) "
+                "step \(number) was \(saved.command.shown) on \(saved.node), but would now be \(now.command.shown) "
                     + "on \(now.node)"
             case .stepCount(let saved, let now): "the number of steps has changed from \(saved) to \(now)"
             }

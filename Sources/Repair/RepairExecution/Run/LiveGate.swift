@@ -56,7 +56,7 @@ actor LiveGate {
 
     /// Throws if CLUSTER FORGET would leave slots without an owner in the node's view.
     ///
-    /// - Parameter successor: see `RepairStep.successor`.
+    /// - Parameter successor: see `RepairStep.Parameters.newSlotOwner`.
     func requireNoSlots(of id: NodeID, at node: NodeName, successor: NodeName? = nil) async throws(RepairError) {
         var slots = try await connections.view(of: node)[id]?.slots ?? SlotSet()
         if let successor, !slots.isEmpty, let own = try await connections.view(of: successor).myself {

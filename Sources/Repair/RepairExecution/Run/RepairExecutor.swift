@@ -127,7 +127,12 @@ package struct RepairExecutor: Sendable {
         let started = connections.clock.now
         if step.action.rewritesFile, before != .unverified {
             do {
-                guard try await gate.permitsRewrite(by: step.action, on: step.node, planned: step.rewrite ?? .nothing)
+                guard
+                    try await gate.permitsRewrite(
+                        by: step.action,
+                        on: step.node,
+                        planned: step.parameters.fileRewrite ?? .nothing
+                    )
                 else {
                     try drop(step, number: number)
                     report(.dropped(number: number, step))
@@ -161,7 +166,7 @@ package struct RepairExecutor: Sendable {
         }
         // An interruption cuts the waits of the checks short.
         if !Task.isCancelled { try journal.append(entry(.verified, step: step, number: number)) }
-        report(.done(number: number, step, elapsed: connections.clock.now - started, checks: step.checks))
+        report(.done(number: number, step, elapsed: connections.clock.now - started, checks: step.verification.checks))
         return .done
     }
 
@@ -174,7 +179,7 @@ package struct RepairExecutor: Sendable {
         }
         // Checks can't show that a migration has ended, or that a file was rewritten.
         if before == .begun || before == .unverified, step.move == nil, !step.action.rewritesFile,
-            await holds(step.checks + step.postconditions)
+            await holds(step.verification.checks + step.postconditions)
         {
             return true
         }
@@ -226,7 +231,7 @@ package struct RepairExecutor: Sendable {
             throw .step(.guardFailed(condition))
         }
         if case .forget(let id) = step.action {
-            try await gate.requireNoSlots(of: id, at: step.node, successor: step.successor)
+            try await gate.requireNoSlots(of: id, at: step.node, successor: step.parameters.newSlotOwner)
         }
     }
 
@@ -246,7 +251,8 @@ package struct RepairExecutor: Sendable {
             if mayRestoreDeletedKeys { report(.needsOption(.allowDestructive)) }
             throw .step(.riskNotConfirmed(verdict))
         }
-        let datasets = step.savesFiles == true ? verdict.datasetsToBackUp.map(\.onDisk) : verdict.datasetsToBackUp
+        let datasets =
+            step.parameters.backsUpDataFiles ? verdict.datasetsToBackUp.map(\.onDisk) : verdict.datasetsToBackUp
         for copy in datasets where !saved.contains(copy) {
             let backup = try await save(copy, loss: verdict.loss(of: copy), number: number, during: pause)
             report(.saved(number: number, backup))
@@ -321,7 +327,8 @@ package struct RepairExecutor: Sendable {
     ///
     /// The command's timeout covers only the wait for the offset; a failed handshake leaves the group without a master.
     private func abortStalledFailover(_ step: RepairStep) async -> Bool {
-        guard case .switchOver = step.action, let isMaster = step.checks.first(where: { $0.kind == .isMaster }),
+        guard case .switchOver = step.action,
+            let isMaster = step.verification.checks.first(where: { $0.kind == .isMaster }),
             (try? await connections.holds(isMaster)) == false
         else { return false }
         return (try? await connections.send(RESPCommand("FAILOVER", "ABORT"), to: step.node))?.isOK == true
@@ -396,7 +403,7 @@ package struct RepairExecutor: Sendable {
                 reply = try await send(commands, of: step)
             }
         } catch {
-            if step.handover != nil { return .failure(error) }
+            if step.parameters.handover != nil { return .failure(error) }
             // The command may have run anyway, so the journal keeps it as begun, for undo.
             return .failure(.step(.outcomeUnknown(cause: error)))
         }
@@ -424,7 +431,7 @@ package struct RepairExecutor: Sendable {
     }
 
     private func send(_ commands: [RESPCommand], of step: RepairStep) async throws(RepairError) -> RESPValue {
-        guard let handover = step.handover, case .sentinelFailover(let group) = step.action else {
+        guard let handover = step.parameters.handover, case .sentinelFailover(let group) = step.action else {
             return try await connections.sendTransaction(commands, to: step.node)
         }
         return try await SentinelHandover(plan: handover, sentinel: step.node, group: group, connections: connections)
@@ -438,7 +445,7 @@ package struct RepairExecutor: Sendable {
         while step.isMeet || step.action == .failover(.coordinated), failure != nil, connections.clock.now < end,
             !Task.isCancelled
         {
-            guard let command = try? await connections.command(step.run) else { break }
+            guard let command = try? await connections.command(step.command) else { break }
             let isDue = step.isMeet ? true : await holds(step.guards)
             if isDue { _ = try? await connections.send(command, to: step.node) }
             failure = await failedCheckOnce(step)
@@ -447,30 +454,32 @@ package struct RepairExecutor: Sendable {
     }
 
     private func failedCheckOnce(_ step: RepairStep) async -> CheckError? {
-        if let settle = step.settle { await connections.clock.wait(for: .milliseconds(settle)) }
-        for condition in step.checks
-        where await !connections.wait(for: condition, within: .milliseconds(step.checkWithin)) {
+        if let delay = step.verification.delay { await connections.clock.wait(for: delay) }
+        for condition in step.verification.checks
+        where await !connections.wait(for: condition, within: step.verification.timeout) {
             if Task.isCancelled {
                 return .interrupted(condition)
             }
-            return .timedOut(condition, timeout: .milliseconds(step.checkWithin))
+            return .timedOut(condition, timeout: step.verification.timeout)
         }
-        guard let lasting = step.lastsFor else { return nil }
-        await connections.clock.wait(for: .milliseconds(lasting))
-        for condition in step.checks {
+        guard let lasting = step.verification.recheckDelay else { return nil }
+        await connections.clock.wait(for: lasting)
+        for condition in step.verification.checks {
             do {
                 if try await connections.holds(condition) { continue }
             } catch {
                 Warnings.report("cannot recheck that \(condition)", error: error)
                 continue
             }
-            return .effectReverted(condition, period: .milliseconds(lasting))
+            return .effectReverted(condition, period: lasting)
         }
         return nil
     }
 
     private func rollBack(_ step: RepairStep, number: Int, isResumed: Bool) async throws -> Rollback {
-        guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true), !step.undoLast else {
+        guard let undoStep = UndoStep(entry(.begin, step: step, number: number), isCertain: true),
+            step.undo?.runsLast != true
+        else {
             return .impossible
         }
         do {
@@ -492,16 +501,16 @@ package struct RepairExecutor: Sendable {
     private func entry(_ event: JournalEntry.Event, step: RepairStep, number: Int) -> JournalEntry {
         var entry = journal.entry(event)
         entry.step = number
-        entry.rule = step.rule
+        entry.rule = step.origin.label
         entry.node = step.node
-        entry.run = step.run.shown
+        entry.run = step.command.shown
         guard event == .begin, let undo = step.undo else { return entry }
-        entry.undo = undo.argv
-        if case .move(let move) = undo { entry.undoMove = move }
+        entry.undo = undo.action.argv
+        if case .move(let move) = undo.action { entry.undoMove = move }
         entry.undoMachine = step.hostOperation?.withBackup(suffix: backupSuffix(forStep: number)).reversed
-        entry.undoNodes = step.undoNodes
-        entry.undoLast = step.undoLast
-        entry.undoNeedsEmpty = step.undoGuards.isEmpty ? nil : step.undoGuards.map(\.node)
+        entry.undoNodes = undo.nodes
+        entry.undoLast = undo.runsLast
+        entry.undoNeedsEmpty = undo.nodesRequiredEmpty.isEmpty ? nil : undo.nodesRequiredEmpty
         return entry
     }
 }

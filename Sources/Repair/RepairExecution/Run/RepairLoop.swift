@@ -53,7 +53,7 @@ package struct RepairLoop: Sendable {
             let isComplete = try await round(from: view).run(plan, after: count) { event in
                 switch event {
                 case .replanned(let number, let step), .dropped(let number, let step):
-                    if step.isAlternative != true { skipped.withLock { _ = $0.insert(number) } }
+                    if !step.ordering.isFallback { skipped.withLock { _ = $0.insert(number) } }
                 default: break
                 }
                 report(event)
@@ -63,7 +63,7 @@ package struct RepairLoop: Sendable {
                 count += 1
                 if !skipped.withLock({ $0.contains(count) }) { tried.append(step) }
             }
-            let changesMembers = plan.steps.contains { $0.isMeet || $0.restoresNodes == true }
+            let changesMembers = plan.steps.contains { $0.isMeet || $0.ordering.isPartOfRecovery }
             let settled = changesMembers ? try await scanWhenSettled() : nil
             guard scope != .exactPlan, number < Self.maxRounds, !Task.isCancelled else { break }
             view = try await Self.awaitElections(after: settled, clock: access.clock, reexamine: reexamine)

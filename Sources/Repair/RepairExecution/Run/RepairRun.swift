@@ -87,7 +87,7 @@ package struct RepairRun: Sendable {
                     failed.formUnion(planned.findings)
                     continue
                 }
-                if planned.isAlternative == true, !wasRefused, before[number] != .unverified {
+                if planned.ordering.isFallback, !wasRefused, before[number] != .unverified {
                     try executor.drop(planned, number: number)
                     report(.dropped(number: number, planned))
                     continue
@@ -112,7 +112,7 @@ package struct RepairRun: Sendable {
                     step = fresh
                 }
                 // Allow CLUSTER FORGET of a slot owner only while the rest of the plan is intact.
-                if !failed.isEmpty || dropsMeet { step.successor = nil }
+                if !failed.isEmpty || dropsMeet { step.parameters.newSlotOwner = nil }
                 if Task.isCancelled { return await stop() }
                 hasActed = true
                 isStale = true
@@ -127,7 +127,7 @@ package struct RepairRun: Sendable {
                 case .done: wasRefused = false
                 case .failedCleanly:
                     wasRefused = true
-                    let hasAlternative = group.contains { $0.number == number + 1 && $0.step.isAlternative == true }
+                    let hasAlternative = group.contains { $0.number == number + 1 && $0.step.ordering.isFallback }
                     if !hasAlternative { failed.formUnion(planned.findings) }
                 case .stopped: return await stop()
                 }
@@ -199,8 +199,8 @@ private struct PendingFindings {
 
     /// Records the step's first finding; the other findings that it serves are not required to clear.
     mutating func record(_ step: RepairStep) {
-        guard let limit = step.resolvedWithin, let finding = step.findings.first else { return }
-        limits[finding] = max(limits[finding] ?? .zero, .milliseconds(limit))
+        guard let limit = step.verification.resolutionTimeout, let finding = step.findings.first else { return }
+        limits[finding] = max(limits[finding] ?? .zero, limit)
     }
 
     /// Stops expecting findings to clear once their repair has failed.

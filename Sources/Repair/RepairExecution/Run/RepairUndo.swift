@@ -47,8 +47,8 @@ package struct RepairUndo: Sendable {
                 return UndoStep(entry, isCertain: done.contains(number), of: step)
             }
         steps = ordered.sorted {
-            let leftStage = $0.planned?.stage ?? 0
-            let rightStage = $1.planned?.stage ?? 0
+            let leftStage = $0.planned?.ordering.passwordStage ?? 0
+            let rightStage = $1.planned?.ordering.passwordStage ?? 0
             return leftStage > rightStage
         }
     }
@@ -119,7 +119,7 @@ package struct RepairUndo: Sendable {
                 // Steps that need a person are reported and skipped; any other failure stops the undo, as in a repair.
                 if !step.needsOldPassword, !step.action.rewritesFile { break }
                 // A stage must be saved before the next one is undone.
-                if step.planned?.stage != nil { break }
+                if step.planned?.ordering.passwordStage != nil { break }
                 continue
             }
             var entry = journal.entry(.undone)
@@ -149,7 +149,7 @@ package struct RepairUndo: Sendable {
     private func uneditedEntries(of step: UndoStep, on node: NodeName, in edits: ConfigEdits) -> [ConfigEntry] {
         let rewrites = steps.filter {
             $0.action.rewritesFile && $0.isKnownToHaveRun && $0.nodes == [node] && $0.number > step.number
-                && $0.planned?.stage == step.planned?.stage
+                && $0.planned?.ordering.passwordStage == step.planned?.ordering.passwordStage
         }
         let edited = rewrites.flatMap { edits.differingEntries(of: node, for: $0.action) }
         return step.action.changedEntries.filter { !edited.contains($0) }
@@ -185,7 +185,7 @@ package struct UndoStep: Sendable {
         nodesRequiredEmpty = entry.undoNeedsEmpty ?? []
         self.isKnownToHaveRun = isCertain
         planned = original
-        rewrite = original?.rewrite ?? .nothing
+        rewrite = original?.parameters.fileRewrite ?? .nothing
     }
 
     /// Passwords that were replaced are not in the journal, so such a step can't be undone automatically.

@@ -65,11 +65,11 @@ struct SentinelHandover {
         // On a master this changes nothing, and shows that REPLICAOF is neither renamed nor denied.
         try await send(RESPCommand("REPLICAOF", "NO", "ONE"))
         try await send(RESPCommand("CLIENT", "PAUSE", .number(Int(Self.pause.milliseconds)), "WRITE"))
-        let deadline = connections.clock.now + .milliseconds(plan.catchUpMilliseconds)
+        let deadline = connections.clock.now + plan.catchUpTimeout
         for replica in plan.successors.keys.sorted()
         where try await !connections.catchesUp(replica, with: plan.master, until: deadline) {
             throw .handover(
-                .replicaLags(replica: replica, master: plan.master, timeout: .milliseconds(plan.catchUpMilliseconds))
+                .replicaLags(replica: replica, master: plan.master, timeout: plan.catchUpTimeout)
             )
         }
     }

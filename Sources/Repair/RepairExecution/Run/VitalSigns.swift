@@ -184,13 +184,14 @@ extension RepairStep {
     /// Vital signs that the step necessarily worsens for a while.
     var expectedRegressions: Set<VitalSigns.Sign> {
         // The first takeover gives the survivors the majority that marks the other lost masters as failed.
-        isRecovery || restoresNodes == true ? regressionsOfAction.union([.slots]) : regressionsOfAction
+        origin == .request(.replaceLostNodes) || ordering.isPartOfRecovery
+            ? regressionsOfAction.union([.slots]) : regressionsOfAction
     }
 
     private var regressionsOfAction: Set<VitalSigns.Sign> {
         switch action {
         // Forgetting an ID that owns slots leaves them without an owner.
-        case .forget: risk > .safe || successor != nil ? [.members, .slots] : [.members]
+        case .forget: risk > .safe || parameters.newSlotOwner != nil ? [.members, .slots] : [.members]
         // The master's dataset is replaced; the gate has already compared the two datasets.
         case .failover(.force), .failover(.takeover), .replicaOf, .promote, .sentinelFailover, .switchOver:
             [.keys, .links]

@@ -21,7 +21,7 @@ actor WritePause {
 
     private init(_ pause: Gate.Pause, connections: RepairConnections) {
         let now = connections.clock.now
-        let limit = Duration.milliseconds(pause.limitMilliseconds)
+        let limit = pause.limit
         self.connections = connections
         node = pause.node
         planned = pause

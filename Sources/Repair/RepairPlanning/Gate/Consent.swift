@@ -77,7 +77,7 @@ package struct Consent {
         let open = Set(now.diagnosis.findings.map(\.id))
         let changed = plan.steps.first { step in
             fresh.step(like: step).map { $0.risk > step.risk }
-                ?? (step.risk > .safe && (step.isRequested || !open.isDisjoint(with: step.findings)))
+                ?? (step.risk > .safe && (step.origin.isRequest || !open.isDisjoint(with: step.findings)))
         }
         return changed.map {
             .outdatedStep($0)

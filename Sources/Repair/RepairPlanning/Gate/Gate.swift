@@ -2,9 +2,11 @@ package import ClusterModel
 package import Derivations
 package import Examination
 import Facts
+import Foundation
 import Hosts
 package import Localization
 import Nodes
+import Platform
 package import RuleFormat
 import Rules
 
@@ -21,11 +23,17 @@ package struct Gate: Sendable {
     package struct Pause: Sendable, Hashable, Codable {
         package let node: NodeName
         /// How long writes may be paused before the step fails.
-        package let limitMilliseconds: Int
+        @EncodedAsMilliseconds package var limit: Duration
 
         /// The limit, as plans and errors show it.
         package var limitText: String {
-            limitMilliseconds.isMultiple(of: 1000) ? "\(limitMilliseconds / 1000) s" : "\(limitMilliseconds) ms"
+            let (seconds, fraction) = limit.components
+            return fraction == 0 ? "\(seconds) s" : "\(String(format: "%.0f", limit.milliseconds)) ms"
+        }
+
+        private enum CodingKeys: String, CodingKey {
+            case node
+            case limit = "limitMilliseconds"
         }
     }
 
@@ -531,7 +539,7 @@ package struct Gate: Sendable {
     /// A pause blocks a Sentinel's PUBLISH and the PINGs behind it, so it must end before down-after-milliseconds.
     private func pause(of master: NodeName) -> Pause {
         let limits = copies.sentinels.filter { $0.members.contains(master) }.map { $0.downAfterMilliseconds / 5 * 4 }
-        return Pause(node: master, limitMilliseconds: limits.reduce(60_000, min))
+        return Pause(node: master, limit: .milliseconds(limits.reduce(60_000, min)))
     }
 
     private func evaluate(_ edit: FileStep.Edit, on node: NodeName, into verdict: inout Verdict) {

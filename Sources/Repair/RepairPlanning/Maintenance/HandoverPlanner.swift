@@ -18,21 +18,21 @@ struct HandoverPlanner {
     /// Whether each old master is restarted with a newer version right after its handover.
     var isForUpgrade = false
     private let gate: Gate
-    private let rule: String
+    private let origin: StepOrigin
     private let finding: String
 
     private var examination: Examination { state.examination }
     private var language: Language { state.language }
 
-    /// Creates a planner whose steps belong to this rule and finding.
-    init(_ examination: Examination, rule: String, finding: String) throws(PlanningError) {
+    /// Creates a planner whose steps belong to this origin and finding.
+    init(_ examination: Examination, origin: StepOrigin, finding: String) throws(PlanningError) {
         do {
             state = try ServiceState(examination)
         } catch {
             throw PlanningError(RequestObstacle.unreadableScan(error))
         }
         gate = Gate(examination)
-        self.rule = rule
+        self.origin = origin
         self.finding = finding
     }
 
@@ -170,9 +170,16 @@ struct HandoverPlanner {
     // MARK: - Steps
 
     private func step(on node: NodeName, title: String, action: Action, notes: [String] = []) -> RepairStep {
-        var step = RepairStep(rule: rule, findings: [finding], title: title, node: node, action: action, risk: .safe)
-        step.checkWithin = 30_000
-        step.loses = notes.isEmpty ? nil : language.sentences(notes)
+        var step = RepairStep(
+            origin: origin,
+            findings: [finding],
+            title: title,
+            node: node,
+            action: action,
+            risk: .safe
+        )
+        step.verification.timeout = .seconds(30)
+        step.impact.warning = notes.isEmpty ? nil : language.sentences(notes)
         return step
     }
 
@@ -197,13 +204,12 @@ struct HandoverPlanner {
             Condition(replica.name, kind: .listsAsReplica(replica: id, master: old.id)),
             Condition(replica.name, kind: .caughtUp(with: master.name)),
         ]
-        step.checks =
+        step.verification.checks =
             [Condition(replica.name, kind: .isMaster)] + examination.clusterMembers.map { $0.sees(old.slots, at: id) }
             + [demotion(of: master)]
         // An older version may skip commands of its new master, so a failback could lose writes.
         if !isForUpgrade {
-            step.undo = .failover(.coordinated)
-            step.undoNodes = [master.name]
+            step.undo = Undo(.failover(.coordinated), on: [master.name])
         }
         // Redis 6.2.6 keeps the writers of the old master waiting for ten seconds; CLIENT UNPAUSE came with 6.2.
         guard (60_200..<70_000).contains(gate.nodes[master.name]?.version?.number ?? 0) else { return [step] }
@@ -226,7 +232,7 @@ struct HandoverPlanner {
             notes: [warning] + caveats(of: successor.name)
         )
         handover.guards = [Condition(successor.name, kind: .caughtUp(with: master.name))]
-        handover.checks = [Condition(successor.name, kind: .isMaster), demotion(of: master)]
+        handover.verification.checks = [Condition(successor.name, kind: .isMaster), demotion(of: master)]
         let others = replicas(of: master).filter { $0 != successor.name && state.links[$0] != nil }
         let following = others.compactMap(examination.member).flatMap { replica in
             let address = examination.peerAddress(of: successor, for: replica.name, purpose: .replication)
@@ -235,7 +241,7 @@ struct HandoverPlanner {
                 title: language.localized("replicate from the new master"),
                 action: .replicaOf(address)
             )
-            step.checks = [Condition(replica.name, kind: .linkUp)]
+            step.verification.checks = [Condition(replica.name, kind: .linkUp)]
             return [step, persistRole(of: replica.name)]
         }
         return [handover, persistRole(of: successor.name), persistRole(of: master.name)] + following
@@ -306,16 +312,16 @@ struct HandoverPlanner {
             action: .sentinelFailover(sentinel.group),
             notes: notes
         )
-        step.handover = RepairStep.Handover(
+        step.parameters.handover = RepairStep.Handover(
             master: master.name,
             successors: successors,
-            catchUpMilliseconds: min(1000, sentinel.downAfterMilliseconds / 5),
+            catchUpTimeout: min(.seconds(1), .milliseconds(sentinel.downAfterMilliseconds / 5)),
             editedFiles: editedFiles.isEmpty ? nil : editedFiles
         )
         step.guards = [Condition(master.name, kind: .isMaster)]
         let switches = state.copies.sentinels.filter { $0.master == master.name }.map(examination.endOfFailover)
-        step.checks = switches + [demotion(of: master)]
-        step.checks += unverified.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
+        step.verification.checks = switches + [demotion(of: master)]
+        step.verification.checks += unverified.map { Condition($0.node, kind: .reachesMaster(group: $0.group)) }
         return editedFiles[master.name] == nil ? [step, persistRole(of: master.name)] : [step]
     }
 

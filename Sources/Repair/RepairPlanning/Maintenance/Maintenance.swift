@@ -57,7 +57,8 @@ package enum Maintenance: Sendable, Hashable, Codable {
     }
 
     private func handovers(in examination: Examination) throws(PlanningError) -> RepairPlan {
-        var planner = try HandoverPlanner(examination, rule: arguments[0], finding: arguments[0])
+        let origin = StepOrigin.request(self == .spread ? .spread : .drain)
+        var planner = try HandoverPlanner(examination, origin: origin, finding: origin.label)
         if case .drainForUpgrade = self { planner.isForUpgrade = true }
         let state = planner.state
         try PlanningError.requireNone(of: state.obstacles)

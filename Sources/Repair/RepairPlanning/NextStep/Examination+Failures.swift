@@ -3,6 +3,7 @@ import Derivations
 package import Diagnosis
 package import Examination
 import Facts
+import Foundation
 import Localization
 import RuleFormat
 import Rules
@@ -27,8 +28,8 @@ extension Examination {
         }
         return FailedStep(
             node: step.node,
-            command: step.run.shown,
-            guards: step.guards.map(\.description),
+            command: step.command.shown,
+            guards: step.encodedGuards,
             reason: reason,
             wasDestructive: step.risk == .destructive,
             cause: cause?.id
@@ -49,7 +50,7 @@ extension Examination {
     func failure(repeatedBy plan: RepairPlan) -> FailedStep? {
         for step in plan.steps {
             let failure = failedSteps.first {
-                $0.node == step.node && $0.command == step.run.shown && $0.guards == step.guards.map(\.description)
+                $0.node == step.node && $0.command == step.command.shown && $0.guards == step.encodedGuards
             }
             guard let failure else { continue }
             // The step may have been refused only because its risk had not been confirmed.
@@ -76,7 +77,7 @@ extension Examination {
 
     /// The finding about a disk that has no room for a backup that the step needs.
     func fullDisk(preventing step: RepairStep) -> Finding? {
-        let stopped = (step.saves ?? []).filter { member($0) == nil }
+        let stopped = step.impact.backedUpNodes.filter { member($0) == nil }
         guard !stopped.isEmpty else { return nil }
         return diagnosis.unmutedFindings.first { finding in
             guard finding.rule.breaks.contains("disk"), let node = finding.nodes.first, stopped.contains(node),
@@ -96,10 +97,17 @@ extension RepairStep {
         let nodes: [NodeName]
     }
 
+    /// The guards as JSON, which can be compared with those of an earlier run whatever their descriptions say.
+    fileprivate var encodedGuards: [String] {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        return guards.compactMap { try? String(decoding: encoder.encode($0), as: UTF8.self) }
+    }
+
     fileprivate func needs(in examination: Examination) -> [Need] {
         let peers = [action.address.map { NodeName($0.endpoint) }, move?.target.node].compactMap(\.self)
         let parties = [node] + peers
-        let stopped = (saves ?? []).filter { examination.member($0) == nil }
+        let stopped = impact.backedUpNodes.filter { examination.member($0) == nil }
         let functions: [String] =
             switch action {
             case .onHost: ["startup", "disk"]
@@ -114,7 +122,7 @@ extension RepairStep {
         return [
             Need(functions: ["disk"], nodes: stopped),
             Need(functions: functions + ["process", "responses"], nodes: parties),
-            Need(functions: ["connections"], nodes: parties + checks.map(\.node)),
+            Need(functions: ["connections"], nodes: parties + verification.checks.map(\.node)),
         ]
     }
 }

@@ -37,7 +37,7 @@ struct NextStepChooser {
             { errors.first(where: \.rule.stopsRepairs).map(manualStep) },
             { isBackupUrgent ? urgentBackup : nil },
             { requests.map(\.step).first { $0.waitSeconds != nil } },
-            { safe.steps.contains { $0.restoresNodes == true } ? apply(safe) : nil },
+            { safe.steps.contains { $0.ordering.isPartOfRecovery } ? apply(safe) : nil },
             { guessedServers },
             { passwords },
             { causes.first(where: deniesFailover).map(manualStep) },
@@ -96,8 +96,8 @@ struct NextStepChooser {
         let cause = examination.cause(of: failure)
         if let cause, let step = choice(among: [cause]) { return step }
         // Other repairs would only distract from a shard that stays down.
-        let urgent = plan.steps.filter { recovery.outages.isEmpty || $0.restoresNodes == true }
-        let rules = [cause?.rule.id].compactMap(\.self) + urgent.map(\.rule)
+        let urgent = plan.steps.filter { recovery.outages.isEmpty || $0.ordering.isPartOfRecovery }
+        let rules = [cause?.rule.id].compactMap(\.self) + urgent.map(\.origin.label)
         for rule in rules.withoutDuplicates {
             let part = RepairPlanner.plan(examination, only: Selection(rule: rule))
             // Selecting a rule also selects its optional and its forced steps.

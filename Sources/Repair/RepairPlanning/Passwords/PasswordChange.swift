@@ -21,7 +21,7 @@ struct PasswordChange {
     let user: String
     /// The reference to the new password; empty text if replicas must send none.
     let word: CommandWord
-    let rule: String
+    let origin: StepOrigin
     let finding: String
     let examination: Examination
     /// The password that an undo restores; nil if the operator can't supply it, as for `fix --undo`.
@@ -53,8 +53,8 @@ struct PasswordChange {
                 title: "accept both the old and the new password",
                 action: .setUser(user, rules: [word.marked(">")])
             )
-            step.checks = [acceptance(at: server.name)]
-            if oldWord != nil { step.undo = .setUser(user, rules: [word.marked("<")]) }
+            step.verification.checks = [acceptance(at: server.name)]
+            if oldWord != nil { step.undo = Undo(.setUser(user, rules: [word.marked("<")])) }
             return step
         }
     }
@@ -68,7 +68,7 @@ struct PasswordChange {
                 title: "set masteruser to the user that masterauth belongs to",
                 action: .set("masteruser", .text(user))
             )
-            step.undo = .set("masteruser", .text(server.masterUser ?? ""))
+            step.undo = Undo(.set("masteruser", .text(server.masterUser ?? "")))
             return step
         }
         let outdated = servers.filter { examination.vault[$0.name, "masterauth"] != password }
@@ -84,7 +84,7 @@ struct PasswordChange {
                 title: "set auth-user to the user that auth-pass belongs to",
                 action: .sentinelSet(group: sentinel.group, name: "auth-user", .text(user))
             )
-            step.undo = .sentinelSet(group: sentinel.group, name: "auth-user", .text(""))
+            step.undo = Undo(.sentinelSet(group: sentinel.group, name: "auth-user", .text("")))
             return step
         }
         return naming
@@ -94,7 +94,7 @@ struct PasswordChange {
                     title: "set the password that the Sentinel uses to authenticate to the servers",
                     action: .sentinelSet(group: sentinel.group, name: "auth-pass", word)
                 )
-                step.undo = oldWord.map { .sentinelSet(group: sentinel.group, name: "auth-pass", $0) }
+                step.undo = oldWord.map { Undo(.sentinelSet(group: sentinel.group, name: "auth-pass", $0)) }
                 return step
             }
     }
@@ -104,14 +104,14 @@ struct PasswordChange {
         servers.filter { $0.isOpen(to: user) && !password.isEmpty }.map { server in
             let title = "require the password from all new connections"
             var step = step(on: server.name, title: title, action: .setUser(user, rules: [word.marked(">")]))
-            step.undo = .setUser(user, rules: .plain("nopass"))
+            step.undo = Undo(.setUser(user, rules: .plain("nopass")))
             // From Redis 7.0 on, setting requirepass to its current value does nothing.
             if user == "default", examination.vault[server.name, "requirepass"] != password {
                 step = set("requirepass", on: server, title: title)
-                step.undo = .set("requirepass", .text(""))
+                step.undo = Undo(.set("requirepass", .text("")))
             }
             step.risk = .disruptive
-            step.loses = examination.language.localized("new connections without the password will be refused")
+            step.impact.warning = examination.language.localized("new connections without the password will be refused")
             return step
         }
     }
@@ -142,16 +142,16 @@ struct PasswordChange {
         } else if isRequirepassOld {
             // CONFIG SET requirepass removes all other passwords, so the same transaction adds them again.
             step.title = "set requirepass to the new password, and remove only the old password, in one transaction"
-            step.first = [.set("requirepass", word)]
+            step.precedingActions = [.set("requirepass", word)]
             step.action = .setUser(user, rules: [.passwordHashes(node: server.name, user: user)] + rules)
         }
         if let oldWord {
             // The new password must stay the last one, because the undo of the first run recognizes it by that.
             let restoring = [oldWord.marked(">"), word.marked("<"), word.marked(">")]
-            step.undo = removed.isEmpty ? nil : .setUser(user, rules: restoring)
+            step.undo = removed.isEmpty ? nil : Undo(.setUser(user, rules: restoring))
         }
         step.risk = .disruptive
-        step.loses = examination.language.localized(
+        step.impact.warning = examination.language.localized(
             "applications that still use the old password will fail at their next reconnect"
         )
         return step
@@ -171,9 +171,8 @@ struct PasswordChange {
         let commands = entries.map { $0.isUser ? server.saveUsersAction : .rewriteConfig }
         return commands.withoutDuplicates.map { command in
             var step = step(on: server.name, title: "persist the change", action: command)
-            step.undo = command
-            step.undoLast = true
-            step.rewrite = FileRewrite(changes: entries)
+            step.undo = Undo(command, runsLast: true)
+            step.parameters.fileRewrite = FileRewrite(changes: entries)
             return step
         }
     }
@@ -182,20 +181,26 @@ struct PasswordChange {
         let value = word.isFromFile ? word : word.shown(as: setting)
         let previous = server.previousPassword(of: setting)
         var step = step(on: server.name, title: title, action: .set(setting, value))
-        step.undo = .set(setting, previous == .text("") ? previous : oldWord ?? previous)
+        step.undo = Undo(.set(setting, previous == .text("") ? previous : oldWord ?? previous))
         step.guards = [Condition(server.name, kind: .config(name: setting, oneOf: [previous]))]
-        step.checks = step.postconditions
+        step.verification.checks = step.postconditions
         return step
     }
 
     private func step(on node: NodeName, title: String, action: Action) -> RepairStep {
-        RepairStep(rule: rule, findings: [finding], title: title, node: node, action: action, risk: .safe)
+        RepairStep(origin: origin, findings: [finding], title: title, node: node, action: action, risk: .safe)
     }
 }
 
 extension PasswordChange {
     /// A change that repairs a finding.
     init(of user: String = "default", to word: CommandWord, for finding: Finding, in examination: Examination) {
-        self.init(user: user, word: word, rule: finding.rule.id, finding: finding.id, examination: examination)
+        self.init(
+            user: user,
+            word: word,
+            origin: .rule(id: finding.rule.id),
+            finding: finding.id,
+            examination: examination
+        )
     }
 }

@@ -148,7 +148,7 @@ extension PasswordPlanner {
     // MARK: - Undoing
 
     func obstacles(toUndoing steps: [RepairStep]) -> [PasswordObstacle] {
-        let undos = steps.compactMap(\.undo)
+        let undos = steps.compactMap(\.undo?.action)
         let old = knownOldWord.flatMap { examination.vault[$0] }
         if old == nil, undos.contains(where: \.argv.needsOldPasswordFile) {
             return [.undoNeedsOldPassword]
@@ -165,7 +165,7 @@ extension PasswordPlanner {
             return [.oldPasswordRetired(retired.map(\.name))]
         }
         guard undos.contains(where: { if case .setUser = $0 { true } else { false } }) else { return [] }
-        let reverted = steps.filter { $0.run.last == change.word }.map(\.node)
+        let reverted = steps.filter { $0.command.last == change.word }.map(\.node)
         let users =
             senders.map(\.name).filter { examination.vault[$0, "masterauth"] == change.password }
             + sentinels.filter { savedPassword(of: $0) == change.password }.map(\.node)

@@ -24,12 +24,12 @@ struct PasswordPlanner {
         self.examination = examination
         scope = try PasswordScope(examination)
         sentinels = scope.sentinels.filter { examination.user(of: $0) == request.user }
-        let label = request.retires ? "--retire" : "--new-password-file"
+        let origin = StepOrigin.request(request.retires ? .retirePassword : .setPassword)
         change = PasswordChange(
             user: request.user,
             word: request.newWord,
-            rule: label,
-            finding: label,
+            origin: origin,
+            finding: origin.label,
             examination: examination
         )
         change.oldWord = otherHashes.isEmpty ? .text("") : request.oldWord
@@ -65,7 +65,7 @@ struct PasswordPlanner {
         var plan = RepairPlan(maintenance: .password(recorded))
         for (number, stage) in (request.retires ? try retirement() : rotation).enumerated() {
             for var step in stage {
-                step.stage = number
+                step.ordering.passwordStage = number
                 plan.steps.append(step)
             }
         }
@@ -75,7 +75,7 @@ struct PasswordPlanner {
             try PlanningError.requireNone(of: plan.advice.map(RequestObstacle.withheldStep))
         }
         guard !plan.steps.isEmpty else { return RepairPlan(maintenance: plan.maintenance) }
-        plan.advice += warnings.map { RepairPlan.Advice(rule: change.rule, finding: change.finding, text: $0) }
+        plan.advice += warnings.map { RepairPlan.Advice(rule: change.origin.label, finding: change.finding, text: $0) }
         plan.steps = plan.steps.checked(by: servers.map { change.acceptance(at: $0.name) })
         return plan
     }
@@ -186,7 +186,7 @@ struct PasswordPlanner {
         change.update(sentinels).map { step in
             guard case .sentinelSet(let group, "auth-pass", _) = step.action else { return step }
             var step = step
-            step.checks = [Condition(step.node, kind: .reachesMaster(group: group))]
+            step.verification.checks = [Condition(step.node, kind: .reachesMaster(group: group))]
             return step
         }
     }

@@ -49,7 +49,7 @@ package struct PasswordRequest: Sendable, Hashable, Codable {
 
     /// Whether an undo of these steps will need an `--old-password-file` that this request lacks.
     package func needsOldFile(toUndo steps: [RepairStep], in examination: Examination) -> Bool {
-        oldPasswordFile == nil && steps.contains { $0.undo?.argv.needsOldPasswordFile == true }
+        oldPasswordFile == nil && steps.contains { $0.undo?.action.argv.needsOldPasswordFile == true }
             && (retires || oldPassword(in: examination) == nil)
     }
 

@@ -25,7 +25,7 @@ package struct Condition: Sendable, Hashable, Codable {
         /// The Sentinel gives clients one of these addresses, as `host:port`, for the master of this group.
         case announces(group: String, oneOf: [Endpoint])
         /// The Sentinel runs no failover of this group, and needs at least this long to mark its master as down.
-        case postponesFailover(group: String, milliseconds: Int?)
+        case postponesFailover(group: String, margin: EncodedAsMilliseconds?)
         /// The Sentinel is connected to the master of this group, and does not consider it down.
         case reachesMaster(group: String)
         /// The Sentinel has reconfigured the replicas, and no longer monitors the master at this address.
@@ -167,7 +167,7 @@ extension Condition {
             let timeLeft = (entry.integer("down-after-milliseconds") ?? 0).minus(
                 entry.integer("last-ok-ping-reply") ?? 0
             )
-            return margin.map { timeLeft >= $0 } ?? true
+            return margin.map { .milliseconds(timeLeft) >= $0.wrappedValue } ?? true
         case .reachesMaster:
             // A Sentinel flags a master that rejects its PINGs only after down-after-milliseconds.
             let master = SentinelEntry(reply)

@@ -24,6 +24,16 @@ package struct FileStep: Sendable, Hashable, Codable {
     package let edit: Edit
     package let risk: Risk
 
+    /// Steps are equal if they make the same change for the same finding, whatever their titles.
+    package static func == (left: FileStep, right: FileStep) -> Bool {
+        left.finding == right.finding && left.file == right.file && left.edit == right.edit
+    }
+
+    package func hash(into hasher: inout Hasher) {
+        hasher.combine(file)
+        hasher.combine(edit)
+    }
+
     /// The path of the file that the change is copied from, if any.
     package var source: String? {
         switch edit {

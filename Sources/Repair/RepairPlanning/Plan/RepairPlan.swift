@@ -30,6 +30,11 @@ package struct RepairPlan: Sendable, Hashable, Codable {
             text = steps.text
         }
 
+        /// Advice in place of a step, listed under the step's first finding.
+        init(about step: RepairStep, text: String) {
+            self.init(rule: step.origin.label, finding: step.findings.first ?? "", text: text)
+        }
+
         init(rule: String, finding: String, text: String) {
             self.init(rule: rule, finding: finding, steps: [Instruction(text)])
         }
@@ -111,7 +116,7 @@ package struct RepairPlan: Sendable, Hashable, Codable {
                 if let edit = $0.edit, $0.undo == nil {
                     return FixSummary.Step(on: edit.file, run: edit.summary, undo: nil)
                 }
-                return FixSummary.Step(on: $0.node.text, run: $0.run.shown, undo: $0.undo?.argv.shown)
+                return FixSummary.Step(on: $0.node.text, run: $0.command.shown, undo: $0.undo?.action.argv.shown)
             },
             advice: advice.flatMap(\.steps)
         )
@@ -142,10 +147,12 @@ extension RepairPlan {
         -> RepairPlan
     {
         var plan = self
-        plan.steps.removeAll { $0.risk == .destructive && $0.isAlternative == true }
+        plan.steps.removeAll { $0.risk == .destructive && $0.ordering.isFallback }
         while case let risky = plan.steps.filter({ $0.risk == .destructive && isCandidate($0) }), !risky.isEmpty {
             let held = Set(risky.flatMap(\.findings))
-            plan.steps.removeAll { !held.isDisjoint(with: $0.findings) && ($0.action != .saveCopy || $0.isRequested) }
+            plan.steps.removeAll {
+                !held.isDisjoint(with: $0.findings) && ($0.action != .saveCopy || $0.origin.isRequest)
+            }
             plan.assessRisks(with: Gate(examination))
         }
         return plan
@@ -157,7 +164,7 @@ extension RepairPlan {
     /// Removes the steps whose findings a later examination no longer has.
     package mutating func removeResolvedSteps(in examination: Examination) {
         let open = Set(examination.diagnosis.findings.map(\.id))
-        steps.removeAll { !$0.isRequested && open.isDisjoint(with: $0.findings) }
+        steps.removeAll { !$0.origin.isRequest && open.isDisjoint(with: $0.findings) }
     }
 
     /// The plan of a further round, without destructive steps; nil if all of its steps have been tried.
@@ -182,18 +189,18 @@ extension RepairPlan {
             let verdict = gate.evaluate(action, on: step.node)
             if let refusal = verdict.refusal {
                 let text =
-                    "rcdoctor will not run \(step.run.prefix(6).shown) on \(step.node). "
+                    "rcdoctor will not run \(step.command.prefix(6).shown) on \(step.node). "
                     + refusal.text(in: gate.language)
-                advice += step.findings.map { Advice(rule: step.rule, finding: $0, text: text) }.prefix(1)
+                advice += step.findings.map { Advice(rule: step.origin.label, finding: $0, text: text) }.prefix(1)
                 steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
                 return assessRisks(with: first)
             }
             assessed[index].risk = max(step.risk, verdict.risk)
             let reasons = verdict.reasons.filter { reportedReasons.insert($0).inserted }
             let saves = verdict.datasetsToBackUp.map(\.node).filter { saved.insert($0).inserted && action != .saveCopy }
-            assessed[index].copies = reasons.isEmpty ? nil : reasons.joined(separator: " ")
-            assessed[index].saves = saves.isEmpty ? nil : saves
-            assessed[index].pause = verdict.pause
+            assessed[index].impact.dataAtRisk = reasons.isEmpty ? nil : reasons.joined(separator: " ")
+            assessed[index].impact.backedUpNodes = saves
+            assessed[index].impact.writePause = verdict.pause
             gate.apply(action, on: step.node)
         }
         steps = assessed

@@ -63,7 +63,7 @@ package struct RepairPlanner: Sendable {
                 }
                 choices[finding.id] = result.offers(for: finding)
                 let commands =
-                    result.options.flatMap(\.steps).map { [.text($0.node.text)] + $0.run }
+                    result.options.flatMap(\.steps).map { [.text($0.node.text)] + $0.command }
                     + result.options.map { $0.arguments.map(CommandWord.text) }
                 if chosen?.steps.isEmpty != false, offered.insert(commands).inserted {
                     advice.insert(result.offer(for: finding, in: examination), at: 0)
@@ -108,7 +108,7 @@ package struct RepairPlanner: Sendable {
         let requests = OperatorRequests(recovery, planned: plan.steps).all
         if !requests.isEmpty, !recovery.absent.allSatisfy(\.isGhost) {
             // These steps may be harmless, or needless, once the absent members are back.
-            plan = plan.withoutDestructive(examination) { $0.restoresNodes != true }
+            plan = plan.withoutDestructive(examination) { !$0.ordering.isPartOfRecovery }
         }
         for request in requests {
             for finding in examination.diagnosis.findings where request.step.findings.contains(finding.id) {
@@ -162,7 +162,7 @@ package struct RepairPlanner: Sendable {
         for step in plan.steps {
             guard let finding = examination.fullDisk(preventing: step) else { continue }
             let message = examination.language.localized(
-                "The step \(step.run.prefix(6).shown) on \(step.node) needs a backup first. \(finding.message)."
+                "The step \(step.command.prefix(6).shown) on \(step.node) needs a backup first. \(finding.message)."
             )
             plan.advise(finding, steps: [Instruction(message)] + AdviceFacts(examination).advice(for: finding))
             plan.steps.removeAll { $0 == step || !Set(step.findings).isDisjoint(with: $0.findings) }
@@ -206,7 +206,7 @@ package struct RepairPlanner: Sendable {
             "\(silent.count) of \(examination.slotOwners.count) masters can't be reached (\(names)). This may "
             + "be the minority side of a network partition, so rcdoctor will not change slot ownership, roles or "
             + "membership."
-        let advice = RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: reason)
+        let advice = RepairPlan.Advice(about: step, text: reason)
         plan.advice.insert(advice, at: 0)
     }
 
@@ -242,7 +242,7 @@ package struct RepairPlanner: Sendable {
     private static func replaceManagedStepsWithAdvice(_ plan: inout RepairPlan, in examination: Examination) {
         let managed = Set(examination.sample.nodes.filter { $0.service != nil }.map(\.name))
         for step in plan.steps where managed.contains(step.node) && !step.action.rewritesFile {
-            var action = Instruction.Action(.run, arguments: step.run.map(\.shown), on: [step.node])
+            var action = Instruction.Action(.run, arguments: step.command.map(\.shown), on: [step.node])
             if case .set(let name, let value) = step.action {
                 action.kind = .set
                 action.arguments = [name, value.shown]
@@ -250,7 +250,9 @@ package struct RepairPlanner: Sendable {
             var advice = Instruction(examination.language.localized("To \(step.title):"), actions: [action])
             // The command may contain a masked password.
             advice.isOptional = true
-            plan.advice += step.findings.map { RepairPlan.Advice(rule: step.rule, finding: $0, steps: [advice]) }
+            plan.advice += step.findings.map {
+                RepairPlan.Advice(rule: step.origin.label, finding: $0, steps: [advice])
+            }
         }
         plan.steps.removeAll { managed.contains($0.node) }
     }
@@ -300,9 +302,8 @@ package struct RepairPlanner: Sendable {
                 // A rule leaves the node empty where its command would not help.
                 if step.node.text.isEmpty { return ProcedureResult() }
                 // Rerunning CONFIG REWRITE persists the restored settings; on its own it has no undo.
-                if step.undoLast, !result.steps.contains(where: { $0.node == step.node }) {
+                if step.undo?.runsLast == true, !result.steps.contains(where: { $0.node == step.node }) {
                     step.undo = nil
-                    step.undoLast = false
                 }
                 result.steps.append(step)
             case .procedure(let name, let title, _):
@@ -355,7 +356,7 @@ package struct RepairPlanner: Sendable {
         var indicesByNode: [NodeName: [Int]] = [:]
         // Step indexes by node and command: one node can have a step for each of a thousand ghost nodes.
         var indicesByCommand: [[CommandWord]: [Int]] = [:]
-        func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node.text)] + step.run }
+        func key(_ step: RepairStep) -> [CommandWord] { [CommandWord.text(step.node.text)] + step.command }
         func append(_ step: RepairStep) {
             indicesByNode[step.node, default: []].append(result.count)
             indicesByCommand[key(step), default: []].append(result.count)
@@ -369,13 +370,13 @@ package struct RepairPlanner: Sendable {
                 continue
             }
             let own = indicesByNode[step.node] ?? []
-            let isTooEarly = step.undoLast && own.contains { $0 > place && result[$0] != nil }
+            let isTooEarly = step.undo?.runsLast == true && own.contains { $0 > place && result[$0] != nil }
             if isTooEarly, known.findings.first != step.findings.first {
                 append(step)
                 continue
             }
             known.findings += step.findings.filter { !known.findings.contains($0) }
-            known.checks += step.checks.filter { !known.checks.contains($0) }
+            known.verification.checks += step.verification.checks.filter { !known.verification.checks.contains($0) }
             if isTooEarly {
                 result[place] = nil
                 append(known)
@@ -400,7 +401,7 @@ package struct RepairPlanner: Sendable {
             for step in origin.advice(toPersist: lasting.map(\.action))
             where !plan.advice.contains(where: { $0.steps == [step] }) {
                 plan.advice.append(
-                    RepairPlan.Advice(rule: save.rule, finding: save.findings.first ?? "", steps: [step])
+                    RepairPlan.Advice(rule: save.origin.label, finding: save.findings.first ?? "", steps: [step])
                 )
             }
         }
@@ -417,7 +418,7 @@ package struct RepairPlanner: Sendable {
             let text =
                 "\(dropped.sorted().joined(separator: ", ")) \(dropped.count == 1 ? "runs" : "run") without a config file, so "
                 + "CONFIG REWRITE can't persist the changes. Add them to the file used for the next start."
-            plan.advice.append(RepairPlan.Advice(rule: first.rule, finding: first.findings.first ?? "", text: text))
+            plan.advice.append(RepairPlan.Advice(about: first, text: text))
         }
         plan.steps.removeAll { $0.action == .rewriteConfig && dropped.contains($0.node) }
         protectPendingEdits(&plan, in: examination)
@@ -435,10 +436,10 @@ package struct RepairPlanner: Sendable {
             // The settings that the plan or its findings are about are meant to be replaced.
             let entries = stepsByNode[step.node, default: []].flatMap { step in
                 let names =
-                    step.isRequested && step.stage == nil
+                    step.origin.isRequest && step.ordering.passwordStage == nil
                     ? ["replicaof"] : step.findings.compactMap { findings[$0]?.row["name"]?.text }
                 return (step.actions + names.map { .set($0, .text("")) }).flatMap(\.changedEntries)
-                    + (step.rewrite?.changes ?? [])
+                    + (step.parameters.fileRewrite?.changes ?? [])
             }
             var rewrite = files.rewrite(by: step.action, on: step.node, changing: entries)
             // A user that the file lacks may have been revoked, so it is saved only if that is the purpose of the plan.
@@ -446,15 +447,15 @@ package struct RepairPlanner: Sendable {
             if let edits = files.objection(to: step.action, on: step.node, permitting: rewrite) {
                 let text = edits.text(in: examination.language)
                 if !advice.contains(where: { $0.text == text }) {
-                    advice.append(RepairPlan.Advice(rule: step.rule, finding: step.findings.first ?? "", text: text))
+                    advice.append(RepairPlan.Advice(about: step, text: text))
                 }
                 return nil
             }
             var step = step
-            step.rewrite = rewrite
-            step.loses = files.note(on: step.action, at: step.node) ?? step.loses
+            step.parameters.fileRewrite = rewrite
+            step.impact.warning = files.note(on: step.action, at: step.node) ?? step.impact.warning
             if !rewrite.wasRead {
-                step.loses =
+                step.impact.warning =
                     language.localized(
                         "rcdoctor could not read the file, and will overwrite any edits that the server has not loaded"
                     )
@@ -473,14 +474,16 @@ package struct RepairPlanner: Sendable {
             action: Action(command.run.flatMap { arguments($0, for: finding) }),
             risk: command.risk
         )
-        step.undo = command.undo.isEmpty ? nil : Action(command.undo.flatMap { arguments($0, for: finding) })
-        step.checkWithin = command.resolvedWithinMilliseconds ?? step.checkWithin
-        step.resolvedWithin = command.resolvedWithinMilliseconds
         if step.action == .rewriteConfig {
-            step.undo = .rewriteConfig
-            step.undoLast = true
+            step.undo = Undo(.rewriteConfig, runsLast: true)
+        } else if !command.undo.isEmpty {
+            step.undo = Undo(Action(command.undo.flatMap { arguments($0, for: finding) }))
         }
-        step.loses = command.loses
+        if let milliseconds = command.resolvedWithinMilliseconds {
+            step.verification.timeout = .milliseconds(milliseconds)
+            step.verification.resolutionTimeout = .milliseconds(milliseconds)
+        }
+        step.impact.warning = command.loses
         return step
     }
 

@@ -106,10 +106,10 @@ extension Examination {
 
     /// The step that moves slots or keys, with checks from every view.
     func moveStep(_ finding: Finding, title: String, move: SlotMove) -> RepairStep {
-        var step = RepairStep(rule: finding.rule.id, findings: [finding.id], title: title, move: move)
+        var step = RepairStep(origin: .rule(id: finding.rule.id), findings: [finding.id], title: title, move: move)
         let observers = clusterMembers.map(\.name)
-        step.checks = observers.map { Condition($0, kind: .slotsBelong(move.slots, to: move.target.id)) }
-        step.checkWithin = 30_000
+        step.verification.checks = observers.map { Condition($0, kind: .slotsBelong(move.slots, to: move.target.id)) }
+        step.verification.timeout = .seconds(30)
         return step
     }
 

@@ -114,7 +114,7 @@ struct ClusterRecovery {
             action: .failover(voters(for: replica.name, replacing: master)?.areEnough == true ? .force : .takeover)
         )
         if step.action == .failover(.takeover), recovery.copies[master.name].place == .unknown {
-            step.loses = language.localized(
+            step.impact.warning = language.localized(
                 """
                 TAKEOVER skips the election. Don't use it if the old master may still serve clients behind a network \
                 partition
@@ -125,8 +125,8 @@ struct ClusterRecovery {
             markDataLoss(of: master, in: &step)
         }
         step.guards = [Condition(replica.name, kind: .listsAsReplica(replica: id, master: masterID))]
-        step.checks = examination.clusterMembers.map { $0.sees(master.slots, at: id) }
-        step.checks += examination.liveReplicas(of: masterID).filter { $0.id != id }.compactMap { other in
+        step.verification.checks = examination.clusterMembers.map { $0.sees(master.slots, at: id) }
+        step.verification.checks += examination.liveReplicas(of: masterID).filter { $0.id != id }.compactMap { other in
             other.id.map { Condition(other.name, kind: .listsAsReplica(replica: $0, master: id)) }
         }
         // A replica that has just started must learn the current epoch, and reach the voters.
@@ -232,7 +232,9 @@ struct ClusterRecovery {
                 title: "make the node a replica of \(master.name), which has the fewest replicas",
                 action: .replicate(master.id)
             )
-            step.checks = members.map { Condition($0.name, kind: .listsAsReplica(replica: id, master: master.id)) }
+            step.verification.checks = members.map {
+                Condition($0.name, kind: .listsAsReplica(replica: id, master: master.id))
+            }
             steps.append(step)
             owners[0].replicas += 1
         }
@@ -258,13 +260,13 @@ struct ClusterRecovery {
             action: .setEpoch(epoch)
         )
         first.guards = [Condition(node.name, kind: .noKeys)]
-        first.checks = [Condition(node.name, kind: .ownEpoch(epoch))]
+        first.verification.checks = [Condition(node.name, kind: .ownEpoch(epoch))]
         var claim = Recovery.step(
             on: node.name,
             title: "reassign the slots of \(master.name) to this node",
             action: .addSlots(master.slots)
         )
-        claim.checks = [Condition(node.name, kind: .slotsBelong(master.slots, to: node.id))]
+        claim.verification.checks = [Condition(node.name, kind: .slotsBelong(master.slots, to: node.id))]
         markDataLoss(of: master, in: &claim)
         return [first, claim]
             + introduce(node, to: members).checked(by: members.map { $0.sees(master.slots, at: node.id) })
@@ -291,14 +293,14 @@ struct ClusterRecovery {
             let node = examination.member(owner.name)
             let listed =
                 node == nil ? part : part.intersection(master.line.flatMap { node?.nodes?[$0.id]?.slots } ?? SlotSet())
-            if !listed.isEmpty { step.first = [.deleteSlots(listed)] }
-            step.checks = members.map {
+            if !listed.isEmpty { step.precedingActions = [.deleteSlots(listed)] }
+            step.verification.checks = members.map {
                 $0.name == owner.name
                     ? Condition($0.name, kind: .slotsBelong(part, to: owner.id)) : $0.sees(part, at: owner.id)
             }
             markDataLoss(of: master, in: &step)
             if node?.importedSlots.intersection(part).isEmpty == false {
-                step.loses = language.localized(
+                step.impact.warning = language.localized(
                     "only the keys that were already migrated to \(owner.name) will be kept"
                 )
             }
@@ -308,7 +310,7 @@ struct ClusterRecovery {
 
     private func markDataLoss(of master: Member, in step: inout RepairStep) {
         step.risk = .destructive
-        step.loses = language.localized("all keys of \(master.name) will be lost, and its slots will be empty")
+        step.impact.warning = language.localized("all keys of \(master.name) will be lost, and its slots will be empty")
     }
 
     private func introduce(_ node: NodeSample, to members: [NodeSample]) -> [RepairStep] {
@@ -320,7 +322,7 @@ struct ClusterRecovery {
             title: "introduce \(node.name) to the cluster",
             action: meet
         )
-        step.checks = members.map { Condition($0.name, kind: .knows(members.compactMap(\.id))) }
+        step.verification.checks = members.map { Condition($0.name, kind: .knows(members.compactMap(\.id))) }
         return [step]
     }
 
@@ -334,7 +336,7 @@ struct ClusterRecovery {
                     action: .forget(id),
                     risk: .safe
                 )
-                step.checks = [Condition(node, kind: .forgotten(id))]
+                step.verification.checks = [Condition(node, kind: .forgotten(id))]
                 return step
             }
         }
@@ -343,7 +345,7 @@ struct ClusterRecovery {
             recovery.members.reduce(0, { $0 + $1.slots.count }) == HashSlot.count
         {
             let observers = nodes.filter { examination.member($0)?.importedSlots.isEmpty == true }
-            steps[steps.count - 1].checks += observers.map { Condition($0, kind: .stateOK) }
+            steps[steps.count - 1].verification.checks += observers.map { Condition($0, kind: .stateOK) }
         }
         return steps
     }

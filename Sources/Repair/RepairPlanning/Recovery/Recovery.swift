@@ -27,8 +27,10 @@ struct Recovery {
         case hold
     }
 
+    /// The origin of its steps, unless `attributed` lists them under a finding.
+    static let origin = StepOrigin.request(.replaceLostNodes)
     /// Stands in for the rule and the finding of the steps of `--gone`, which run as one group.
-    static let label = "--gone"
+    static let label = origin.label
 
     let examination: Examination
     let copies: Copies
@@ -274,13 +276,13 @@ struct Recovery {
     /// Lists a step under the findings about its node and its shard, so that a failure stops only that shard's steps.
     private func attributed(_ step: RepairStep) -> RepairStep? {
         var step = step
-        step.restoresNodes = true
+        step.ordering.isPartOfRecovery = true
         guard lost.isEmpty else {
-            step.rule = Self.label
+            step.origin = Self.origin
             step.findings = [Self.label]
             return step
         }
-        guard step.isRecovery else { return step }
+        guard step.origin == Self.origin else { return step }
         let own = absent.first { $0.name == step.node }.map(findings(about:)) ?? []
         let master = outages.map(\.master).first { replicas(of: $0).contains { $0.name == step.node } }
         let all = own + (master.map(findings(about:)) ?? [])
@@ -288,15 +290,17 @@ struct Recovery {
         let fallback = step.hostOperation == nil ? findings.first ?? examination.diagnosis.unmutedFindings.first : nil
         guard let first = all.first ?? fallback else { return nil }
         let others = all.filter { !$0.nodes.isEmpty && $0.id != first.id }.map(\.id)
-        step.rule = first.rule.id
+        step.origin = .rule(id: first.rule.id)
         step.findings = [first.id] + Set(others).sorted()
-        if step.hostOperation != nil, first.rule.breaks.contains("process") { step.resolvedWithin = 20_000 }
+        if step.hostOperation != nil, first.rule.breaks.contains("process") {
+            step.verification.resolutionTimeout = .seconds(20)
+        }
         return step
     }
 
     static func step(on node: NodeName, title: String, action: Action, risk: Risk = .disruptive) -> RepairStep {
-        var step = RepairStep(rule: label, findings: [label], title: title, node: node, action: action, risk: risk)
-        step.checkWithin = 30_000
+        var step = RepairStep(origin: origin, findings: [label], title: title, node: node, action: action, risk: risk)
+        step.verification.timeout = .seconds(30)
         return step
     }
 

@@ -32,7 +32,7 @@ struct ReplicationRecovery {
         if case let informed = betterInformedSentinels, !informed.isEmpty {
             var steps = informed.flatMap(recovery.start)
             // A Sentinel publishes its configuration every two seconds.
-            if !steps.isEmpty { steps[steps.count - 1].settle = 4000 }
+            if !steps.isEmpty { steps[steps.count - 1].verification.delay = .seconds(4) }
             return RepairPlan(steps: steps)
         }
         var plan = RepairPlan()
@@ -58,7 +58,7 @@ struct ReplicationRecovery {
             }
         }
         if let step = plan.steps.firstIndex(where: { $0.hostOperation != nil }), let warning = unlistedReplicas {
-            plan.steps[step].loses = warning
+            plan.steps[step].impact.warning = warning
         }
         if !recovery.lost.isEmpty, !plan.steps.isEmpty, let resetAdvice {
             plan.advice.append(Recovery.advice(resetAdvice))
@@ -87,12 +87,12 @@ struct ReplicationRecovery {
         guard let index = steps.firstIndex(where: { $0.edit == nil }) else { return steps }
         let sentinels = copies.sentinels.filter { $0.master == master.name }
         let canElect = Election(replacing: master, among: recovery.members, in: examination) != nil
-        let margin = canElect ? Int(Election.startTime.milliseconds) : nil
+        let margin = canElect ? EncodedAsMilliseconds(wrappedValue: Election.startTime) : nil
         let announcements = sentinels.map { examination.announcement(of: [master.name], by: $0) }
         steps[index].guards =
             copies.attachedReplicas(of: master.name).compactMap(\.unchangedReplica) + announcements
-            + sentinels.map { Condition($0.node, kind: .postponesFailover(group: $0.group, milliseconds: margin)) }
-        steps[index].checks = announcements
+            + sentinels.map { Condition($0.node, kind: .postponesFailover(group: $0.group, margin: margin)) }
+        steps[index].verification.checks = announcements
         return steps
     }
 
@@ -106,7 +106,7 @@ struct ReplicationRecovery {
         var result = replace(master.name)
         // If one of these steps fails, the shared finding stops the others.
         for index in result.steps.indices {
-            result.steps[index].rule = finding.rule.id
+            result.steps[index].origin = .rule(id: finding.rule.id)
             result.steps[index].findings = [finding.id]
         }
         let startup = recovery.start(master, asReplicaOf: successor.name)
@@ -184,19 +184,19 @@ struct ReplicationRecovery {
         if let sentinel = sentinels.first(where: { $0.candidate == best.name }) {
             var step = failover(by: sentinel, to: [best.name], all: sentinels)
             step.guards = [copies[best.name].unchangedReplica].compactMap(\.self)
-            step.checks.append(Condition(best.name, kind: .isMaster))
+            step.verification.checks.append(Condition(best.name, kind: .isMaster))
             markDataLoss(of: master, ifEmpty: best, in: &step)
             // The Sentinel now reconfigures the replicas, and closes their client connections when it does.
-            step.lastsFor = 1500
+            step.verification.recheckDelay = .milliseconds(1500)
             let rest = follow(best, nodes: replicas)
             var steps = [step] + rest.filter { !$0.action.rewritesFile }
-            steps[steps.count - 1].checks.append(examination.endOfFailover(at: sentinel))
+            steps[steps.count - 1].verification.checks.append(examination.endOfFailover(at: sentinel))
             result.steps += steps + rest.filter(\.action.rewritesFile)
         } else {
             result += promoteDirectly(best, replacing: master, sentinels: sentinels)
         }
         // Check this last: a Sentinel waits for each replica's link, which the steps above may have to repair.
-        result.steps[result.steps.count - 1].checks += sentinels.map(examination.endOfFailover)
+        result.steps[result.steps.count - 1].verification.checks += sentinels.map(examination.endOfFailover)
         return result
     }
 
@@ -212,7 +212,7 @@ struct ReplicationRecovery {
             action: .promote
         )
         step.guards = replicas.compactMap { copies[$0.name].unchangedReplica }
-        step.checks = [Condition(best.name, kind: .isMaster)]
+        step.verification.checks = [Condition(best.name, kind: .isMaster)]
         markDataLoss(of: master, ifEmpty: best, in: &step)
         var steps = [step] + persistRole(of: best) + follow(best, nodes: replicas + newServers)
         guard let informed = sentinels.first(where: { $0.members.contains(best.name) }) else {
@@ -232,7 +232,7 @@ struct ReplicationRecovery {
         guard copies[best.name].noFailoverSetting != nil else { return ProcedureResult(steps: steps) }
         var allow = setPriority("1", of: best, title: "allow the Sentinels to promote this replica")
         // While the master is down, the Sentinels request INFO once a second.
-        allow.settle = 3000
+        allow.verification.delay = .seconds(3)
         // The Sentinel has closed our connection; unlike a command, a check retries and so reconnects.
         steps = steps.checked(by: [Condition(best.name, kind: .isMaster)])
         let restore = setPriority("0", of: best, title: "restore the original replica-priority")
@@ -303,7 +303,7 @@ struct ReplicationRecovery {
             title: "fail over from \(sentinel.master)",
             action: .sentinelFailover(sentinel.group)
         )
-        step.checks = all.map { examination.announcement(of: replicas, by: $0) }
+        step.verification.checks = all.map { examination.announcement(of: replicas, by: $0) }
         return step
     }
 
@@ -315,11 +315,11 @@ struct ReplicationRecovery {
             if node.replicationUser == nil, let password = examination.acceptedPassword(at: [master]),
                 examination.authentication?.isRefused(node.name, by: master.name) == true
             {
-                step.first = [.set("masterauth", password.shown(as: "masterauth"))]
+                step.precedingActions = [.set("masterauth", password.shown(as: "masterauth"))]
                 step.title += ", with its password as masterauth"
             }
-            step.checks = [Condition(node.name, kind: .linkUp)]
-            step.checkWithin = 120_000
+            step.verification.checks = [Condition(node.name, kind: .linkUp)]
+            step.verification.timeout = .seconds(120)
             return [step] + persistRole(of: node)
         }
     }
@@ -336,7 +336,9 @@ struct ReplicationRecovery {
     private func markDataLoss(of master: NodeName, ifEmpty replica: NodeSample, in step: inout RepairStep) {
         guard examination.hasNoCopy(replica) else { return }
         step.risk = .destructive
-        step.loses = language.localized("no replica has the data of \(master), so the new master will start empty")
+        step.impact.warning = language.localized(
+            "no replica has the data of \(master), so the new master will start empty"
+        )
     }
 
     private func redirectAdvice(from master: NodeName, to successor: NodeName) -> String {

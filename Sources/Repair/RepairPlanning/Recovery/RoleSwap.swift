@@ -15,7 +15,7 @@ import RuleFormat
 /// they are, because a replica serves no sync until its own link is up.
 struct RoleSwap {
     static let readOnlyTitle = "reject client writes while the server is a replica, because a sync would discard them"
-    private static let syncMilliseconds = 120_000
+    private static let syncTimeout: Duration = .seconds(120)
 
     private let replica: NodeSample
     private let master: NodeName
@@ -73,10 +73,10 @@ struct RoleSwap {
         let reversal = (startup.isEmpty ? demotion : startup) + [promote]
         var steps = reversal + credentials(of: master, for: replica.name)
         // FAILOVER is refused until both ends regard the sync as done.
-        steps[steps.count - 1].checks += [
+        steps[steps.count - 1].verification.checks += [
             Condition(master, kind: .linkUp), Condition(replica.name, kind: .syncEnded(port: address.port)),
         ]
-        steps[steps.count - 1].checkWithin = Self.syncMilliseconds
+        steps[steps.count - 1].verification.timeout = Self.syncTimeout
         let version = replica.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
         guard version >= 60_200 else {
             steps += [master, replica.name].map { step(on: $0, title: "persist the roles", action: .rewriteConfig) }
@@ -92,8 +92,8 @@ struct RoleSwap {
         let passwords = credentials(of: replica.name, for: master)
         var failover = step(on: replica.name, title: "make \(master) the master again", action: .switchOver(address))
         failover.guards = [Condition(master, kind: .linkUp)]
-        failover.checks = [Condition(master, kind: .isMaster), Condition(replica.name, kind: .linkUp)]
-        failover.checkWithin = 30_000
+        failover.verification.checks = [Condition(master, kind: .isMaster), Condition(replica.name, kind: .linkUp)]
+        failover.verification.timeout = .seconds(30)
         var steps = passwords + [failover]
         if let file = examination.hosts.stoppedServer(named: master)?.configFile {
             steps.append(Startup.restoreMasterRole(of: master, in: file))
@@ -105,9 +105,9 @@ struct RoleSwap {
         {
             let original = examination.peerAddress(former, usedBy: replica, for: replica.name)
             var follow = step(on: replica.name, title: "restore the original replicaof", action: .replicaOf(original))
-            follow.first = credentialChanges(of: replica.name, for: upstream.node)
-            follow.checks = [Condition(replica.name, kind: .linkUp)]
-            follow.checkWithin = Self.syncMilliseconds
+            follow.precedingActions = credentialChanges(of: replica.name, for: upstream.node)
+            follow.verification.checks = [Condition(replica.name, kind: .linkUp)]
+            follow.verification.timeout = Self.syncTimeout
             steps.append(follow)
         }
         guard replica.config != nil else { return steps }

@@ -24,7 +24,7 @@ package enum ConsentChange: Refusal {
             error.text(in: language)
         case .outdatedStep(let step):
             language.localized(
-                "The step \(step.run.prefix(6).shown) on \(step.node) no longer matches the current state."
+                "The step \(step.command.prefix(6).shown) on \(step.node) no longer matches the current state."
             )
         }
     }

@@ -136,8 +136,10 @@ enum PasswordObstacle: Refusal {
                 """
             )
         case .mayLoseData(let steps):
-            (steps.compactMap(\.copies) + [language.localized("Repair the replication with rcdoctor fix first.")])
-                .joined(separator: "\n")
+            (steps.compactMap(\.impact.dataAtRisk) + [
+                language.localized("Repair the replication with rcdoctor fix first.")
+            ])
+            .joined(separator: "\n")
         }
     }
 }

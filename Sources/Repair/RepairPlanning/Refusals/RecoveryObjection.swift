@@ -12,7 +12,7 @@ enum RecoveryObjection: Refusal, Equatable {
     case mayBeRunning([NodeName], risk: UnexaminedRisk)
     case alsoUnreachable([NodeName], risk: UnexaminedRisk)
     case partialView(PartialView)
-    case unlistedBySentinels(NodeName, group: String, address: Endpoint)
+    case unlistedBySentinels(NodeName, group: String, address: PeerAddress)
 
     func text(in language: Language) -> String {
         switch self {

@@ -22,7 +22,7 @@ struct BackUpRDBFile: Procedure {
             title: "back up the RDB file before the next save overwrites it",
             action: .saveCopy
         )
-        step.savesFiles = true
+        step.parameters.backsUpDataFiles = true
         return ProcedureResult(steps: [step])
     }
 }

@@ -16,8 +16,8 @@ struct CorrectFile: Procedure {
             let edit = edits(finding).first
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node, title: edit.title, action: .onHost(.edit(edit, backup: nil)))
-        step.undo = .onHost(.restore(edit, backup: ""))
-        step.resolvedWithin = 10_000
+        step.undo = Undo(.onHost(.restore(edit, backup: "")))
+        step.verification.resolutionTimeout = .seconds(10)
         // A file may have several such lines: the server starts when the last one is correct.
         let last = examination.diagnosis.findings.last { other in
             other.rule.id == finding.rule.id && other.row["node"]?.nodeName == node

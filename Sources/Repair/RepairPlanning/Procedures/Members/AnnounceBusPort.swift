@@ -34,7 +34,7 @@ struct AnnounceBusPort: Procedure {
         }
         // A node that still announced the wrong port would spread it over each restored link.
         var steps = settings + meetings
-        if !steps.isEmpty { steps[steps.count - 1].resolvedWithin = 15_000 }
+        if !steps.isEmpty { steps[steps.count - 1].verification.resolutionTimeout = .seconds(15) }
         return ProcedureResult(steps: steps)
     }
 }

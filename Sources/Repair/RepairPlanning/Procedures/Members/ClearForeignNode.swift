@@ -39,13 +39,13 @@ struct ClearForeignNode: Procedure {
             action: .erase(.plain("FLUSHALL")),
             risk: .destructive
         )
-        empty.loses = finding.rule.language.localized(
+        empty.impact.warning = finding.rule.language.localized(
             "the node's \(keys)keys will be deleted, including any that are missing on \(master.name)"
         )
         if let id = master.id {
             empty.guards = [Condition(master.name, kind: .slotsBelong(own.slots, to: id))]
         }
-        empty.checks = [Condition(node.name, kind: .noKeys)]
+        empty.verification.checks = [Condition(node.name, kind: .noKeys)]
         var steps = [empty, Self.drop(own.slots, for: finding, on: node)]
         if let past { steps += ForgetNode.steps(past.id, for: finding, in: examination) }
         guard let living = examination.masters.first else { return ProcedureResult() }
@@ -102,8 +102,8 @@ struct ClearForeignNode: Procedure {
             risk: .disruptive
         )
         step.guards = [Condition(node.name, kind: .noKeys)]
-        step.checks = [Condition(node.name, kind: .slotsBelong(slots, to: nil))]
-        step.undo = .addSlots(slots)
+        step.verification.checks = [Condition(node.name, kind: .slotsBelong(slots, to: nil))]
+        step.undo = Undo(.addSlots(slots))
         return step
     }
 }

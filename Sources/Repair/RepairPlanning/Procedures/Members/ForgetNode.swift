@@ -89,20 +89,20 @@ struct ForgetNode: Procedure {
             )
         }
         guard var last = steps.popLast() else { return [] }
-        last.checks = listing.map { Condition($0.name, kind: .forgotten(id)) }
+        last.verification.checks = listing.map { Condition($0.name, kind: .forgotten(id)) }
         // Absent members send no gossip, and no node gossips about an ID without an address.
         let absent = Set(examination.absentMembers.map(\.node))
         let someAreSilent =
             examination.sample.nodes.contains { $0.state != .answered && !absent.contains($0.name) }
             && listing.contains { $0.nodes?[id]?.endpoint != nil }
         let isAlive = examination.sample.nodes.contains { $0.id == id }
-        if someAreSilent || isAlive { last.settle = Self.banMilliseconds(of: listing) + 2_000 }
+        if someAreSilent || isAlive { last.verification.delay = Self.banDuration(of: listing) + .seconds(2) }
         steps.append(last)
         return steps
     }
 
-    private static func banMilliseconds(of nodes: [NodeSample]) -> Int {
+    private static func banDuration(of nodes: [NodeSample]) -> Duration {
         let seconds = nodes.compactMap { $0.config?["cluster-blacklist-ttl"]?.text.flatMap { Int($0) } }.max()
-        return min(max(0, seconds ?? 60), 3600) * 1000
+        return .seconds(min(max(0, seconds ?? 60), 3600))
     }
 }

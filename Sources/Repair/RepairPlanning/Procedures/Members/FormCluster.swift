@@ -33,11 +33,11 @@ struct FormCluster: Procedure {
                 .setEpoch(index + 1)
             )
             step.guards = [.init(node.name, kind: .noKeys)]
-            step.checks = [.init(node.name, kind: .ownEpoch(index + 1))]
+            step.verification.checks = [.init(node.name, kind: .ownEpoch(index + 1))]
             // RESET is refused by a master with keys, and the guard checks this for all of them before anything is
             // undone.
-            step.undo = .reset(isHard: true)
-            step.undoGuards = names.map { .init($0, kind: .noKeys) }
+            step.undo = Undo(.reset(isHard: true))
+            step.undo?.nodesRequiredEmpty = names
             steps.append(step)
         }
         var meeting: [RepairStep] = []
@@ -102,10 +102,10 @@ struct FormCluster: Procedure {
                 risk: .disruptive
             )
             let listsAsReplica = Condition.Kind.listsAsReplica(replica: replicaID, master: masterID)
-            step.checks = [.init(replica.name, kind: listsAsReplica)]
+            step.verification.checks = [.init(replica.name, kind: listsAsReplica)]
             views += names.filter { $0 != replica.name }.map { .init($0, kind: listsAsReplica) }
             links.append(.init(replica.name, kind: .linkUp))
-            step.checkWithin = 60_000
+            step.verification.timeout = .seconds(60)
             steps.append(step)
         }
         // Wait only once, at the end: gossip takes a second or two per node, and a link takes up to
@@ -141,7 +141,7 @@ struct FormCluster: Procedure {
         let action: Action =
             version >= 70_000 && slots.ranges.count == 1 ? .addSlotRange(slots.ranges[0]) : .addSlots(slots)
         var step = RepairStep(finding, on: node.name, title: title, action: action, risk: .disruptive)
-        step.checks = [Condition(node.name, kind: .slotsBelong(slots, to: node.id))]
+        step.verification.checks = [Condition(node.name, kind: .slotsBelong(slots, to: node.id))]
         return step
     }
 }

@@ -22,16 +22,15 @@ struct MeetAgain: Procedure {
         var result = ProcedureResult()
         for observer in observers {
             var forget = RepairStep(finding, on: observer.name, title: "clear the stale FAIL flag", action: .forget(id))
-            forget.checks = [Condition(observer.name, kind: .forgotten(id))]
+            forget.verification.checks = [Condition(observer.name, kind: .forgotten(id))]
             let introduction = MeetNode().meet(finding, node: node, id: id, from: [observer], in: examination)
             result.advice += introduction.advice
             guard var meet = introduction.steps.first else { continue }
-            forget.undo = meet.action
-            forget.successor = node.name
+            forget.undo = Undo(meet.action)
+            forget.parameters.newSlotOwner = node.name
             meet.title = "add the node again"
             // Undoing the MEET would leave the node forgotten.
             meet.undo = nil
-            meet.undoNodes = nil
             result.steps += [forget, meet]
         }
         return result

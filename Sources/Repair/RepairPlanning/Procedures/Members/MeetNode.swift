@@ -40,7 +40,9 @@ struct MeetNode: Procedure {
             )
             result += readdress(node, id: id, among: others, for: finding, in: examination)
             // The remaining nodes learn of it by gossip.
-            if !result.steps.isEmpty { result.steps[result.steps.count - 1].resolvedWithin = 30_000 }
+            if !result.steps.isEmpty {
+                result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(30)
+            }
             return result
         }
         guard node.info?.entries(in: "keyspace").isEmpty == true else {
@@ -120,8 +122,8 @@ struct MeetNode: Procedure {
             in: examination
         )
         for index in result.steps.indices {
-            result.steps[index].checks = []
-            result.steps[index].lastsFor = nil
+            result.steps[index].verification.checks = []
+            result.steps[index].verification.recheckDelay = nil
             result.steps[index].undo = nil
         }
         return result
@@ -163,15 +165,16 @@ struct MeetNode: Procedure {
                 title: "introduce \(node.name) to the cluster",
                 action: meet
             )
-            step.undo = .forget(id)
-            step.undoNodes = (isNewcomer ? members : [introducer]).map(\.name)
-            step.checks = (isNewcomer ? members : [introducer]).map { Condition($0.name, kind: .knows([id])) }
+            step.undo = Undo(.forget(id), on: (isNewcomer ? members : [introducer]).map(\.name))
+            step.verification.checks = (isNewcomer ? members : [introducer]).map {
+                Condition($0.name, kind: .knows([id]))
+            }
             let others = isNewcomer ? examination.masters : [introducer]
-            step.checks.append(Condition(node.name, kind: .knows(others.compactMap(\.id))))
-            step.checkWithin = 30_000
+            step.verification.checks.append(Condition(node.name, kind: .knows(others.compactMap(\.id))))
+            step.verification.timeout = .seconds(30)
             // From 7.2 on, a forgotten ID is gossiped for a minute, and other nodes forget it too.
             let version = introducer.info.flatMap { ServerVersion(info: $0) }?.number ?? 0
-            if !isNewcomer, version >= 70_200 { step.lastsFor = 3_000 }
+            if !isNewcomer, version >= 70_200 { step.verification.recheckDelay = .seconds(3) }
             result.steps.append(step)
         }
         return result

@@ -54,7 +54,7 @@ struct RejoinNodes {
         var forgetting = (replicas + [lost.id]).flatMap { ForgetNode.steps($0, for: finding, in: examination) }
         for index in forgetting.indices {
             forgetting[index].risk = .disruptive
-            forgetting[index].successor = node.name
+            forgetting[index].parameters.newSlotOwner = node.name
         }
         return claim(lost.slots, for: node) + forgetting + introduction
     }
@@ -74,7 +74,7 @@ struct RejoinNodes {
             steps += MeetNode().meet(finding, node: node, id: id, from: [chosen[0]], in: examination).steps
         }
         guard var last = steps.popLast() else { return [] }
-        last.checks += chosen.map { Condition($0.name, kind: .stateOK) }
+        last.verification.checks += chosen.map { Condition($0.name, kind: .stateOK) }
         return steps + [last]
     }
 
@@ -87,7 +87,7 @@ struct RejoinNodes {
             action: .addSlots(missing)
         )
         step.risk = .disruptive
-        step.undo = .deleteSlots(missing)
+        step.undo = Undo(.deleteSlots(missing))
         return missing.isEmpty ? [] : [step]
     }
 }

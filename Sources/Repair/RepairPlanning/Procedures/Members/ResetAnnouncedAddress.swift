@@ -43,7 +43,7 @@ struct ResetAnnouncedAddress: Procedure {
             set: name,
             to: empty
         )
-        step.resolvedWithin = 20_000
+        step.verification.resolutionTimeout = .seconds(20)
         let keep = RepairStep.persist(for: finding, on: node)
         result.steps += [step, keep]
     }

@@ -51,7 +51,7 @@ struct ChooseMaster: Procedure {
                     action: .promote
                 )
             ]
-            steps[0].checks = [Condition(master.name, kind: .isMaster)]
+            steps[0].verification.checks = [Condition(master.name, kind: .isMaster)]
         }
         for copy in unattached where copy.node != master.name {
             let address = examination.peerAddress(of: master, for: copy.node, purpose: .replication)
@@ -61,8 +61,8 @@ struct ChooseMaster: Procedure {
                 title: "replicate from \(master.name)",
                 action: .replicaOf(address)
             )
-            step.checks = [Condition(copy.node, kind: .linkUp)]
-            step.checkWithin = 120_000
+            step.verification.checks = [Condition(copy.node, kind: .linkUp)]
+            step.verification.timeout = .seconds(120)
             steps.append(step)
         }
         steps += steps.map { RepairStep(finding, on: $0.node, title: "persist the new role", action: .rewriteConfig) }

@@ -28,7 +28,7 @@ struct ForceFullSync: Procedure {
             title: "leave key eviction to the master",
             action: .set(name, .text("yes"))
         )
-        setting.undo = .set(name, .text("no"))
+        setting.undo = Undo(.set(name, .text("no")))
         var copy = RepairStep(
             finding,
             on: replica.name,
@@ -37,12 +37,14 @@ struct ForceFullSync: Procedure {
             risk: .disruptive
         )
         // The promotion changes the replication ID, which prevents a partial resync.
-        copy.first = [.promote]
-        copy.loses = finding.rule.language.localized("the replica will not serve reads while it loads the data")
-        copy.settle = 1000
-        copy.checks = [Condition(replica.name, kind: .linkUp)]
-        copy.checkWithin = 120_000
-        copy.resolvedWithin = 20_000
+        copy.precedingActions = [.promote]
+        copy.impact.warning = finding.rule.language.localized(
+            "the replica will not serve reads while it loads the data"
+        )
+        copy.verification.delay = .seconds(1)
+        copy.verification.checks = [Condition(replica.name, kind: .linkUp)]
+        copy.verification.timeout = .seconds(120)
+        copy.verification.resolutionTimeout = .seconds(20)
         return ProcedureResult(steps: [setting, .persist(for: finding, on: replica), copy])
     }
 }

@@ -76,9 +76,9 @@ struct PromoteNewestReplica: Procedure {
             action: .sentinelFailover(sentinel.group)
         )
         step.guards = [copies[best].unchangedReplica].compactMap(\.self)
-        step.checks =
+        step.verification.checks =
             [Condition(best, kind: .isMaster)] + sentinels.map { examination.announcement(of: [best], by: $0) }
-        step.checkWithin = 30_000
+        step.verification.timeout = .seconds(30)
         // Sentinels would demote the old master seconds after the promotion, and its writes until then would be lost.
         return ProcedureResult(steps: swap.demotion + [step])
     }

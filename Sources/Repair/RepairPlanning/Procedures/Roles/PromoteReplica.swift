@@ -30,7 +30,7 @@ enum PromoteReplica {
             action: .failover(hasMajority ? .force : .takeover)
         )
         if !hasMajority {
-            step.loses = finding.rule.language.localized(
+            step.impact.warning = finding.rule.language.localized(
                 """
                 TAKEOVER skips the election. Don't use it if the old master may still serve clients behind a network \
                 partition
@@ -38,8 +38,8 @@ enum PromoteReplica {
             )
         }
         step.guards = [Condition(best.name, kind: .listsAsReplica(replica: id, master: line.id))]
-        step.checks = examination.clusterMembers.map { $0.sees(line.slots, at: id) }
-        step.checkWithin = 30_000
+        step.verification.checks = examination.clusterMembers.map { $0.sees(line.slots, at: id) }
+        step.verification.timeout = .seconds(30)
         return step
     }
 }

@@ -29,7 +29,7 @@ struct Replicate {
             if let line = node.nodes?[old], line.isMaster, line.flags.isDisjoint(with: [.fail, .noaddr]),
                 old != masterID
             {
-                step.undo = .replicate(old)
+                step.undo = Undo(.replicate(old))
             }
         } else {
             // The server also rejects the command on a master with keys.
@@ -37,14 +37,14 @@ struct Replicate {
         }
         step.guards.append(Condition(node.name, kind: .listsAsMaster(masterID)))
         let observers = examination.clusterMembers.map(\.name)
-        step.checks = Set(observers + [node.name]).sorted().map {
+        step.verification.checks = Set(observers + [node.name]).sorted().map {
             Condition($0, kind: .listsAsReplica(replica: id, master: masterID))
         }
         // If the master rejects the replica's password, the next round repairs that.
         if examination.authentication?.isRefused(node.name, by: master.name) != true {
-            step.checks.append(Condition(node.name, kind: .linkUp))
+            step.verification.checks.append(Condition(node.name, kind: .linkUp))
         }
-        step.checkWithin = 60_000
+        step.verification.timeout = .seconds(60)
         return [step]
     }
 
@@ -54,7 +54,7 @@ struct Replicate {
             var step = step
             // The node does not know the master before that step.
             step.guards = [Condition(node.name, kind: .noKeys)]
-            step.undo = .reset(isHard: false)
+            step.undo = Undo(.reset(isHard: false))
             return step
         }
     }

@@ -33,7 +33,7 @@ struct SpreadMasters: Procedure {
             ])
         }
         do {
-            let planner = try HandoverPlanner(examination, rule: finding.rule.id, finding: finding.id)
+            let planner = try HandoverPlanner(examination, origin: .rule(id: finding.rule.id), finding: finding.id)
             try PlanningError.requireNone(of: planner.state.obstacles)
             return ProcedureResult(steps: planner.spread())
         } catch {

@@ -25,7 +25,7 @@ struct AlignSetting: Procedure {
                 action: .set(name, .text(new)),
                 risk: .disruptive
             )
-            step.undo = .set(name, .text(old))
+            step.undo = Undo(.set(name, .text(old)))
             let login = name == "masteruser" ? password(for: new, finding: finding, node: node, in: examination) : []
             return login + [step, .persist(for: finding, on: node)]
         }
@@ -79,7 +79,7 @@ struct AlignSetting: Procedure {
             action: .set("masterauth", usual.word),
             risk: .disruptive
         )
-        step.undo = .set("masterauth", node.previousPassword(of: "masterauth"))
+        step.undo = Undo(.set("masterauth", node.previousPassword(of: "masterauth")))
         return [step]
     }
 }

@@ -21,7 +21,7 @@ struct AllowFailover: Procedure {
                 continue
             }
             var step = RepairStep(finding, on: node, title: "allow automatic failover", set: setting, to: "no")
-            step.resolvedWithin = 5_000
+            step.verification.resolutionTimeout = .seconds(5)
             result.steps += [step, .persist(for: finding, on: node)]
         }
         return result

@@ -26,11 +26,11 @@ struct CopyLibrary: Procedure {
                 title: "copy the library from \(holder.name)",
                 action: .loadLibrary(.libraryCode(node: holder.name, library: library))
             )
-            step.undo = .deleteLibrary(library)
+            step.undo = Undo(.deleteLibrary(library))
             result.steps.append(step)
         }
         if finding.row["different"]?.integer == 0, !result.steps.isEmpty {
-            result.steps[result.steps.count - 1].resolvedWithin = 10_000
+            result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(10)
         } else if finding.row["different"]?.integer != 0 {
             result.advice.append(
                 "The masters have different versions of the library \"\(library)\". Load the correct version on "

@@ -28,14 +28,14 @@ struct EnablePersistence: Procedure {
                 guard let wanted, let value = node.config?[name]?.text, value != wanted else { continue }
                 let title = example.map { "use the same persistence settings as \($0.name)" } ?? "enable AOF"
                 var step = RepairStep(finding, on: node, title: title, set: name, to: wanted)
-                step.checks = [Condition(node.name, kind: .config(name: name, oneOf: [.text(wanted)]))]
+                step.verification.checks = [Condition(node.name, kind: .config(name: name, oneOf: [.text(wanted)]))]
                 result.steps.append(step)
             }
             guard result.steps.count > before else { continue }
             let keep = RepairStep.persist(for: finding, on: node)
             result.steps.append(keep)
         }
-        if !result.steps.isEmpty { result.steps[result.steps.count - 1].resolvedWithin = 20_000 }
+        if !result.steps.isEmpty { result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(20) }
         return result
     }
 

@@ -21,7 +21,7 @@ struct EndPause: Procedure {
             [nil, "no-failover"].contains(node.info?["master_failover_state"])
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "unpause the clients", action: .unpause)
-        step.resolvedWithin = 10_000
+        step.verification.resolutionTimeout = .seconds(10)
         return ProcedureResult(steps: [step])
     }
 }

@@ -32,7 +32,7 @@ struct GrantReplication: Procedure {
                 title: "copy the user from \(holder.name)",
                 action: .setUser(user, rules: [.aclRules(node: holder.name, user: user)])
             )
-            step.undo = .deleteUser(user)
+            step.undo = Undo(.deleteUser(user))
             steps.append(step)
         }
         for node in nodes {
@@ -46,11 +46,11 @@ struct GrantReplication: Procedure {
                 title: "allow the user \"\(user)\" to replicate",
                 action: .setUser(user, rules: [.text("on")] + commands.map { .text("+\($0)") })
             )
-            if let rules { step.undo = .setUser(user, rules: rules.permissions.map { .text($0) }) }
+            if let rules { step.undo = Undo(.setUser(user, rules: rules.permissions.map { .text($0) })) }
             steps.append(step)
         }
         if var last = steps.popLast() {
-            last.resolvedWithin = 30_000
+            last.verification.resolutionTimeout = .seconds(30)
             steps.append(last)
         }
         let changed = Set(steps.map(\.node))

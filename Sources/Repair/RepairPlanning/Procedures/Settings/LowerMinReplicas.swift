@@ -29,10 +29,10 @@ struct LowerMinReplicas: Procedure {
             title: "require only as many replicas as the shard has (\(replicas))",
             action: .set(name, .text(String(replicas)))
         )
-        step.undo = .set(name, .text(String(wanted)))
+        step.undo = Undo(.set(name, .text(String(wanted))))
         step.risk = .disruptive
-        step.loses = finding.rule.language.localized("writes will be accepted with fewer replicas than before")
-        step.resolvedWithin = 10_000
+        step.impact.warning = finding.rule.language.localized("writes will be accepted with fewer replicas than before")
+        step.verification.resolutionTimeout = .seconds(10)
         let keep = RepairStep.persist(for: finding, on: node)
         return ProcedureResult(steps: [step, keep])
     }

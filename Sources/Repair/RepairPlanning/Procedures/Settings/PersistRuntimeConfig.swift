@@ -25,7 +25,7 @@ struct PersistRuntimeConfig: Procedure {
             finding.row["is_new"]?.integer == 1 || isOnlyFileWithOtherPassword(finding, in: examination)
         else { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the running settings", action: .rewriteConfig)
-        step.resolvedWithin = 10_000
+        step.verification.resolutionTimeout = .seconds(10)
         let language = finding.rule.language
         guard finding.row["is_new"]?.integer != 1,
             ConfigEdits(examination.store, language: language).mayHaveEditedConfig(node.name)
@@ -65,8 +65,8 @@ struct PersistRuntimeConfig: Procedure {
             risk: .safe
         )
         var step = RepairStep(finding, on: node, title: title, action: .onHost(.edit(edit, backup: nil)))
-        step.undo = .onHost(.restore(edit, backup: ""))
-        step.resolvedWithin = 10_000
+        step.undo = Undo(.onHost(.restore(edit, backup: "")))
+        step.verification.resolutionTimeout = .seconds(10)
         return ProcedureResult(steps: [step])
     }
 
@@ -107,7 +107,7 @@ struct PersistUsers: Procedure {
         }
         if isExtra { return ProcedureResult() }
         var step = RepairStep(finding, on: node.name, title: "persist the users", action: node.saveUsersAction)
-        step.resolvedWithin = 10_000
+        step.verification.resolutionTimeout = .seconds(10)
         return ProcedureResult(steps: [step])
     }
 }

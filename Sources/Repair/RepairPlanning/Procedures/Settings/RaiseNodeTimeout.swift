@@ -28,7 +28,7 @@ struct RaiseNodeTimeout: Procedure {
                 .persist(for: finding, on: node),
             ]
         }
-        if !result.steps.isEmpty { result.steps[result.steps.count - 1].resolvedWithin = 10_000 }
+        if !result.steps.isEmpty { result.steps[result.steps.count - 1].verification.resolutionTimeout = .seconds(10) }
         return result
     }
 }

@@ -39,7 +39,7 @@ struct SetSentinelPassword: Procedure {
             ]
         }
         guard !steps.isEmpty else { return ProcedureResult() }
-        steps[steps.count - 1].resolvedWithin = 30_000
+        steps[steps.count - 1].verification.resolutionTimeout = .seconds(30)
         return ProcedureResult(steps: steps)
     }
 }

@@ -19,8 +19,8 @@ struct StopScript: Procedure {
         else { return ProcedureResult() }
         let action = Action.killScript(isFunction: kill == "FUNCTION KILL")
         var step = RepairStep(finding, on: node, title: "kill the script", action: action, risk: .disruptive)
-        step.loses = finding.rule.language.localized("the client that started the script will get an error")
-        step.checks = [Condition(node, kind: .answers)]
+        step.impact.warning = finding.rule.language.localized("the client that started the script will get an error")
+        step.verification.checks = [Condition(node, kind: .answers)]
         let endpoint = examination.sample.nodes.first { $0.name == node }?.endpoint
         let line = examination.clusterMembers.lazy.compactMap { other in
             other.nodes?.nodes.first { $0.endpoint == endpoint && $0.isMaster && !$0.slots.isEmpty }
@@ -31,7 +31,7 @@ struct StopScript: Procedure {
         else {
             return ProcedureResult(steps: [step])
         }
-        takeover.isAlternative = true
+        takeover.ordering.isFallback = true
         return ProcedureResult(steps: [step, takeover])
     }
 }

@@ -111,10 +111,9 @@ struct AddUncoveredSlots: Procedure {
                 && node.nodes?.nodes.allSatisfy { $0.slots.intersection(slots).isEmpty } == true
         }.map(\.name)
         step.guards = views.map { Condition($0, kind: .slotsBelong(slots, to: nil)) }
-        step.checks = views.map { Condition($0, kind: .slotsBelong(slots, to: id)) }
-        step.checkWithin = 20_000
-        step.undo = .deleteSlots(slots)
-        step.undoNodes = views
+        step.verification.checks = views.map { Condition($0, kind: .slotsBelong(slots, to: id)) }
+        step.verification.timeout = .seconds(20)
+        step.undo = Undo(.deleteSlots(slots), on: views)
         return ProcedureResult(steps: [step] + gather(slots, at: node, for: finding, in: examination), advice: advice)
     }
 

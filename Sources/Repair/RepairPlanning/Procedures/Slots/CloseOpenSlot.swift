@@ -45,7 +45,7 @@ struct CloseOpenSlot: Procedure {
         var result = ProcedureResult()
         if let importer, !unmoved.isEmpty {
             var step = Self.close(unmoved, at: node, emptyAt: [importer], why: "no key was migrated", for: finding)
-            step.undo = .openSlots(unmoved, isImporting: isImporting, peer: half.peer)
+            step.undo = Undo(.openSlots(unmoved, isImporting: isImporting, peer: half.peer))
             result.steps.append(step)
         }
         if !left.isEmpty {
@@ -81,7 +81,7 @@ struct CloseOpenSlot: Procedure {
         step.guards =
             [Condition(node.name, kind: .slotOpen(slots))]
             + empty.map { Condition($0.name, kind: .keysInSlot(slots, 0)) }
-        step.checks = [Condition(node.name, kind: .slotClosed(slots))]
+        step.verification.checks = [Condition(node.name, kind: .slotClosed(slots))]
         return step
     }
 }

@@ -49,7 +49,7 @@ struct CloseOrphanedSlot: Procedure {
                 for: finding
             )
             if half.direction == .migrating, node.nodes?[half.peer] != nil {
-                step.loses = finding.rule.language.localized(
+                step.impact.warning = finding.rule.language.localized(
                     "keys that were already migrated to the lost node will stay unreachable until it returns"
                 )
             }

@@ -55,7 +55,7 @@ struct FinishMigration: Procedure {
                     title: "abort the migration: \(refusal.text(in: examination.language))",
                     action: .closeSlots(unstarted)
                 )
-                step.checks = [Condition(node.name, kind: .slotClosed(unstarted))]
+                step.verification.checks = [Condition(node.name, kind: .slotClosed(unstarted))]
                 return step
             }
             // The remaining slots are planned again once these are closed.

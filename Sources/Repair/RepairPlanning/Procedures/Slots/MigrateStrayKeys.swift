@@ -43,12 +43,12 @@ struct MigrateStrayKeys: Procedure {
                 title: "move the keys to the master that owns their slots, then clear the migration state",
                 move: move
             )
-            step.loses = finding.rule.language.localized(
+            step.impact.warning = finding.rule.language.localized(
                 "if clients have deleted any of these keys on the slot's owner, those keys will reappear"
             )
             // Hidden keys are looked for in all slots; the rescan shows whether any are left.
             if shared.count <= RebalanceSlots.stepSize {
-                step.checks.append(Condition(node.name, kind: .keysInSlot(shared, 0)))
+                step.verification.checks.append(Condition(node.name, kind: .keysInSlot(shared, 0)))
             }
             result.steps.append(step)
         }

@@ -61,12 +61,12 @@ struct ReclaimSlots: Procedure {
         if !unowned.isEmpty {
             var step = RepairStep(finding, on: node.name, title: title, action: .addSlots(unowned))
             step.guards = [Condition(name, kind: .slotsBelong(unowned, to: nil))]
-            step.undo = .deleteSlots(unowned)
+            step.undo = Undo(.deleteSlots(unowned))
             steps.append(step)
         }
         guard var last = steps.popLast() else { return ProcedureResult(steps: handed) }
-        last.checks = views(examination).map { Condition($0, kind: .slotsBelong(own, to: id)) }
-        last.checkWithin = 20_000
+        last.verification.checks = views(examination).map { Condition($0, kind: .slotsBelong(own, to: id)) }
+        last.verification.timeout = .seconds(20)
         return ProcedureResult(steps: handed + steps + [last])
     }
 
@@ -96,8 +96,10 @@ struct ReclaimSlots: Procedure {
             title: "assign the slot to the node that already holds its keys",
             action: .assignSlot(slot, id)
         )
-        step.checks = views(examination).map { Condition($0, kind: .slotsBelong(SlotSet(range: slot...slot), to: id)) }
-        step.checkWithin = 20_000
+        step.verification.checks = views(examination).map {
+            Condition($0, kind: .slotsBelong(SlotSet(range: slot...slot), to: id))
+        }
+        step.verification.timeout = .seconds(20)
         return step
     }
 

@@ -56,7 +56,7 @@ struct ResolveSlotOwnership: Procedure {
                     title: "migrate the keys in these slots to \(owner.name)",
                     move: move
                 )
-                step.checks = [Condition(observer.name, kind: .keysInSlot(SlotSet(slots: held), 0))]
+                step.verification.checks = [Condition(observer.name, kind: .keysInSlot(SlotSet(slots: held), 0))]
                 steps.append(step)
             }
             for slot in slots {
@@ -75,8 +75,10 @@ struct ResolveSlotOwnership: Procedure {
             }
         }
         if var last = steps.popLast() {
-            last.checks = examination.clusterMembers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
-            last.checkWithin = 20_000
+            last.verification.checks = examination.clusterMembers.map {
+                Condition($0.name, kind: .slotsBelong(slots, to: id))
+            }
+            last.verification.timeout = .seconds(20)
             steps.append(last)
         }
         return ProcedureResult(steps: steps)
@@ -118,7 +120,7 @@ struct ResolveSlotOwnership: Procedure {
             )
             // Only nodes that know the winner can confirm the result; the rivals may not know each other.
             let observers = examination.clusterMembers.filter { $0.nodes?[id] != nil }
-            step.checks = observers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
+            step.verification.checks = observers.map { Condition($0.name, kind: .slotsBelong(slots, to: id)) }
             result.steps.append(step)
         }
         return result
