@@ -8,7 +8,7 @@ import RepairPlanning
 
 extension Journal {
     /// How long a failure counts: no scan shows when a cause without a finding is resolved.
-    private static let failureLifetimeSeconds = 3600
+    private static let failureLifetime: Duration = .seconds(3600)
 
     /// Records a failure, so that later scans do not recommend the same step.
     package func record(_ failure: FailedStep) throws {
@@ -56,7 +56,7 @@ extension Journal {
     package static func failedSteps(in journals: [Journal], for examination: Examination, now: Date = .now)
         -> [FailedStep]
     {
-        let oldest = Int(now.timeIntervalSince1970) - failureLifetimeSeconds
+        let oldest = Int(now.timeIntervalSince1970) - Int(failureLifetime.components.seconds)
         var failures: [FailedStep] = []
         for journal in journals.reversed() {
             guard let modified = FileTree().modificationTime(of: journal.path), modified >= oldest else { continue }

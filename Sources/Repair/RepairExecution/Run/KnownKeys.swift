@@ -9,7 +9,7 @@ struct KnownKeys: Sendable {
     typealias Router = @Sendable (_ key: [UInt8]) -> NodeName?
 
     private static let maxCount = 64
-    private static let minTTLMilliseconds: Int64 = 3_600_000
+    private static let minTTL: Duration = .seconds(3600)
     /// Replies of PTTL.
     private static let noTTL: Int64 = -1
     private static let noSuchKey: Int64 = -2
@@ -25,7 +25,7 @@ struct KnownKeys: Sendable {
         let scan = RESPCommand("SCAN", "0", "COUNT", .number(Self.maxCount))
         guard let page = await ask([scan], at: master).first?.array?.last?.array else { return nil }
         let served = page.prefix(Self.maxCount).compactMap(\.bytes).filter { router($0) == master }
-        names = await select(served, at: master) { $0 == Self.noTTL || $0 > Self.minTTLMilliseconds }
+        names = await select(served, at: master) { $0 == Self.noTTL || .milliseconds($0) > Self.minTTL }
     }
 
     /// Looks up each key where a client would; a key without a definite reply does not count as missing.

@@ -222,9 +222,8 @@ package struct UndoStep: Sendable {
         }
         for node in nodes {
             // Servers reformat values of several words, so only single words are compared.
-            if case .set(let name, let value)? = original, let old = argv.last, !value.shown.contains(" "),
-                ![value].needsPassword, !value.isFromFile,
-                try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [value, old])))
+            if case .set(let name, .text(let value))? = original, let old = argv.last, !value.contains(" "),
+                try await !connections.holds(Condition(node, kind: .config(name: name, oneOf: [.text(value), old])))
             {
                 throw .undo(.settingChanged(name: name, command: argv))
             }

@@ -16,8 +16,8 @@ package struct UpgradePlanner {
     private typealias Check = UpgradeShell.Check
 
     /// Seconds for a server to load its data or to sync.
-    private static let loadSeconds = 900
-    private static let handoverSeconds = 60
+    private static let loadTimeout: Duration = .seconds(900)
+    private static let handoverTimeout: Duration = .seconds(60)
 
     private var plan: UpgradePlan
     private var gate: Gate
@@ -191,7 +191,7 @@ package struct UpgradePlanner {
                 shell.replyCheck(node, query: "CLUSTER INFO", answer: "cluster_state:ok", otherwise: "is down")
             )
         }
-        let wait = shell.wait(for: ready, seconds: Self.loadSeconds, failure: "\(node) is not ready")
+        let wait = shell.wait(for: ready, timeout: Self.loadTimeout, failure: "\(node) is not ready")
         plan.steps.append(shell.step(.restart, node: node, reason: reason, lines: run, wait: wait))
     }
 
@@ -364,7 +364,7 @@ package struct UpgradePlanner {
         // Containers are selected by options, and redis-cli may have no route to them.
         let targets = isInContainers ? [] : [target.text]
         let checks = isInContainers ? [] : previousChecks
-        let timeout = ["--wait", "\(Self.handoverSeconds)s"]
+        let timeout = ["--wait", "\(Self.handoverTimeout.components.seconds)s"]
         let drain = shell.rcdoctor(
             "fix",
             arguments: targets + ["--drain", master.node.text, "--for-upgrade", "--apply", "--yes"] + timeout,
@@ -394,7 +394,7 @@ package struct UpgradePlanner {
         // Sentinel demotes the old master only after it has announced the new one.
         let wait = shell.wait(
             for: [shell.isReplica(master.node)],
-            seconds: Self.handoverSeconds,
+            timeout: Self.handoverTimeout,
             failure: "the failover from \(master.node) is not complete"
         )
         plan.steps.append(shell.step(.failover, node: master.node, reason: .replaced, lines: lines, wait: wait))

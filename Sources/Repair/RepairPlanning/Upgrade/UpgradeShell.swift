@@ -67,8 +67,9 @@ struct UpgradeShell {
         )
     }
 
-    /// Repeats the checks until all hold, for at most `seconds`.
-    func wait(for checks: [Check], seconds: Int, failure: String) -> Check {
+    /// Repeats the checks until all hold, for at most `timeout`.
+    func wait(for checks: [Check], timeout: Duration, failure: String) -> Check {
+        let seconds = timeout.components.seconds
         let condition = checks.map(\.command).joined(separator: " &&\n  ")
         return Check(
             command: "timeout \(seconds) sh -c "
