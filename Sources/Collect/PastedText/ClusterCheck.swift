@@ -141,5 +141,5 @@ package struct ClusterCheck: Sendable {
 
 extension ClusterNode {
     /// Its address, or the beginning of its ID if it has none.
-    package var name: String { endpoint?.description ?? "node \(id.short)" }
+    package var name: String { endpoint?.description ?? NodeName(withoutAddress: id).text }
 }

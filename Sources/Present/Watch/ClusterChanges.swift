@@ -45,7 +45,7 @@ struct ClusterChanges {
     }
 
     /// Whether a member's name is an address; a member without an address is named by its ID, as in `node 2d5cf187`.
-    static func isAddress(_ name: String) -> Bool { !name.hasPrefix("node ") }
+    static func isAddress(_ name: String) -> Bool { NodeName(name).shortID == nil }
 
     /// Whether a replica's master has only a new address, which is an event of its own.
     private func keepsMasterPod(_ change: Difference.Change) -> Bool {

@@ -2,6 +2,7 @@ import ClusterModel
 import Examination
 import HostAccess
 import Nodes
+import RESP
 import RuleFormat
 import TestSupport
 import Testing

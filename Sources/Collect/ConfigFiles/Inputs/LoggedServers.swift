@@ -135,12 +135,12 @@ struct LoggedServers: Sendable {
                 fact.kind = StatedFault.Kind.followsItself.rawValue
             }
             if fault.kind == LogEventKind.clusterFail.rawValue, let id = fault.peer.flatMap({ NodeID($0) }) {
-                fact.peer = name(of: id) ?? "node \(id.short)"
+                fact.peer = name(of: id) ?? NodeName(withoutAddress: id).text
             }
             guard let id = fault.node.flatMap({ NodeID($0) }) else { return fact }
             let own = logs.first { $0.summary.identity.ids.contains(id) }?.summary
             guard !viewed.contains(id), own?.faults.contains(where: { $0.peer == id.text }) != true else { return nil }
-            fact.node = NodeName(name(of: id) ?? "node \(id.short)")
+            fact.node = name(of: id).map(NodeName.init) ?? NodeName(withoutAddress: id)
             if let own, own.identity.id != id {
                 fact.kind = StatedFault.Kind.idReplaced.rawValue
                 fact.peer = id.text

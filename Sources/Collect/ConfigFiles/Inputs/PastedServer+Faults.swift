@@ -29,7 +29,12 @@ extension PastedServer {
         return list.nodes.compactMap { node in
             let text = "\(node.id.short) \(node.name) \(node.flags) \(node.slots)"
             if node.flags.contains(.noaddr), !node.flags.contains(.fail), !node.slots.isEmpty {
-                return StatedFault(.ownerWithoutAddress, peer: "node \(node.id.short)", slots: node.slots, text: text)
+                return StatedFault(
+                    .ownerWithoutAddress,
+                    peer: NodeName(withoutAddress: node.id).text,
+                    slots: node.slots,
+                    text: text
+                )
             }
             // In a complete view, separate rules cover nodes without an address.
             let isRemoved = list.isComplete && !node.flags.isDisjoint(with: [.noaddr, .handshake])
@@ -47,7 +52,7 @@ extension PastedServer {
             let other = lines.first { $0.id == id && $0.isMyself }
             guard let first = halves.first, other == nil || first.direction == .migrating && other?.openSlots != []
             else { return nil }
-            let peer = lines.first { $0.id == id && $0.endpoint != nil }?.name ?? "node \(id.short)"
+            let peer = lines.first { $0.id == id && $0.endpoint != nil }?.name ?? NodeName(withoutAddress: id).text
             let slots = SlotSet(halves.map { $0.slot...$0.slot })
             let text = "[\(first.slot)\(first.direction == .migrating ? "->-" : "-<-")\(id)]"
             return StatedFault(.slotsOpen, peer: peer, slots: slots, text: text)

@@ -134,10 +134,10 @@ extension NodeSample {
         let name = name
         return (nodes?.awaitingPong ?? []).compactMap { line in
             guard clock.minus(line.pingSent) >= 1000 else { return nil }
-            let subject = names[line.id]?.text ?? line.endpoint?.description ?? "node \(line.id.short)"
+            let subject = names[line.id] ?? line.endpoint.map(NodeName.init) ?? NodeName(withoutAddress: line.id)
             return BusSilenceFact(
                 observer: name,
-                node: NodeName(subject),
+                node: subject,
                 pingAgeMilliseconds: Int(clock.minus(line.pingSent)),
                 pongAgeMilliseconds: line.pongReceived > 0 ? Int(clock.minus(line.pongReceived)) : nil
             )

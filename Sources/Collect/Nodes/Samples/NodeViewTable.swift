@@ -118,7 +118,7 @@ struct NodeViewTable {
         NodeViewFact(
             nodeView: number,
             subjectID: nodeView.subject.text,
-            subject: addresses[nodeView.subject]?.text ?? "node \(nodeView.subject.short)",
+            subject: addresses[nodeView.subject]?.text ?? NodeName(withoutAddress: nodeView.subject).text,
             role: nodeView.role,
             health: nodeView.health,
             connected: nodeView.connected,

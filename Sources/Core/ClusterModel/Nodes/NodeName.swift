@@ -4,6 +4,8 @@
 /// local end of a tunnel, so other servers are given a `PeerAddress` instead. Names are encoded as strings, and ordered
 /// as text.
 package struct NodeName: Sendable, Hashable {
+    private static let idPrefix = "node "
+
     package let text: String
 
     /// Wraps a name that was read from a fact, a file or the command line.
@@ -15,6 +17,14 @@ package struct NodeName: Sendable, Hashable {
     package init(_ endpoint: Endpoint) {
         text = endpoint.description
     }
+
+    /// The name of a member whose address is unknown, such as `node 8d8963ad`.
+    package init(withoutAddress id: NodeID) {
+        text = Self.idPrefix + id.short
+    }
+
+    /// The first digits of the node ID if the name is that of a member without an address; otherwise nil.
+    package var shortID: String? { text.hasPrefix(Self.idPrefix) ? String(text.dropFirst(Self.idPrefix.count)) : nil }
 
     /// The address at which rcdoctor reaches the node; nil unless the name has the form `host:port`.
     package var endpoint: Endpoint? { Endpoint(text) }

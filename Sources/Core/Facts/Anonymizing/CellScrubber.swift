@@ -76,7 +76,7 @@ struct CellScrubber {
     /// A cell of a rule's result, whose columns may be called anything.
     mutating func scrubResult(_ text: String, column: String) -> String {
         let isKnown = [Self.addresses, Self.ids, Self.paths].contains { $0.contains(column) }
-        if isKnown || text.hasPrefix("node ") {
+        if isKnown || NodeName(text).shortID != nil {
             return scrub(text, column: isKnown ? column : "node", of: "", row: [:])
         }
         return scrubber.text(text)

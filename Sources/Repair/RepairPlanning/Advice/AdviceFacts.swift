@@ -94,7 +94,7 @@ struct AdviceFacts {
         case .busPort: return self[node, "bus_port"] ?? node?.endpoint.map { String($0.port + NodePorts.busOffset) }
         case .group where examination.kind == .files: return monitors.first { $0["server"] == node }?["name"]
         case .sentinels where examination.kind == .files:
-            return monitors.filter { node == nil || $0["server"] == node }.map { $0["sentinel"] as String }
+            return monitors.filter { node == nil || $0["server"] == node }.map { $0["sentinel"] as NodeName }
                 .withoutDuplicates.joined(separator: " ")
         case .group: return examination.copies.sentinels.first { node.map($0.members.contains) == true }?.group
         case .id, .pid, .dir, .configFile, .master: return self[node, property.rawValue]

@@ -62,7 +62,7 @@ struct AdviceResolver {
     private func action(of step: AdviceStep) -> Instruction.Action? {
         let arguments = step.arguments.map { self.arguments(from: $0, isShell: step.kind == .shell) }
         let names = [value(of: "node"), finding?.nodes.first?.text, value(of: "machine")].compactMap(\.self)
-        let subject = names.first { !$0.hasPrefix("node ") } ?? ""
+        let subject = names.first { NodeName($0).shortID == nil } ?? ""
         let defaultTarget = ShellLine.accepts(subject) ? subject : nil
         let target = if let placeholder = step.nodes { argument(for: placeholder) } else { defaultTarget }
         guard let kind = step.kind, !arguments.contains(nil), let target else { return nil }
@@ -98,7 +98,7 @@ struct AdviceResolver {
 
         if let value = value(of: name), ShellLine.accepts(value), !value.contains(NodeID.unknownDigits) {
             // Facts call a member without an address "node 8d8963ad", and commands take the ID alone.
-            if value.hasPrefix("node ") { return String(value.dropFirst("node ".count)) }
+            if let id = NodeName(value).shortID { return id }
             return Endpoint(value).map { Endpoint.isPlaceholder($0.host) } == true ? Self.anyNode.text : value
         }
         let reference = AdviceReference(name)

@@ -320,7 +320,7 @@ extension Finding {
     func isAbout(_ member: Member) -> Bool {
         guard let id = member.line?.id else { return nodes.contains(member.name) }
         // Findings name a member without an address by its ID.
-        return nodes.contains { $0 == member.address || $0.text == "node \(id.short)" }
+        return nodes.contains { $0 == member.address || $0 == NodeName(withoutAddress: id) }
             || [row["id"]?.text, row["old_id"]?.text].contains(id.text)
     }
 }
