@@ -305,10 +305,17 @@ extension NodeSample {
         return ports.announcedBus == ports.bus ? own.busPort ?? ports.bus : ports.bus
     }
 
+    /// Gives an address of this node the port, TLS or plain, to which `sender` connects for a purpose.
+    ///
+    /// - Parameter sender: if its settings are unknown, they are assumed to be those of this node.
+    package func address(_ address: Endpoint, for purpose: NodePorts.Purpose, from sender: NodeSample?) -> Endpoint {
+        let ports = ports
+        return ports.address(address, usingTLS: sender?.ports.usesTLS[purpose] ?? ports.usesTLS[purpose])
+    }
+
     /// The address under which its master is likely to list it.
     package var addressAsReplica: Endpoint {
-        let ports = ports
-        return ports.address(internalEndpoints.first ?? endpoint, usingTLS: ports.usesTLS[.replication])
+        address(internalEndpoints.first ?? endpoint, for: .replication, from: nil)
     }
 
     /// The offset from the port type (TLS or plain) that the node lists for peers to the type that this scan uses.

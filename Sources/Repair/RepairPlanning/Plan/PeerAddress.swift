@@ -75,11 +75,9 @@ extension Examination {
     func peerAddress(_ address: Endpoint, of node: NodeSample, for receiver: NodeName?, purpose: PeerAddress.Purpose)
         -> PeerAddress
     {
-        let ports = node.ports
-        let setting: NodePorts.Purpose = purpose == .replication ? .replication : .cluster
-        // If the receiver's settings are unknown, they are assumed to be those of the node.
-        let usesTLS = member(receiver)?.ports.usesTLS[setting] ?? ports.usesTLS[setting]
-        return PeerAddress(ports.address(address, usingTLS: usesTLS))
+        PeerAddress(
+            node.address(address, for: purpose == .replication ? .replication : .cluster, from: member(receiver))
+        )
     }
 
     /// The CLUSTER MEET that introduces `node` to `receiver`; nil if the node has no address that the receiver can use.
