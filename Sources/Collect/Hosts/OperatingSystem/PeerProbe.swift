@@ -54,7 +54,7 @@ struct PeerProbe {
             let client = Target(
                 kind: .peerClientPort,
                 node: peer.name,
-                address: peer.address(peer.endpoint, for: .replication)
+                address: peer.address(peer.endpoint, for: .replication, from: nil)
             )
             let bus = peer.busEndpoint.map { Target(kind: .peerBusPort, node: peer.name, address: $0) }
             return [client] + [bus].compactMap { $0 }
