@@ -30,8 +30,8 @@ enum JournalTargets {
     /// Runs everything that precedes the first command, and checks that the input survives a round trip.
     private static func check(_ plan: RepairPlan) {
         for step in plan.steps {
-            _ = (step.run.shown, step.undo?.argv.shown, step.move?.reversed.argv.shown, step.action.commands)
-            _ = (step.guards + step.checks + step.undoGuards).map(\.description)
+            _ = (step.command.shown, step.undo?.action.argv.shown, step.move?.reversed.argv.shown, step.action.commands)
+            _ = (step.guards + step.verification.checks).map(\.description)
         }
         _ = plan.risk
         guard let data = try? JSONEncoder().encode(plan),
