@@ -73,6 +73,20 @@ extension RealClusters {
             }
         }
 
+        @Test("a drain promotes a newer replica only for an upgrade", .requires(.server(.redis72), .server(.redis88)))
+        func newerReplica() async throws {
+            let executables = [ServerExecutable.redis72.path, ServerExecutable.redis88.path]
+            try await TestCluster.withDaemons(nodes: 2, executables: executables) { group in
+                try group[0].writeKeys(count: 10, prefix: "key", replicas: 1)
+                let drain = ["fix", group[0].name, "--drain", group[0].name, "--apply", "--yes"]
+                let refused = try await group.doctor(drain)
+                #expect(refused.errors.contains("can't read the RDB format"), "\(refused.text)")
+                let permitted = try await group.doctor(drain + ["--for-upgrade"])
+                #expect(permitted.exit == 0, "\(permitted.text)")
+                #expect(try group[1].info("role") == "master")
+            }
+        }
+
         @Test(
             "if its Sentinel dies, the plan stops and no acknowledged write is lost",
             .requires(.server(.redis72), .server(.redis88))

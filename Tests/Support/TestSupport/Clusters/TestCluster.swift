@@ -35,7 +35,7 @@ package struct TestCluster: Sendable {
     package private(set) var members: [TestServer] = []
     package private(set) var sentinels: [TestServer] = []
     /// Whether commands examine this host, too, which makes their results depend on it.
-    private(set) var examinesHost = true
+    package private(set) var examinesHost = true
     /// The default for processes and commands.
     private(set) var defaultPassword: String?
 
