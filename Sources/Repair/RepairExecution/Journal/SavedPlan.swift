@@ -93,6 +93,8 @@ package struct SavedPlan: Codable, Sendable {
         // Counts and offsets change with every write.
         step.impact.dataAtRisk = nil
         step.impact.backedUpNodes = []
+        // Plans of 1.2.0 lack this field. A later edit of the file changes the steps themselves.
+        step.parameters.fileRewrite?.wasUnedited = nil
         return step
     }
 }

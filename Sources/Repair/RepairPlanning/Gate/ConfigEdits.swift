@@ -179,7 +179,7 @@ package struct FileRewrite: Sendable, Hashable, Codable {
     /// Whether the file was readable during planning; if not, the plan warns that pending edits will be lost.
     package var wasRead = false
     /// True if the file was older than its server during planning; otherwise nil.
-    var wasUnedited: Bool?
+    package var wasUnedited: Bool?
 
     /// Permits no change.
     package static let nothing = FileRewrite()
