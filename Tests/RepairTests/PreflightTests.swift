@@ -79,6 +79,14 @@ import Testing
         #expect(saved.mismatch(with: today) != nil)
     }
 
+    @Test func `a saved plan is outdated by an additional warning`() {
+        var today = plan
+        today.steps[0].impact.warning = "Clients must reconnect."
+        let saved = SavedPlan(plan: today, cluster: ClusterIdentity(targets: [], members: []), tool: "")
+        today.steps[0].impact.warning = "Clients must reconnect. The replica is writable."
+        #expect(saved.mismatch(with: today) != nil)
+    }
+
     @Test func `rcdoctor does not authenticate with the passwords of another user`() {
         var access = ClusterAccess()
         access.addPasswords(new: Secret("new"), old: Secret("old"), of: "app")

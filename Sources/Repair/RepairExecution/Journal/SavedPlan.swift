@@ -87,9 +87,9 @@ package struct SavedPlan: Codable, Sendable {
     private static func normalized(_ step: RepairStep) -> RepairStep {
         var step = step
         step.findings = []
-        // Another version of rcdoctor may describe the same step in other words.
+        // Another version of rcdoctor may describe the same step in other words. Warnings are still compared, because
+        // the operator has accepted exactly those.
         step.title = ""
-        if step.impact.warning != nil { step.impact.warning = "" }
         // Counts and offsets change with every write.
         step.impact.dataAtRisk = nil
         step.impact.backedUpNodes = []
