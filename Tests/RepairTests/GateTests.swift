@@ -249,12 +249,14 @@ import Testing
         #expect((gate.evaluate(.failover(.force), on: "h:2").refusal == nil) == (used == 404))
     }
 
-    @Test("no server on another host is told to replicate from a loopback address")
+    @Test("a server on another host is given no loopback address that it does not use already")
     func loopback() throws {
         var cluster = try SampleCluster()
         cluster[9001].endpoint = Endpoint(host: "10.0.0.1", port: 9001)
         let gate = Gate(try Examining(cluster).examination)
-        let action = Action(.plain("REPLICAOF", "127.0.0.1", "9002"))
+        let knownMember = Action(.plain("CLUSTER", "MEET", "127.0.0.1", "9002"))
+        #expect(gate.evaluate(knownMember, on: "10.0.0.1:9001").refusal == nil)
+        let action = Action(.plain("REPLICAOF", "127.0.0.1", "9007"))
         guard case .loopbackAddress(_, receiver: "10.0.0.1:9001") = gate.evaluate(action, on: "10.0.0.1:9001").refusal
         else {
             Issue.record("the gate must refuse a loopback address for a node on another host")
