@@ -135,9 +135,11 @@ extension RealClusters {
                     upgrade.new.path
                 )
                 let script = try script(of: plan)
+                try group[0].directory.write("earlier backup", to: "dump.rdb.before-upgrade")
                 let writer = AllTypesWriter(group)
                 let run = try await writer.writing { try await group.shell("set -ex\n" + script) }
                 try #require(run.exit == 0, "\(plan.text)\n\(run.text)")
+                #expect(group[0].directory.read("dump.rdb.before-upgrade") == "earlier backup")
                 let left = try await group.doctorOnAll("upgrade", "--to", upgrade.new.name)
                 #expect(left.output.contains("All nodes already run"), "\(left.text)")
                 try await wait(for: "the replicas to catch up") {

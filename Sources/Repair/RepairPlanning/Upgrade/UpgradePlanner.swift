@@ -269,7 +269,10 @@ package struct UpgradePlanner {
             )
             .line,
             "rdb=\(file)",
-            Check(command: #"[ ! -e "$rdb" ] || mv "$rdb" "$rdb.before-upgrade""#, failure: "cannot move the RDB file")
+            #"saved="$rdb.before-upgrade""#,
+            // A repeated step must not replace the only file that the old version can read.
+            #"[ ! -e "$saved" ] || saved="$saved.$(date +%s)""#,
+            Check(command: #"[ ! -e "$rdb" ] || mv "$rdb" "$saved""#, failure: "cannot move the RDB file")
                 .line,
         ]
     }
