@@ -73,6 +73,24 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "a setting that would stop the upgrade halfway is reported before the first step",
+            .requires(.server(.redis72)),
+            arguments: [
+                ("CONFIG SET min-replicas-to-write 1", "would refuse writes"),
+                ("ACL SETUSER app on nopass +get", "is missing or different on"),
+            ]
+        )
+        func blockedDrain(change: String, reason: String) async throws {
+            try await TestCluster.withDaemons(nodes: 2, executables: [ServerExecutable.redis72.path]) { group in
+                try group[0].writeKeys(count: 10, prefix: "key", replicas: 1)
+                _ = try group[0].askAll([change.split(separator: " ").map(String.init), ["CONFIG", "REWRITE"]])
+                let plan = try await group.doctorOnAll("upgrade", "--to", "redis-8.8", "--json")
+                #expect(plan.exit == 1)
+                #expect(plan.output.contains(reason), "\(plan.text)")
+            }
+        }
+
         @Test("a drain promotes a newer replica only for an upgrade", .requires(.server(.redis72), .server(.redis88)))
         func newerReplica() async throws {
             let executables = [ServerExecutable.redis72.path, ServerExecutable.redis88.path]

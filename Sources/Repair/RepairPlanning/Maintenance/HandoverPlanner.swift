@@ -130,10 +130,6 @@ struct HandoverPlanner {
             if let refusal = state.authentication.check(.replication, from: node, to: replica).refusal {
                 return .authentication(refusal)
             }
-            if isForUpgrade, node == master.name { continue }
-            if gate.formatIncompatibility(from: replica, at: node) != nil {
-                return .incompatibleFormat(writer: replica, reader: node)
-            }
         }
         if state.copies[replica].hasOwnKeys(beside: state.copies[master.name]) {
             return .ownKeys(replica)
@@ -147,12 +143,31 @@ struct HandoverPlanner {
                 && ($0.clientEffect != .unproved || !Self.neededByMasters.isDisjoint(with: $0.rule.breaks))
         }
         if let fault { return .service(fault.obstacle) }
+        let readers = (isForUpgrade ? [] : [master.name]) + connected.filter { $0 != replica }
+        if let reader = readers.first(where: { gate.formatIncompatibility(from: replica, at: $0) != nil }) {
+            return .incompatibleFormat(writer: replica, reader: reader)
+        }
         // All three kinds of handover have the same effect on the data.
         let verdict = gate.evaluate(.failover(.coordinated), on: replica)
         if verdict.mayLoseData { return .mayLoseData(verdict) }
         return examination.member(replica).flatMap { state.writeObstacle(of: $0, replicas: connected) }.map {
             .service($0)
         }
+    }
+
+    /// The credentials or settings that keep a master from being drained and stopped, however long the operator waits.
+    func configurationObstacle(toRestarting master: NodeSample) -> PromotionObstacle? {
+        let replicas = replicas(of: master)
+        let lasting = replicas.compactMap { obstacle(toPromoting: $0, over: master) }.filter {
+            switch $0 {
+            case .authentication, .differentUser: true
+            default: false
+            }
+        }
+        if lasting.count == replicas.count { return lasting.first }
+        // One of the replicas becomes the master.
+        let remaining = replicas.filter { state.links[$0] != nil }.dropFirst()
+        return state.writeObstacle(of: master, replicas: remaining).map { .service($0) }
     }
 
     /// What makes a replica a worse master than the current one, without ruling out its promotion.

@@ -32,6 +32,7 @@ package struct UpgradePlanner {
     private let executable: String?
     /// Checks that the latest restart succeeded; each step begins with them, so that a failure stops all later steps.
     private var previousChecks: [Check] = []
+    private var drainedMasters: [NodeName] = []
 
     /// Plans the rolling upgrade of all servers that don't run the target version yet.
     ///
@@ -45,6 +46,7 @@ package struct UpgradePlanner {
         planner.addNotes(migratingNodes: try examination.migratingNodes())
         do throws(PlanningError) {
             try planner.addSteps()
+            try planner.checkDrains()
         } catch {
             planner.plan.isBlocked = true
             planner.plan.notes.append(error.text(in: examination.language))
@@ -364,6 +366,7 @@ package struct UpgradePlanner {
         listedAs node: NodeName,
         reason: UpgradeStep.Reason
     ) {
+        drainedMasters.append(master.node)
         // Containers are selected by options, and redis-cli may have no route to them.
         let targets = isInContainers ? [] : [target.text]
         let checks = isInContainers ? [] : previousChecks
@@ -380,6 +383,15 @@ package struct UpgradePlanner {
         )
         let lines = (checks + [drain]).map(\.line)
         plan.steps.append(shell.step(.failover, node: node, reason: reason, lines: lines, wait: canStop))
+    }
+
+    /// Throws if a drain or its `ok-to-stop` would be refused, which would leave the upgrade half done.
+    private func checkDrains() throws(PlanningError) {
+        let origin = StepOrigin.request(.drain)
+        let planner = try HandoverPlanner(examination, origin: origin, finding: origin.label)
+        for master in drainedMasters.compactMap(examination.member) {
+            if let obstacle = planner.configurationObstacle(toRestarting: master) { throw PlanningError(obstacle) }
+        }
     }
 
     /// Adds a plain SENTINEL FAILOVER for a version before 6.2, which `fix --drain` refuses because writes are lost.
