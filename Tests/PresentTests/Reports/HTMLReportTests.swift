@@ -61,7 +61,15 @@ import Testing
         try store.add([NodeFact.sample(evil, state: "answered")])
         try store.add([MemberFact.sample(evil)])
         try store.add([SecretFact(node: NodeName(evil), name: "masterauth", isSet: false)])
-        try store.add([ReplicaLinkFact(node: NodeName(evil), master: NodeName(evil), status: "down", neverConnected: true, syncing: false)])
+        try store.add([
+            ReplicaLinkFact(
+                node: NodeName(evil),
+                master: NodeName(evil),
+                status: "down",
+                neverConnected: true,
+                syncing: false
+            )
+        ])
         let page = try page(store)
         #expect(page.ranges(of: "<script").count == 1 && !page.contains("<img"))
         let bare = visibleText(page).replacing(/="[^"]*"/, with: "")
@@ -128,7 +136,7 @@ import Testing
         func member(_ node: String, slots: String = "", of master: String? = nil) -> MemberFact {
             var member = MemberFact.sample(node, isReplica: master != nil)
             (member.slots, member.slotCount) = (slots, slots.isEmpty ? 0 : 100)
-member.master = master.map { NodeName($0) }
+            member.master = master.map { NodeName($0) }
             return member
         }
         let members = [
@@ -138,7 +146,9 @@ member.master = master.map { NodeName($0) }
         try store.add(members)
         try store.add(members.map { NodeFact.sample($0.node.text, state: $0.node == "h1:1" ? "refused" : "answered") })
         try store.add(
-            promoted.map { InfoFact(node: NodeName($0), section: "replication", field: "master_replid2", value: "8d73") }
+            promoted.map {
+                InfoFact(node: NodeName($0), section: "replication", field: "master_replid2", value: "8d73")
+            }
         )
         if files { try store.add([CopyFact(node: "h1:1", master: "h1:2", place: "none")]) }
         return try NodeTable(store, labels: NodeLabels())
