@@ -57,7 +57,6 @@ evidence:
     text: "{command}: {share}% of total command time, {mean_us:number} µs per call"
   - { node: node, info: used_cpu_user_main_thread }
   - { node: node, info: used_cpu_sys_main_thread }
-  - { node: node, info: instantaneous_ops_per_sec }
 falsepositives:
   - "A brief burst, since the rule measures only two seconds."
   - "Other threads and background saves are not counted."

@@ -28,8 +28,6 @@ package struct LiveCollector: Sendable {
     private static let maxOverviewViews = 5
     /// Delay before rechecking possibly transient problems.
     package static let recheckDelay: Duration = .milliseconds(2050)
-    /// The time over which rates are measured; a single pass is too short to show client activity.
-    private static let rateWindow: Duration = .seconds(1)
     /// The share of a node's timeout for the first batch; the rest is reserved for follow-up queries.
     private static let firstBatchShare = 0.85
     /// Minimum time for follow-ups: the nodes are responsive, but replies from a thousand nodes are being stored
@@ -148,19 +146,27 @@ package struct LiveCollector: Sendable {
         }
     }
 
-    /// Queries the listed nodes once, with as few commands as the node table needs.
+    /// Queries the listed nodes with as few commands as the node table needs.
     ///
     /// In a large cluster, most samples have no settings, and their view is only another node's line about them.
     package func overview(_ seeds: [Endpoint]) async -> LiveSample {
         var collector = self
         collector.isThorough = false
-        return await collector.survey(seeds)
+        collector.asksForDetails = false
+        return await PauseMonitor.repeatingIfPaused {
+            let visited = await collector.visit(seeds)
+            let pool = visited.context.pool
+            let measurement = RateMeasurement.commands
+            let end = deadline(from: visited.context.started) + measurement.window
+            var sample = visited.first
+            sample.rates = await measurement.rates(since: sample, pool: pool, deadline: end)
+            await pool.closeAll()
+            return sample
+        }
     }
 
     /// Runs the follow-up queries and closes the connections.
-    ///
-    /// - Parameter waitsForRates: reads the counters again after a second, rather than at once.
-    package func complete(_ visited: LiveVisit, waitsForRates: Bool = false) async
+    package func complete(_ visited: LiveVisit, measuring measurement: RateMeasurement = .immediate) async
         -> (first: LiveSample, second: LiveSample?)
     {
         let visit = visited.context
@@ -168,9 +174,8 @@ package struct LiveCollector: Sendable {
         var second = visited.second
         // A large cluster takes longer, but each follow-up query still gets its share of time.
         let share = max(access.timeout * (1 - Self.firstBatchShare), Self.minFollowUpTime)
-        let window = waitsForRates ? Self.rateWindow : .zero
-        let end = max(visit.started + access.timeout, access.clock.now + share) + window
-        await FollowUpCollector(access: access, pool: visit.pool, deadline: end, rateWindow: window).complete(
+        let end = max(visit.started + access.timeout, access.clock.now + share) + measurement.window
+        await FollowUpCollector(access: access, pool: visit.pool, deadline: end, measurement: measurement).complete(
             &first,
             keys: keys
         )
@@ -245,6 +250,8 @@ package struct LiveCollector: Sendable {
             let mayHaveSentinels = seed && sample.nodes == nil && sample.info?.isPositive("pubsub_channels") == true
             if asksForDetails || !isThorough && mayHaveSentinels {
                 await details.run(&sample, over: connection, until: deadline)
+            } else if !isThorough, !sample.isSentinel {
+                sample.details = await details.commandStats(over: connection, until: deadline)
             }
             // The newest entry is rcdoctor's own attempt.
             if sample.hasRefusedPassword, let own = sample.details?.aclLog.firstIndex(where: { $0.reason == "auth" }) {
@@ -329,7 +336,10 @@ package struct LiveCollector: Sendable {
             again.details = sample.details
             // Rates of errors and of failed commands must cover the same time.
             let statistics = try? await connection.send([RESPCommand("INFO", "commandstats")], deadline: deadline)
-            if let text = statistics?.first?.string { again.details?.commandStats = InfoText(text).entries }
+            if let text = statistics?.first?.string {
+                again.details?.commandStats = InfoText(text).entries
+                again.details?.commandStatsReadAt = access.clock.now
+            }
             return again
         }
         guard var again = answer else { return .rescanned(sample) }

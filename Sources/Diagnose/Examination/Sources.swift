@@ -21,7 +21,7 @@ package struct Sources: Sendable {
     package var access = ClusterAccess()
     /// Whether to also examine this host if nodes run on it.
     package var examinesHost = true
-    /// Whether to spend a second measuring rates if clients have had errors; off for rescans during a repair.
+    /// Whether to spend up to a second measuring rates if clients are active; off for rescans during a repair.
     package var measuresRates = false
     /// The last known file paths of servers, for those that no longer respond.
     package var knownServers = KnownServers()
@@ -161,7 +161,8 @@ package struct Sources: Sendable {
         // Run follow-up queries and examine the host while the first replies are being stored.
         let waitsForRates = measuresRates && (visit.first.needsRates || hasSmallCPULimit)
         if waitsForRates { note("measuring rates") }
-        async let answers = collector.complete(visit, waitsForRates: waitsForRates)
+        let shortMeasurement: RateMeasurement = measuresRates ? .commands : .immediate
+        async let answers = collector.complete(visit, measuring: waitsForRates ? .errors : shortMeasurement)
         if hasSmallCPULimit { _ = await answers }
         async let hosts = collectHosts(visit.first.nodes)
         let store = try await empty

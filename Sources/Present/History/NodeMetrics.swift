@@ -1,3 +1,4 @@
+import ClusterModel
 package import Facts
 package import Foundation
 import GRDB
@@ -59,12 +60,14 @@ package struct NodeMetrics: Sendable, Codable, Hashable {
                 LEFT JOIN client_load AS c ON c.node = n.node
                 WHERE n.state = 'answered'
                 """
+            let ownConnections = try ClientFact.ownConnectionCounts(in: db)
             return try Row.fetchAll(db, sql: sql).map { row in
+                let connected: Int? = row["clients"]
                 var sample = NodeMetrics(
                     node: row["node"],
                     pod: pod(row["node"]),
                     memory: row["memory"],
-                    clients: row["clients"],
+                    clients: connected.map { max(0, $0.minus(ownConnections[row["node"]] ?? 0)) },
                     lag: row["lag"],
                     latency: row["latency"]
                 )

@@ -287,7 +287,7 @@ package struct Watch {
                 node: old.node,
                 pod: old.pod,
                 memory: info?.integer("used_memory"),
-                clients: info?.integer("connected_clients"),
+                clients: info?.clientCount(ownConnections: 1),
                 lag: nodes[NodeName(old.node)].flatMap { lags[$0.addressAsReplica.description] } ?? old.lag,
                 latency: nodes[NodeName(old.node)]?.replyMilliseconds,
                 counters: NodeMetrics.counterFields.compactMapValues { info?.integer($0) }

@@ -42,7 +42,7 @@ import Testing
     @Test(
         "an abnormal value is marked, and its column is kept at 80 columns",
         arguments: [
-            ("used_memory:\(15 << 30)", "!15.0G/16.0G"), ("connected_clients:9500", "!9500"),
+            ("used_memory:\(15 << 30)", "!15.0G/16.0G"), ("connected_clients:9500", "!9499"),
             ("uptime_in_seconds:30", "!30 s"), ("valkey_version:9.1.0", "9.1.0"), ("loading:1", "!loading"),
             ("loading:1", "slots unavailable"), ("master_repl_offset:\(5 << 20)", "!5.0M"),
             ("used_memory:\(Int.max)", "!8.0E"), ("master_repl_offset:\(Int.max)", "!lagging"),

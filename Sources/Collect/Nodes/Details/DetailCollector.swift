@@ -1,6 +1,7 @@
 import ClusterModel
 import Facts
 import HostAccess
+import Platform
 import RESP
 import ServerConnection
 
@@ -49,6 +50,7 @@ struct DetailCollector {
                 replies = error.replies
                 details.unansweredQueries.formUnion(batch.dropFirst(replies.count))
             }
+            if batch.contains(.commandStats) { details.commandStatsReadAt = access.clock.now }
             for (query, reply) in zip(batch, replies) {
                 details.sentQueries.insert(query)
                 if let error = reply.error {
@@ -77,6 +79,17 @@ struct DetailCollector {
             details.isForwarded = sample.nodes?.myself?.endpoint.map { !access.isTunnelled($0) } ?? false
         }
         sample.details = details
+    }
+
+    /// Reads INFO commandstats alone; nil if the node does not return that section.
+    func commandStats(over connection: ServerConnection, until deadline: ContinuousClock.Instant) async -> DetailFacts?
+    {
+        let replies = try? await connection.send([RESPCommand("INFO", "commandstats")], deadline: deadline)
+        guard let text = replies?.first?.string else { return nil }
+        var details = DetailFacts()
+        details.commandStatsReadAt = access.clock.now
+        details.commandStats = InfoText(text, sharing: lines).entries
+        return details
     }
 
     /// In a large cluster, each reply that lists all nodes takes megabytes, and is read before the next is asked for.

@@ -32,6 +32,7 @@ package struct DetailFacts: Sendable {
     var shardID: String?
     var commandCount: Int?
     var commandStats: [InfoText.Entry] = []
+    var commandStatsReadAt: ContinuousClock.Instant?
     var clients: [ClientFact] = []
     /// ID prefixes of the connected Sentinels, with a count for each: cloned Sentinels share an ID.
     var sentinels: [String: Int] = [:]

@@ -107,9 +107,16 @@ struct DetailReader {
             library: library.isEmpty ? nil : library.joined(separator: " "),
             libraryNumber: line["lib-ver"].flatMap { ServerVersion(.redis, text: $0)?.number },
             protocolVersion: line.integer("resp"),
-            // Only one connection runs CLIENT LIST while the server replies to it.
-            own: command == "client|list" || command == "client"
+            own: Self.isOwn(line)
         )
+    }
+
+    /// Whether a connection is running this CLIENT LIST, or holds the lock of a repair.
+    private static func isOwn(_ line: ClientLine) -> Bool {
+        // Before 7.0, any idle connection whose last command was CLIENT SETNAME shows "client" as well.
+        let idleSeconds = line.integer("idle") ?? 0
+        return line["cmd"] == "client|list" || line["cmd"] == "client" && idleSeconds <= 1
+            || line["name"]?.hasPrefix("rcdoctor-") == true
     }
 
     /// Returns the line of the connection that has sent CLIENT LIST: the newest of the least idle candidates.

@@ -42,8 +42,7 @@ struct CommandCounters: Sendable {
             let isQuick = now.microseconds.minus(before.microseconds) < count.times(50)
             if isQuick || name == "cluster|countkeysinslot" { calls[name] = count }
         }
-        // A sampled key gets at most one of each, besides MEMORY USAGE.
-        for name in ["type", "pttl"] { calls[name] = calls["memory|usage"] ?? calls["memory"] }
+        for name in OwnCommands.perSampledKey { calls[name] = calls["memory|usage"] ?? calls["memory"] }
         return calls
     }
 }

@@ -5,11 +5,15 @@ import Facts
 enum OwnCommands {
     private static let monitoring: Set<Substring> = [
         "acl", "auth", "client", "cluster", "command", "commandlog", "config", "function", "hello", "info", "latency",
-        "memory", "module", "ping", "slowlog", "time", "dbsize", "role", "replconf", "reset",
+        "memory", "module", "ping", "slowlog", "time", "dbsize", "role", "replconf", "reset", "pubsub", "xinfo",
+        "sentinel",
     ]
     private static let keySampling: Set = ["scan", "select", "type", "pttl"]
     /// Sent once for each slot or each sampled key; before 7.0, subcommands are counted under their command.
     static let bulk = ["cluster|countkeysinslot", "cluster", "memory|usage", "memory"]
+
+    /// Sent at most once for each MEMORY USAGE of a sampled key.
+    static let perSampledKey = ["type", "pttl", "scan", "select", "xlen", "xpending"]
 
     /// Whether the command asks about the server, and not about its data.
     static func isMonitoring(_ command: String) -> Bool { monitoring.contains(command.prefix { $0 != "|" }) }

@@ -10,12 +10,17 @@ package struct Counters: Sendable {
         "evicted_clients", "expired_keys", "keyspace_hits", "keyspace_misses", "sync_full", "sync_partial_err",
         "aof_delayed_fsync", "total_error_replies", "total_net_input_bytes", "total_net_output_bytes", "used_cpu_sys",
         "used_cpu_user", "eventloop_duration_sum", "used_cpu_sys_main_thread", "used_cpu_user_main_thread",
-        "client_output_buffer_limit_disconnections", "current_save_keys_processed",
+        "client_output_buffer_limit_disconnections", "client_query_buffer_limit_disconnections",
+        "current_save_keys_processed",
     ]
     /// In a shorter window, a single event dominates the rate.
-    private static let minWindow: Duration = .milliseconds(5)
+    static let minWindow: Duration = .milliseconds(5)
+    /// The rate with this name counts only the commands of applications, and so requires INFO commandstats.
+    package static let commandsField = "total_commands_processed"
 
     let time: ContinuousClock.Instant
+    /// When INFO commandstats was read, which a scan does after the other sections.
+    fileprivate var statsTime: ContinuousClock.Instant
     private let runID: String?
     private let hasCommandStats: Bool
     private var values: [String: Double] = [:]
@@ -23,6 +28,7 @@ package struct Counters: Sendable {
 
     init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant) {
         self.time = time
+        statsTime = time
         runID = info["run_id"]
         stats = CommandCounters(commandStats, info: info)
         hasCommandStats = !commandStats.isEmpty
@@ -59,7 +65,7 @@ package struct Counters: Sendable {
 
     /// The commands per second that applications have sent since `earlier`; nil after a restart or a reset.
     package func commandsPerSecond(since earlier: Counters) -> Double? {
-        rates(since: earlier, node: NodeName("")).first { $0.name == "total_commands_processed" }?.perSecond
+        rates(since: earlier, node: NodeName("")).first { $0.name == Self.commandsField }?.perSecond
     }
 
     /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
@@ -75,7 +81,10 @@ package struct Counters: Sendable {
             if isReset, isResettable(name) { return nil }
             guard let before = earlier.value(of: name), now >= before else { return nil }
             var rise = now - before
-            if name == "total_commands_processed", hasCommandStats, earlier.hasCommandStats {
+            var window = window
+            if name == Self.commandsField {
+                window = statsTime - earlier.statsTime
+                guard hasCommandStats, earlier.hasCommandStats, window > .zero else { return nil }
                 let times = CommandTimes(from: earlier.stats, to: stats)
                 rise = times.applicationCommands(inSeconds: window / .seconds(1)).reduce(0) { $0 + Double($1.calls) }
             }
@@ -144,6 +153,8 @@ extension NodeSample {
 
     func counters() -> Counters? {
         guard let info, let answeredAt else { return nil }
-        return Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt)
+        var counters = Counters(info, commandStats: details?.commandStats ?? [], at: answeredAt)
+        counters.statsTime = details?.commandStatsReadAt ?? answeredAt
+        return counters
     }
 }

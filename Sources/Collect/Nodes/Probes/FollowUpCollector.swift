@@ -10,8 +10,7 @@ struct FollowUpCollector {
     let access: ClusterAccess
     let pool: ConnectionPool
     let deadline: ContinuousClock.Instant
-    /// The least time between the two readings of a node's counters.
-    let rateWindow: Duration
+    let measurement: RateMeasurement
 
     func complete(_ sample: inout LiveSample, keys: KeySample?) async {
         let logins = AuthenticationProbe.needed(in: sample)
@@ -39,9 +38,9 @@ struct FollowUpCollector {
         sample.censuses = counts.censuses
         sample.uncounted = counts.uncounted
         // Counting may outlast the deadline. Extend it, or the remaining queries would find nothing and look healthy.
-        let end = max(deadline, access.clock.now + rateWindow + LiveCollector.minFollowUpTime)
-        let rest = FollowUpCollector(access: access, pool: pool, deadline: end, rateWindow: rateWindow)
-        sample.rates = await rest.rates(sample)
+        let end = max(deadline, access.clock.now + measurement.window + LiveCollector.minFollowUpTime)
+        let rest = FollowUpCollector(access: access, pool: pool, deadline: end, measurement: measurement)
+        sample.rates = await measurement.rates(since: sample, pool: pool, deadline: end)
         if let keys { sample.keys = keys } else { await rest.searchKeys(&sample) }
         sample.probes += await probes
         sample.probes += await rest.linkStates(sample) + rest.keyEvents(sample) + silent + pauses + paths
@@ -114,26 +113,5 @@ struct FollowUpCollector {
             return ProbeFact(kind: .keyEvents, node: node.name, target: node.name.text, ok: false, result: .off)
         }
         return facts.compactMap(\.self).sorted { $0.node < $1.node }
-    }
-
-    /// Rereads each node's counters: an increase within milliseconds shows current activity.
-    private func rates(_ sample: LiveSample) async -> [RateFact] {
-        let lines = SharedLines()
-        let sections = ["stats", "errorstats", "cpu", "commandstats"] + (rateWindow > .zero ? ["persistence"] : [])
-        let commands = sections.map { RESPCommand("INFO", .text($0)) }
-        let answered = sample.nodes.filter { $0.state == .answered }.sorted { $0.name < $1.name }
-        let rates = await answered.concurrentMap { node -> [RateFact] in
-            guard let answeredAt = node.answeredAt else { return [] }
-            if rateWindow > .zero { await access.clock.wait(until: answeredAt + rateWindow) }
-            let answers = await pool.send(commands, to: node.endpoint, until: deadline)
-            let now = access.clock.now
-            guard let replies = answers, let earlier = node.counters() else { return [] }
-            let later = InfoText(replies.compactMap(\.string).joined(separator: "\n"), sharing: lines)
-            let commandStats = later.entries(in: "commandstats")
-            // One failed command says little about a window of milliseconds.
-            return Counters(later, commandStats: commandStats, at: now).rates(since: earlier, node: node.name)
-                .filter { rateWindow > .zero || !$0.name.hasPrefix("cmd") }
-        }
-        return rates.flatMap(\.self)
     }
 }

@@ -152,3 +152,10 @@ package struct InfoText: Sendable, Hashable {
         return entries
     }
 }
+
+extension InfoText {
+    /// Returns `connected_clients` without the connections of rcdoctor; nil if the field is missing or negative.
+    package func clientCount(ownConnections: Int) -> Int? {
+        integer("connected_clients").flatMap { $0 < 0 ? nil : max(0, $0 - ownConnections) }
+    }
+}

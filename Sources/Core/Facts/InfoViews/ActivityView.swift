@@ -8,7 +8,11 @@ enum ActivityView {
             .node,
             .integer("connections", from: "total_connections_received", meaning: "Connections accepted."),
             .integer("commands", from: "total_commands_processed", meaning: "Commands that ran."),
-            .integer("commands_per_second", from: "instantaneous_ops_per_sec", meaning: "Commands per second now."),
+            .integer(
+                "commands_per_second",
+                from: "instantaneous_ops_per_sec",
+                meaning: "Commands per second now, including those of scans; `rate` excludes them."
+            ),
             .integer("input_bytes", from: "total_net_input_bytes", meaning: "Bytes read."),
             .integer("output_bytes", from: "total_net_output_bytes", meaning: "Bytes written."),
             .integer(

@@ -26,8 +26,12 @@ extension NodeStatus {
         // A slot that its only owner has dropped is unassigned, whatever the other nodes still report.
         let gaps = try String.fetchAll(db, sql: "SELECT slots FROM slot_gap")
             .reduce(SlotSet()) { $0.union(SlotSet(text: $1) ?? SlotSet()) }
+        let ownConnections = try ClientFact.ownConnectionCounts(in: db)
+        let rates = try commandRates(in: db)
         return try Row.fetchAll(db, sql: sql).map { row in
             var node = NodeStatus(address: row["address"])
+            node.ownConnections = ownConnections[NodeName(node.address)] ?? 0
+            node.measuredRate = rates[node.address]
             node.role = row.role
             node.master = row["master"]
             node.connection = NodeState(rawValue: row["state"] ?? "")
@@ -44,17 +48,31 @@ extension NodeStatus {
         }
     }
 
+    /// The commands per second of applications, by address.
+    private static func commandRates(in db: Database) throws -> [String: Int] {
+        let sql = "SELECT node, cast(round(per_second) AS INTEGER) FROM rate WHERE name = ?"
+        return try Row.fetchAll(db, sql: sql, arguments: [Counters.commandsField])
+            .reduce(into: [:]) { $0[$1[0]] = $1[1] as Int? }
+    }
+
     /// The nodes that were queried, and the cluster members that these list.
     static func all(in sample: LiveSample) -> [NodeStatus] {
         let members = members(in: sample)
         let addresses = Set(members.map(\.address))
-        return members + servers(sample.nodes.filter { !addresses.contains($0.name.text) }, names: NodeNames(sample))
+        let others = servers(sample.nodes.filter { !addresses.contains($0.name.text) }, names: NodeNames(sample))
+        let rates = Dictionary(grouping: sample.rates.filter { $0.name == Counters.commandsField }, by: \.node.text)
+        return (members + others).map { node in
+            var node = node
+            node.measuredRate = rates[node.address]?.first.flatMap { Int(exactly: $0.perSecond.rounded()) }
+            return node
+        }
     }
 
     private init(_ sample: NodeSample) {
         self.init(address: sample.name.text)
         connection = sample.state
         info = sample.info
+        ownConnections = 1
         role = sample.isSentinel ? .sentinel : info?.role
         isClusterDown = sample.clusterInfo?.state == "fail"
     }

@@ -35,8 +35,10 @@ struct NodeStatus: Sendable {
     /// Whether the node reports `cluster_state:fail`.
     var isClusterDown = false
     var info: InfoText?
-    /// Commands per second as a watch has measured them, without those of monitoring tools.
+    /// Commands per second as rcdoctor has measured them, without those of monitoring tools.
     var measuredRate: Int?
+    /// How many connections rcdoctor had to the node; 0 if the replies were pasted.
+    var ownConnections = 0
     /// How many bytes a replica is behind its master.
     private(set) var lag: Int?
     private(set) var isLagging = false
@@ -57,8 +59,9 @@ struct NodeStatus: Sendable {
     var memory: Int? { figure("used_memory") }
     /// The memory limit in bytes; nil if there is no limit.
     var maxMemory: Int? { figure("maxmemory").flatMap { $0 > 0 ? $0 : nil } }
-    var commandsPerSecond: Int? { measuredRate ?? figure("instantaneous_ops_per_sec") }
-    var clients: Int? { figure("connected_clients") }
+    /// The server's own figure includes the commands of rcdoctor, so it applies only to pasted replies.
+    var commandsPerSecond: Int? { ownConnections > 0 ? measuredRate : figure("instantaneous_ops_per_sec") }
+    var clients: Int? { info?.clientCount(ownConnections: ownConnections) }
     var maxClients: Int? { figure("maxclients") }
     var uptimeSeconds: Int? { figure("uptime_in_seconds") }
     var version: ServerVersion? { info.flatMap { ServerVersion(info: $0) } }

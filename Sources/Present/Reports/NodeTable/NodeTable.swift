@@ -56,6 +56,10 @@ package struct NodeTable: Sendable {
         let replies = Dictionary(grouping: sample.nodes, by: \.name)
         for (index, node) in nodes.enumerated() where node.connection != nil {
             nodes[index].info = replies[NodeName(node.address)]?.first?.info
+            // A poll lists no clients, and uses one connection.
+            if replies[NodeName(node.address)]?.first?.details == nil { nodes[index].ownConnections = 1 }
+            // The first round of a watch has only the rates of its scan.
+            guard !rates.isEmpty else { continue }
             nodes[index].measuredRate = rates[node.address].flatMap { Int(exactly: $0.rounded()) }
         }
         measureLags()

@@ -6,6 +6,26 @@ import Testing
 
 /// The commands of rcdoctor are not reported as the load of applications.
 @Suite(.scheduled) struct OwnLoadTests {
+    @Test("the node table shows only the commands and connections of applications", arguments: ["status", "scan"])
+    func nodeTable(command: String) async throws {
+        try await TestCluster.with(nodes: 3) { cluster in
+            func total(of key: String) async throws -> Double {
+                _ = try await cluster.scan()
+                let run = try await cluster.doctor(command, cluster.names[0], "--json")
+                let nodes = try #require(try JSON(parsing: Data(run.output.utf8))["nodes"]?.array, "\(run.text)")
+                return try nodes.map { try #require($0[key]?.number) }.reduce(0, +)
+            }
+            try cluster.writeKeys(count: 100)
+            #expect(try await total(of: "ops_per_second") == 0)
+            #expect(try await total(of: "clients") == 0)
+
+            let key = TestCluster.key(inSlot: 0)
+            let application = try await RepeatingClient(of: cluster[0], host: 1, pause: 0.01) { _ in [["GET", key]] }
+            defer { application.stop() }
+            #expect((1...200).contains(try await total(of: "ops_per_second")))
+            #expect(try await total(of: "clients") == 1)
+        }
+    }
 
     @Test(
         "beside scans and each other, watch and why show the rate of the application",

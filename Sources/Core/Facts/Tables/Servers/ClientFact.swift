@@ -48,6 +48,6 @@ package struct ClientFact: Fact {
     package var libraryNumber: Int?
     /// RESP version: 2 or 3 (7.0+).
     package var protocolVersion: Int?
-    /// 1 for the connection of this scan.
+    /// 1 for a connection of rcdoctor.
     package var own: Bool?
 }
