@@ -172,6 +172,11 @@ struct RepairTrial: Codable, Sendable {
         for finding in scan.findings where rules.contains(finding.rule) && !finding.severity.isEmpty {
             trial.left.append("\(finding.rule) is still found")
         }
+        // The lab was healthy, so after a successful repair any error comes from the repair, or is history.
+        if trial.left.isEmpty, !trial.steps.isEmpty {
+            trial.left += Self.errors(in: last.output).map { "the closing scan reports \($0)" }
+            trial.left += scan.findings.filter(\.isSerious).map { "the next scan reports \($0.rule)" }
+        }
         // Two faults may cancel each other out.
         if trial.steps.isEmpty, !trial.left.isEmpty {
             trial.outcome = .adviceOnly
@@ -200,6 +205,12 @@ struct RepairTrial: Codable, Sendable {
         plan.split(separator: "\n").compactMap { line in
             line.firstMatch(of: /^ {4}\d+(-\d+)? +(.+?) {3}(safe|disruptive|destructive)$/).map { String($0.2) }
         }
+    }
+
+    /// The rules of the errors and critical findings that `fix` prints after its last step.
+    private static func errors(in output: String) -> [Substring] {
+        let closingScan = output.components(separatedBy: "  ok ").last ?? ""
+        return closingScan.matches(of: #/(?:ERROR|CRITICAL) +([a-z]+/[a-z0-9-]+)/#).map(\.1)
     }
 
     private static func confirmation(_ errors: String) -> String? {
