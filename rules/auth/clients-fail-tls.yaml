@@ -18,12 +18,14 @@ tables:
       - ["%no shared cipher%", no_cipher]
       - ["%unsupported protocol%", no_protocol]
       - ["%wrong version number%", plain_text]
+confirm: 2s
 sql: |
   SELECT e.node AS node, e.file AS file, e.text AS text, e.recent_count AS times, k.why AS why, n.tls_port AS tls_port,
-    IIF(e.age_seconds < 3, 'error', NULL) AS severity
+    IIF(q.node IS NULL, 'error', NULL) AS severity
   FROM log_event AS e
   JOIN node AS n ON n.node = e.node AND n.state = 'answered'
   JOIN known AS k ON e.text LIKE k.pattern
+  LEFT JOIN past_failure AS q ON (q.node, q.name) = (e.node, e.kind)
   WHERE e.kind = 'accept-failed' AND e.text LIKE '%client connection%' AND e.recent_count >= 10 AND e.age_seconds < 60
 message: "Clients of {node:node} fail the TLS handshake: {why}"
 impact: "These clients cannot connect. {times:plural(attempt)} failed in ten minutes."
@@ -267,3 +269,11 @@ tests:
         - { observer: "b:1", node: "b:1", port: 1, result: ok }
         - { observer: "d:2", node: "c:1", port: 1, result: tls_off }
     expect: [{ case: plain_redirects, node: "a:2" }]
+  - name: the failures have stopped
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      log_event:
+        - { node: "h:1", kind: accept-failed, recent_count: 30, age_seconds: 2,
+            text: "Error accepting a client connection: wrong version number" }
+      past_failure: [{ node: "h:1", name: accept-failed }]
+    expect: [{ node: "h:1", severity: null }]

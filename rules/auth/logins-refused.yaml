@@ -87,27 +87,20 @@ cases:
     key: [node, client]
     subjects: { node: node, client: client }
     topics: [WRONGPASS, NOAUTH, "{user}"]
+    confirm: 2s
     sql: |
       WITH locked_out AS MATERIALIZED (
         SELECT k.master AS master, n.host AS host FROM replica_link AS k JOIN node AS n ON n.node = k.node
         WHERE k.status = 'down'
       ),
-      logged_in AS (
-        SELECT c.node AS node, c.host AS host, c.user AS user, MIN(c.age_seconds) AS age_seconds FROM client AS c
-        WHERE c.own IS NOT 1 AND c.command NOT IN ('auth', 'hello', 'NULL') GROUP BY 1, 2, 3
-      ),
       failed AS (
         SELECT l.node AS node, l.client_host AS client, SUM(l.count) AS failures, MIN(l.user) AS user,
-          MIN(l.age_seconds) AS age, MIN(i.age_seconds) AS login_age, MAX(u.is_on) AS is_on,
+          MIN(l.age_seconds) AS age, MAX(u.is_on) AS is_on,
           MIN(a.node) IS NOT NULL AND MAX(u.user) IS NULL AND MIN(l.user) IS NOT '<secret>' AS is_missing
         FROM acl_log AS l
         LEFT JOIN collection AS a ON a.node = l.node AND a.collector = 'ACL LIST' AND a.status = 'ok'
         LEFT JOIN acl_user AS u ON u.node = l.node AND u.user = l.user AND u.origin = 'live'
-        LEFT JOIN logged_in AS i ON i.node = l.node AND i.host = l.client_host AND i.user = l.user
-        -- A replica that connected right after the last failure was the one that failed, and has been repaired.
-        LEFT JOIN client AS r ON r.node = l.node AND r.kind = 'replica' AND r.host = l.client_host
-          AND r.user = l.user AND l.age_seconds - r.age_seconds BETWEEN -1 AND 3
-        WHERE r.node IS NULL AND l.reason = 'auth' AND l.age_seconds < 3600
+        WHERE l.reason = 'auth' AND l.age_seconds < 3600
           AND NOT EXISTS (SELECT 1 FROM locked_out AS o WHERE o.master = l.node AND o.host = l.client_host)
         GROUP BY l.node, l.client_host
         -- A person mistypes a password a few times; a client with an old one fails at every connect.
@@ -115,8 +108,9 @@ cases:
       )
       SELECT f.node AS node, f.client AS client, f.failures AS failures, f.user AS user,
         CAST(f.age AS INTEGER) AS age_seconds,
-        -- It is over if the same user has authenticated from there since, or nobody has tried for minutes.
-        CASE WHEN f.age > 300 OR f.age > MAX(5, f.login_age) THEN 'notice' WHEN f.age < 3 THEN 'error' END AS severity,
+        CASE WHEN p.node IS NULL THEN 'error' WHEN f.age > 300 OR p.ended_by = 'client' THEN 'notice' END AS severity,
+        is_loopback(f.client) OR f.client IN (SELECT o.host FROM node AS o
+          UNION SELECT c.host FROM client AS c WHERE c.kind = 'replica' OR c.sentinel IS NOT NULL) AS is_member,
         CASE WHEN f.is_missing THEN IIF(n.uptime_seconds < 86400, 'lost_user', 'no_user')
           WHEN f.user = '<secret>' THEN 'password_as_user'
           WHEN f.is_on = 0 THEN 'disabled_user' ELSE 'wrong_password' END AS why,
@@ -124,6 +118,8 @@ cases:
         IIF(f.is_on = 0, f.node, NULL) AS off_on, IIF(f.is_missing OR f.is_on = 0, NULL, f.node) AS strict
       FROM failed AS f
       LEFT JOIN node AS n ON n.node = f.node
+      LEFT JOIN past_failure AS p ON (p.node, p.name, p.client) = (f.node, 'auth', f.client)
+      WHERE p.ended_by IS NOT 'member'
     message: >-
       The client {client} failed to authenticate to {node:node} as user "{user}" (last attempt {age_seconds:duration}
       ago): {why}
@@ -135,6 +131,7 @@ cases:
     fix:
       - advice:
           - text: If you don't recognize {client}, block it in the firewall, and skip the remaining steps.
+            if: not is_member
           - text: >-
               Recreate the user. Replace USER_PASSWORD with its password, and KEY_PATTERN with the pattern of its keys.
               Adjust the command and channel permissions to those that the user had.
@@ -194,8 +191,8 @@ cases:
           - text: Compare the users and passwords of the nodes, and make this node match the others.
             if: difference = accepted_elsewhere
             rcdoctor: scan {node}
-          - text: Correct the user name and password of the application on {client}. If you don't recognize that host,
-              block it in the firewall.
+          - text: Correct the user name and password of the application on {client}. If that host runs none of your
+              applications, servers or Sentinels, block it in the firewall.
             if: not difference = accepted_elsewhere
     breaks: [sessions]
   no_password:
@@ -310,10 +307,10 @@ tests:
       node: [{ node: "h:1" }]
       replica_link: [{ node: "h:2", master: "h:1", status: down }]
     expect: []
-  - name: a replica that has the right password now
+  - name: a replica or Sentinel that has the right password now
     given:
       acl_log: [{ node: "h:1", reason: auth, user: default, client_host: h, count: 50, age_seconds: 8.5 }]
-      client: [{ node: "h:1", kind: replica, user: default, host: h, age_seconds: 7 }]
+      past_failure: [{ node: "h:1", name: auth, client: h, ended_by: member }]
     expect: []
   - name: an application with an old password
     given:
@@ -367,7 +364,7 @@ tests:
   - name: it has authenticated since
     given:
       acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 40 }]
-      client: [{ node: "h:1", host: c, user: app, kind: normal, command: get, age_seconds: 30 }]
+      past_failure: [{ node: "h:1", name: auth, client: c, ended_by: client }]
     expect: [{ severity: notice, case: acl_log }]
   - name: the user is missing on one node, and the others let it in
     given:
@@ -405,3 +402,19 @@ tests:
       traffic_login:
         - { client: 10.0.0.9, node: "10.0.0.1:7001", is_replica: 0, outcome: no_password, count: 5, first_frame: 4 }
     expect: [{ client: 10.0.0.9, node: "10.0.0.1:7001", connections: 5, case: no_password }]
+  - name: only a host outside the deployment may be blocked
+    given:
+      acl_log:
+        - { node: "h:1", reason: auth, user: app, client_host: 127.0.0.1, count: 90, age_seconds: 1 }
+        - { node: "h:1", reason: auth, user: app, client_host: app, count: 90, age_seconds: 1 }
+        - { node: "h:1", reason: auth, user: app, client_host: h, count: 90, age_seconds: 1 }
+        - { node: "h:1", reason: auth, user: app, client_host: r, count: 90, age_seconds: 1 }
+        - { node: "h:1", reason: auth, user: app, client_host: s, count: 90, age_seconds: 1 }
+      node: [{ node: "h:1", host: h }]
+      client: [{ host: app, kind: normal }, { host: r, kind: replica }, { host: s, kind: normal, sentinel: ab12 }]
+    expect:
+      - { case: acl_log, client: 127.0.0.1, is_member: 1 }
+      - { case: acl_log, client: app, is_member: 0 }
+      - { case: acl_log, client: h, is_member: 1 }
+      - { case: acl_log, client: r, is_member: 1 }
+      - { case: acl_log, client: s, is_member: 1 }

@@ -397,7 +397,7 @@ logins-refused:
         {first_frame} 帧"
       fix:
         - 比较各节点的用户和密码，使该节点与其他节点一致。
-        - 更正 {client} 上应用的用户名和密码。如果不认识该主机，在防火墙中屏蔽它。
+        - 更正 {client} 上应用的用户名和密码。如果该主机上没有你的应用、服务器或 Sentinel，在防火墙中屏蔽它。
     no_password:
       title: 客户端没有发送密码
       message: "{client} 不带密码向 {node:node} 发送命令{difference}：{connections:number} 个连接，首次在第 \

@@ -5,13 +5,16 @@ applies: ">=7.0"
 key: [node]
 subjects: [node]
 topics: [maxmemory-clients]
+confirm: 2s
 sql: |
   SELECT i.node AS node, CAST(i.value AS INTEGER) AS evicted, c.value AS limit_value, r.difference AS now,
-    IIF(c.value GLOB '*%', MIN(100, 2 * c.value) || '%', MAX(64, c.value / 524288) || 'mb') AS wanted_limit
+    IIF(c.value GLOB '*%', MIN(100, 2 * c.value) || '%', MAX(64, c.value / 524288) || 'mb') AS wanted_limit,
+    IIF(q.node IS NULL, NULL, 'warning') AS severity
   FROM info AS i
   JOIN node AS n ON n.node = i.node
   JOIN config AS c ON c.name = 'maxmemory-clients' AND c.node = i.node AND c.origin = 'live' AND c.value <> '0'
   LEFT JOIN rate AS r ON r.node = i.node AND r.name = 'evicted_clients'
+  LEFT JOIN past_failure AS q ON (q.node, q.name) = (i.node, i.field)
   WHERE i.field = 'evicted_clients'
     -- Now, or more than one a minute since the start.
     AND (r.difference > 0 OR CAST(i.value AS INTEGER) * 60 > n.uptime_seconds)
@@ -49,3 +52,10 @@ tests:
       node: [{ node: "h:1", uptime_seconds: 86400 }]
       config: [{ node: "h:1", name: maxmemory-clients, value: "1048576", origin: live }]
     expect: []
+  - name: the failures have stopped
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      info: [{ node: "h:1", field: evicted_clients, value: "50" }]
+      config: [{ node: "h:1", name: maxmemory-clients, origin: live, value: "10%" }]
+      past_failure: [{ node: "h:1", name: evicted_clients }]
+    expect: [{ node: "h:1", severity: warning }]

@@ -5,11 +5,13 @@ applies: ">=7.2"
 key: [node]
 subjects: [node]
 topics: [client-query-buffer-limit]
+confirm: 2s
 sql: |
-  SELECT a.node AS node, a.query_limit_disconnections AS times,
+  SELECT a.node AS node, a.query_limit_disconnections AS times, IIF(q.node IS NULL, NULL, 'warning') AS severity,
     (SELECT c.value + 0 < 1073741824 FROM config AS c
       WHERE c.node = a.node AND c.name = 'client-query-buffer-limit' AND c.origin = 'live') AS limit_lowered
   FROM activity AS a JOIN node AS n ON n.node = a.node
+  LEFT JOIN past_failure AS q ON (q.node, q.name) = (a.node, 'client_query_buffer_limit_disconnections')
   -- More than once in ten minutes, on average.
   WHERE a.query_limit_disconnections >= 2 AND a.query_limit_disconnections * 600 > n.uptime_seconds
 message: >-
@@ -56,3 +58,9 @@ tests:
       activity: [{ node: "h:1", query_limit_disconnections: 1 }, { node: "h:2", query_limit_disconnections: 9 }]
       node: [{ node: "h:1", uptime_seconds: 60 }, { node: "h:2", uptime_seconds: 86400 }]
     expect: []
+  - name: the failures have stopped
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
+      past_failure: [{ node: "h:1", name: client_query_buffer_limit_disconnections }]
+    expect: [{ node: "h:1", severity: warning }]

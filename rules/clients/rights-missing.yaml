@@ -13,6 +13,7 @@ tables:
     columns: [command]
     rows: [[COMMAND], [COMMAND INFO], [CLUSTER SHARDS], [CLUSTER INFO], [CLIENT SETNAME], [CLIENT ID], [CLIENT INFO],
       [CONFIG GET], [INFO], [ROLE]]
+confirm: 2s
 sql: |
   WITH refused AS (
     SELECT l.node AS node, l.user AS user, l.reason AS reason, SUM(l.count) AS refusals,
@@ -37,9 +38,10 @@ sql: |
   )
   SELECT r.node AS node, r.user AS user, r.reason AS reason, r.refusals AS refusals, r.command AS command,
     r.client_host AS client_host, CAST(r.age_seconds AS INTEGER) AS age_seconds,
-    IIF(r.age_seconds > 60, 'warning', NULL) AS severity, is_dangerous(r.command) AS dangerous,
+    IIF(q.node IS NULL, NULL, 'warning') AS severity, is_dangerous(r.command) AS dangerous,
     CASE r.reason WHEN 'channel' THEN 'channels' WHEN 'key' THEN 'keys' ELSE 'commands' END AS what
   FROM refused AS r
+  LEFT JOIN past_failure AS q ON (q.node, q.name, q.client) = (r.node, r.reason, r.user)
 message: "{node:node} denied {refusals:number} requests from user \"{user}\" (last denied {age_seconds:duration} ago)"
 cause: "the user's ACL rules do not allow the requested {what}"
 impact: >-
@@ -216,3 +218,9 @@ tests:
       node: [{ node: "h:1", user: default }]
       acl_log: [{ node: "h:1", reason: command, object: "client|setinfo", user: app, count: 500, age_seconds: 1 }]
     expect: []
+  - name: the failures have stopped
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      acl_log: [{ node: "h:1", reason: key, user: app, count: 90, age_seconds: 3 }]
+      past_failure: [{ node: "h:1", name: key, client: app }]
+    expect: [{ node: "h:1", severity: warning }]

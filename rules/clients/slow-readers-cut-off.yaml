@@ -6,6 +6,7 @@ replaces: [traffic/output-buffer-limit]
 key: [node]
 subjects: [node]
 optional: [log_event]
+confirm: 2s
 sql: |
   WITH logged AS (
     SELECT e.node AS node, COALESCE(e.recent_count, e.count) AS times, e.text AS text, e.text LIKE '%flags=P%' AS pubsub
@@ -26,11 +27,13 @@ sql: |
     WHERE a.output_limit_disconnections > 1 + MAX(0, a.full_syncs + a.partial_syncs - p.replicas)
       AND (n.uptime_seconds < 600 OR r.difference > 0) AND n.node NOT IN (SELECT e.node FROM logged AS e)
   )
-  SELECT e.node AS node, e.times AS times, e.text AS text,
+  SELECT e.node AS node, e.times AS times, e.text AS text, IIF(q.node IS NULL, NULL, 'warning') AS severity,
     CASE WHEN e.pubsub THEN 'subscribers' WHEN l.hard_bytes > 0 THEN 'limited' END AS "case",
     (SELECT o.hard_bytes >= 268435456 FROM output_limit AS o
       WHERE (o.node, o.kind) = (e.node, 'pubsub')) AS pubsub_raised
   FROM cut AS e
+  LEFT JOIN past_failure AS q ON (q.node, q.name)
+    = (e.node, IIF(e.text IS NULL, 'client_output_buffer_limit_disconnections', 'client-buffer-overflow'))
   -- There is none by default.
   LEFT JOIN output_limit AS l ON l.node = e.node AND l.kind = 'normal'
 message: "{node:node} has disconnected clients {times:plural(time)} in a 10-minute period"
@@ -174,3 +177,9 @@ tests:
         - { node: "h:1", kind: client-buffer-overflow, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: the failures have stopped
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      log_event: [{ node: "h:1", kind: client-buffer-overflow, recent_count: 9, age_seconds: 3, text: flags=N }]
+      past_failure: [{ node: "h:1", name: client-buffer-overflow }]
+    expect: [{ node: "h:1", severity: warning }]

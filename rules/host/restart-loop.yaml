@@ -11,7 +11,8 @@ sql: |
   LEFT JOIN log_event AS s ON s.node = e.node AND s.kind = 'shutdown-requested'
   LEFT JOIN log_event AS y ON y.node = e.node AND y.kind = 'ready'
   LEFT JOIN node AS n ON n.node = e.node
-  WHERE e.kind = 'started' AND e.recent_count >= 4
+  LEFT JOIN maintenance AS p ON p.node = e.node
+  WHERE e.kind = 'started' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 4
     AND (
       -- A server that exits by itself neither gets ready nor is told to stop.
       e.age_seconds < 60 AND (y.recent_count >= 4 OR s.recent_count >= 3 OR n.state = 'loading')
@@ -97,3 +98,10 @@ tests:
         - { node: "h:3", kind: started, recent_count: 6, age_seconds: 600 }
         - { node: "h:3", kind: shutdown-requested, recent_count: 5 }
     expect: [{ node: "h:1", how: killed }, { node: "h:2", how: shut_down }]
+  - name: three passes of a rolling restart
+    given:
+      log_event:
+        - { node: "h:1", kind: started, recent_count: 4, age_seconds: 2 }
+        - { node: "h:1", kind: shutdown-requested, recent_count: 3 }
+      maintenance: [{ node: "h:1", recent_restarts: 3 }, { node: "h:2", recent_restarts: 0 }]
+    expect: []

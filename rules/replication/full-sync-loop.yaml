@@ -33,8 +33,10 @@ sql: |
     AND e.kind IN ('disk-full', 'fork-failed', 'rdb-version-too-old', 'rdb-version-too-new')
   LEFT JOIN node AS n ON n.node = l.node
   LEFT JOIN node AS w ON w.node = l.master
+  LEFT JOIN maintenance AS q ON q.node = l.master
   -- The master has just cut it off; or five syncs and more, at least one each ten minutes on the average.
-  WHERE l.status = 'down' AND (c.result IS NOT NULL OR (a.full_syncs >= 5 AND a.full_syncs * 600 > p.uptime_seconds
+  WHERE l.status = 'down' AND (c.result IS NOT NULL
+    OR (a.full_syncs - COALESCE(q.failovers, 0) >= 5 AND a.full_syncs * 600 > p.uptime_seconds
     -- An older replica can't read what it is sent, whatever the buffer; a master of Valkey 9.1 writes for older ones.
     AND COALESCE(w.rdb_version <= n.rdb_version OR w.flavour = 'valkey' AND w.version_num >= 90100, 1)))
 message: >-
@@ -226,3 +228,10 @@ tests:
         - { node: "h:1", kind: replica-buffer-overflow, text: x }
         - { node: "h:9", kind: other, text: x }
     expect: [{ case: reported, node: "h:1" }]
+  - name: a full sync after each requested failover
+    given:
+      replica_link: [{ node: "h:2", master: "h:1", status: down }]
+      activity: [{ node: "h:1", full_syncs: 6 }]
+      process: [{ node: "h:1", uptime_seconds: 600 }]
+      maintenance: [{ node: "h:1", failovers: 5 }, { node: "h:2", failovers: 0 }]
+    expect: []

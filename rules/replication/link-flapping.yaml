@@ -12,8 +12,10 @@ sql: |
   JOIN node AS n ON n.node = r.node
   LEFT JOIN log_event AS e ON e.node = r.node AND e.kind IN ('replica-link-lost', 'replica-buffer-overflow')
     AND e.since_start = 1
+  LEFT JOIN maintenance AS p ON p.node = r.node
   -- Each replica comes once, and now and then one is restarted; more than one a minute is neither.
-  WHERE r.role = 'master' AND r.replicas > 0 AND a.partial_syncs + a.full_syncs >= 8 + 2 * r.replicas
+  WHERE r.role = 'master' AND r.replicas > 0
+    AND a.partial_syncs + a.full_syncs >= 8 + (2 + COALESCE(p.failovers, 0)) * r.replicas
     AND (a.partial_syncs + a.full_syncs) * 60 > n.uptime_seconds
   GROUP BY r.node
 message: "{replicas:plural(replica)} of {node:node} reconnected repeatedly ({times} syncs in {uptime_seconds:duration})"
@@ -130,4 +132,11 @@ tests:
         - { replica: r, master: "h:1", answer: partial, asked_replid: a, replid: b }
         - { replica: r, master: "h:1", answer: partial, asked_replid: c, replid: d }
         - { replica: r, master: "h:1", answer: partial, asked_replid: e, replid: f }
+    expect: []
+  - name: each replica syncs after each requested failover
+    given:
+      replication: [{ node: "h:1", role: master, replicas: 2 }]
+      activity: [{ node: "h:1", partial_syncs: 12, full_syncs: 2 }]
+      node: [{ node: "h:1", uptime_seconds: 60 }]
+      maintenance: [{ node: "h:1", failovers: 6 }, { node: "h:2", failovers: 0 }]
     expect: []

@@ -16,8 +16,9 @@ sql: |
     GROUP BY s.node
   ),
   happened AS (
-    SELECT l.node AS node, l.recent_count AS times FROM log_event AS l WHERE l.kind = 'sentinel-failover'
-      AND l.age_seconds < 600
+    SELECT l.node AS node, l.recent_count - COALESCE(q.recent_failovers, 0) AS times
+    FROM log_event AS l LEFT JOIN maintenance AS q ON q.node = l.node
+    WHERE l.kind = 'sentinel-failover' AND l.age_seconds < 600
   )
   SELECT m.name AS name, m.master AS master, MIN(m.node) AS node, m.down_after_ms AS down_after_ms, p.node AS server,
     p.command AS command, MAX(p.ms) AS pause_ms, MAX(5000, MAX(p.ms) * 3) AS wanted_ms,
@@ -79,3 +80,10 @@ tests:
       sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 500 }]
       slow_entry: [{ node: "h:1", kind: slow, command: EVAL, duration_us: 2100000, age_seconds: 9000 }]
     expect: []
+  - name: a requested failover is not attributed to the pause
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", down_after_ms: 500 }]
+      slow_entry: [{ node: "h:1", kind: slow, command: keys, duration_us: 900000, age_seconds: 5 }]
+      log_event: [{ node: "s:1", kind: sentinel-failover, recent_count: 1, age_seconds: 10 }]
+      maintenance: [{ node: "s:1", recent_failovers: 1 }, { node: "s:2", recent_failovers: 0 }]
+    expect: [{ times: 0 }]

@@ -12,23 +12,30 @@ sql: |
   ),
   stood AS (
     -- A candidate asks all others for their vote, one message each.
-    SELECT p.master AS master, SUM(CAST(ROUND(1.0 * i.votes_asked / MAX(1, n.known_nodes - 1)) AS INTEGER)) AS times,
-      MAX(n.uptime_seconds) AS seconds
+    SELECT p.master AS master, MAX(n.uptime_seconds) AS seconds,
+      SUM(MAX(0, CAST(ROUND(1.0 * i.votes_asked / MAX(1, n.known_nodes - 1)) AS INTEGER) - COALESCE(w.failovers, 0)))
+        AS times
     FROM part AS p
     JOIN cluster_info AS i ON i.node = p.node AND i.votes_asked > 0
     JOIN node AS n ON n.node = p.node
+    LEFT JOIN maintenance AS w ON w.node = p.node
     GROUP BY p.master
+  ),
+  promoted AS (
+    SELECT l.node AS node, SUM(l.recent_count) - COALESCE(w.recent_failovers, 0) AS times
+    FROM log_event AS l
+    LEFT JOIN maintenance AS w ON w.node = l.node
+    WHERE l.kind IN ('election-won', 'takeover') AND l.age_seconds <= 3600
+    GROUP BY l.node
   ),
   seen AS (
     -- Three in ten minutes, on average since the start.
     SELECT t.master AS master, t.times AS times, t.seconds AS seconds FROM stood AS t
     WHERE t.times >= 3 AND t.seconds <= t.times * 200
     UNION ALL
-    SELECT p.master, SUM(l.recent_count), 600
-    FROM part AS p
-    JOIN log_event AS l ON l.node = p.node AND l.kind IN ('election-won', 'takeover') AND l.age_seconds <= 3600
+    SELECT p.master, SUM(l.times), 600 FROM part AS p JOIN promoted AS l ON l.node = p.node
     GROUP BY p.master
-    HAVING SUM(l.recent_count) >= 3
+    HAVING SUM(l.times) >= 3
   )
   SELECT s.master AS master, MAX(s.times) AS times, MIN(s.seconds) AS seconds,
     (SELECT MAX(i.current_epoch) FROM cluster_info AS i) AS epoch,
@@ -38,9 +45,9 @@ sql: |
 message: "The shard of {master:node} had {times} failover elections within {seconds:duration}"
 impact: "Each failover causes a few seconds of downtime and loses the writes that were not yet replicated."
 explain: |
-  Repeated failovers mean that healthy nodes appear to fail, or that a user or tool triggers the failovers. Common
+  Repeated failovers mean that healthy nodes appear to fail. Requested failovers are not counted. Common
   causes are a cluster-node-timeout below the longest pause of a node (slow commands, fork, swapping), a network that
-  drops packets, virtual machines that are migrated, or two controllers that each promote a different master.
+  drops packets, or virtual machines that are migrated.
   To check manually: cluster_stats_messages_auth-req_sent in CLUSTER INFO counts vote requests (one per peer in each
   election), and cluster_current_epoch increases with each election. The log shows "Starting a failover election" and
   "Failover election won".
@@ -49,14 +56,14 @@ explains: [network/link-flapping]
 evidence:
   - { source: "CLUSTER INFO of its nodes", text: "auth-req_sent for {times} elections, cluster_current_epoch {epoch}" }
 falsepositives:
-  - "A rolling restart or upgrade causes one or two failovers per shard."
+  - "Before 7.0, CLUSTER FAILOVER FORCE may be counted if a node has also failed since the start."
   - "The failovers are old. The rule compares their number with the node's uptime."
 references:
   - "redis/redis#2820"
   - "valkey-io/valkey#3996"
 fix:
   - advice:
-      - text: Check in the logs whether the failovers were requested manually or followed a timeout.
+      - text: Check in the logs which node was marked as failed before each failover.
         on: master.shard
         grep_log: Marking node|[Ff]ailover|FAIL message
       - text: Raise the node timeout to its default on all nodes, so that short stalls do not cause a failover.
@@ -120,3 +127,16 @@ tests:
       node: [{ node: "h:9001", known_nodes: 4, uptime_seconds: 30000000 }]
       log_event: [{ node: "h:9001", kind: election-won, recent_count: 5, age_seconds: 600000 }]
     expect: []
+  - name: requested failovers do not count, and do not hide the others
+    given:
+      shard: [{ master: "h:1" }, { master: "h:2" }]
+      cluster_info: [{ node: "h:1", votes_asked: 12 }, { node: "h:2", votes_asked: 12 }]
+      node: [{ node: "h:1", known_nodes: 4, uptime_seconds: 300 }, { node: "h:2", known_nodes: 4, uptime_seconds: 300 }]
+      log_event:
+        - { node: "h:1", kind: election-won, recent_count: 4, age_seconds: 60 }
+        - { node: "h:1", kind: takeover, recent_count: 3, age_seconds: 60 }
+        - { node: "h:2", kind: election-won, recent_count: 4, age_seconds: 60 }
+      maintenance:
+        - { node: "h:1", failovers: 7, recent_failovers: 7 }
+        - { node: "h:2", failovers: 1, recent_failovers: 1 }
+    expect: [{ master: "h:2", times: 3 }]

@@ -12,7 +12,8 @@ sql: |
       MIN(e.text) AS text, MIN(e.age_seconds) AS age_seconds
     FROM log_event AS e
     JOIN member AS m ON m.id = e.subject_id
-    WHERE e.kind = 'node-failing' AND e.recent_count >= 3 AND e.age_seconds < 600
+    LEFT JOIN maintenance AS p ON p.node = m.node
+    WHERE e.kind = 'node-failing' AND e.recent_count - COALESCE(p.recent_restarts, 0) >= 3 AND e.age_seconds < 600
     GROUP BY m.node
     UNION ALL
     -- Most others have just made their links to it again, in both scans, and its own links to them are old.
@@ -161,4 +162,11 @@ tests:
         - { kind: fail, node: a, subject: "h3:7001", frame: 30, seconds: 8.0 }
         - { kind: pfail, node: a, subject: "h2:7001", frame: 30, seconds: 9.0 }
         - { kind: pfail, node: a, subject: "h2:7001", frame: 40, seconds: 12.0 }
+    expect: []
+  - name: three passes of a rolling restart
+    given:
+      member: [{ id: aa, node: "h:4" }]
+      log_event: [{ node: "h:1", kind: node-failing, subject_id: aa, recent_count: 3, age_seconds: 9 }]
+      node: [{ node: "h:4", state: answered, uptime_seconds: 10 }]
+      maintenance: [{ node: "h:4", recent_restarts: 3 }, { node: "h:1", recent_restarts: 0 }]
     expect: []

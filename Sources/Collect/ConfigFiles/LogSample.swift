@@ -74,7 +74,8 @@ package struct LogSample: Sendable {
             lines: summary?.lines,
             unparsed: summary?.unparsed,
             format: summary?.format?.rawValue,
-            problem: failure?.description
+            problem: failure?.description,
+            secondsSinceRead: secondsSinceRead
         )
     }
 
@@ -96,7 +97,8 @@ package struct LogSample: Sendable {
                 sinceStart: start.map { event.line > $0 },
                 subjectID: event.subject?.text,
                 text: event.text,
-                line: isComplete ? event.line : nil
+                line: isComplete ? event.line : nil,
+                requestedCount: event.requested
             )
         }
     }

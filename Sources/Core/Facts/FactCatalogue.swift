@@ -151,6 +151,8 @@ package enum FactCatalogue {
         BlindSpotFact.table,
         PartitionFact.table,
         TakeoverFact.table,
+        MaintenanceFact.table,
+        PastFailureFact.table,
         AuthenticationFact.table,
         ConfigDriftFact.table,
         OutputLimitFact.table,

@@ -21,7 +21,7 @@ package enum Derivations {
     /// INFO's list fields, and cluster membership as all nodes see it.
     private static let first: [any Derivation.Type] = [
         KeyspaceDerivation.self, CommandStatDerivation.self, ErrorStatDerivation.self, KeySizeDerivation.self,
-        MemberDerivation.self, ShardDerivation.self,
+        MemberDerivation.self, ShardDerivation.self, MaintenanceDerivation.self, PastFailureDerivation.self,
     ]
     /// Derivations that need the members and INFO replication of all nodes.
     private static let ofReplication: [any ReplicationDerivation.Type] = [

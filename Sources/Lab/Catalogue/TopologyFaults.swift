@@ -127,12 +127,13 @@ enum TopologyFaults {
         LabFault(
             "failover-churn",
             rule: "topology/failover-churn",
-            summary: "a shard repeatedly fails over between two nodes",
+            summary: "the nodes of a shard stall in turn, and each stall causes a failover",
             at: nil,
-            settles: 14,
+            settles: 3,
             steps: [
-                .load(.replica, every: 4, ["CLUSTER", "FAILOVER", "FORCE"]), .wait(2),
-                .load(.master, every: 4, ["CLUSTER", "FAILOVER", "FORCE"]),
+                .freezeDuring(.master, steps: [.wait(11)]), .wait(5),
+                .freezeDuring(.replica, steps: [.wait(11)]), .wait(5),
+                .freezeDuring(.master, steps: [.wait(11)]),
             ]
         ),
         LabFault(

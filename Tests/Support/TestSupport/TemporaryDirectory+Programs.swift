@@ -13,7 +13,7 @@ extension TemporaryDirectory {
     }
 
     /// The processes whose working directory is this one, or below it.
-    var processIDs: [Int32] {
+    package var processIDs: [Int32] {
         let files = FileManager.default
         let prefix = URL(filePath: path).resolvingSymlinksInPath().path + "/"
         return FileTree().names(in: "/proc").compactMap { Int32($0) }.filter {

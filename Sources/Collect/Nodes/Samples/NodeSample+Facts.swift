@@ -92,7 +92,9 @@ extension NodeSample {
             linksOverLimit: info.others["total_cluster_links_buffer_limit_exceeded"].flatMap { Int($0) },
             votesAsked: info.others["cluster_stats_messages_auth-req_sent"].flatMap { Int($0) } ?? 0,
             votesGiven: info.others["cluster_stats_messages_auth-ack_sent"].flatMap { Int($0) } ?? 0,
-            messagesReceived: info.others["cluster_stats_messages_received"].flatMap { Int($0) }
+            messagesReceived: info.others["cluster_stats_messages_received"].flatMap { Int($0) },
+            manualFailovers: info.others["cluster_stats_messages_mfstart_sent"].flatMap { Int($0) } ?? 0,
+            sawFailure: ["sent", "received"].contains { info.others["cluster_stats_messages_fail_\($0)"] != nil }
         )
     }
 

@@ -13,12 +13,15 @@ package struct LogEvent: Sendable {
     package private(set) var subject: NodeID?
     /// Occurrences in the log's last ten minutes; for failed and moved nodes, only those about `subject`.
     package private(set) var recent = 0
+    /// How many of the recent occurrences were requested, see `LogRequests`.
+    package private(set) var requested = 0
     private var recentCounts = RecentCount()
+    private var requestedCounts = RecentCount()
     private var message: LogMessage?
 
     init(_ kind: LogEventKind) { self.kind = kind }
 
-    mutating func add(_ record: LogRecord) {
+    mutating func add(_ record: LogRecord, isRequested: Bool = false) {
         count += 1
         line = record.line
         if message == nil || !record.message.isSummary { message = record.message }
@@ -31,13 +34,16 @@ package struct LogEvent: Sendable {
         last = time
         if first == nil { first = time }
         recentCounts.add(time.clock)
+        if isRequested { requestedCounts.add(time.clock) }
     }
 
     /// Computes `text` and `recent` once, since sanitizing every line would dominate the parse time.
     mutating func finish(end: LogTime?) {
         text = kind == .other || kind == .routine ? "(\(kind.meaning))" : message?.sanitized ?? ""
         recent = end.map { recentCounts.count(before: $0.clock) } ?? count
+        requested = end.map { requestedCounts.count(before: $0.clock) } ?? 0
         message = nil
+        requestedCounts = RecentCount()
         recentCounts = RecentCount()
     }
 }

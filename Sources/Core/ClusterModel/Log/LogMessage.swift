@@ -74,6 +74,9 @@ struct LogMessage: Sendable {
         return tokens.dropFirst(tokens.firstIndex(of: "@").map { $0 + 1 } ?? (kind == .sentinelFailover ? 1 : 2)).first
     }
 
+    /// Whether a promotion was caused by the command FAILOVER on the master (6.2+).
+    var isFromFailoverCommand: Bool { text.containsBytes(of: "(failover request from") }
+
     /// Whether a master has refused a sync because it is a replica without a link.
     var isFromUnlinkedReplica: Bool { text.containsBytes(of: "NOMASTERLINK") }
 

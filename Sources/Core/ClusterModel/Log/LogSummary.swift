@@ -20,6 +20,7 @@ package struct LogSummary: Sendable {
     /// The last warning of the server itself, not of its children.
     private var lastWarning: LogRecord?
     private var state = LogState()
+    private var requests = LogRequests()
     private var warningGroups = LogWarnings()
     /// A crash report holds memory, commands and keys.
     private var isInCrashReport = false
@@ -108,7 +109,8 @@ package struct LogSummary: Sendable {
         case .crashEnd, .started, .ready: isInCrashReport = false
         default: break
         }
-        kinds[record.kind, default: LogEvent(record.kind)].add(record)
+        let isRequested = requests.consume(record)
+        kinds[record.kind, default: LogEvent(record.kind)].add(record, isRequested: isRequested)
         guard !isInCrashReport || record.kind != .other else { return }
         warningGroups.add(record, after: state)
         state.add(record)

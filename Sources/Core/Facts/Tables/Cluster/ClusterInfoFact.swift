@@ -36,4 +36,8 @@ package struct ClusterInfoFact: Fact {
     package var votesGiven: Int?
     /// Bus messages received since startup.
     package var messagesReceived: Int?
+    /// How often it asked its master to pause for a CLUSTER FAILOVER without options (mfstart).
+    package var manualFailovers: Int?
+    /// 1 if it has sent or received a FAIL message since startup.
+    package var sawFailure: Bool?
 }

@@ -30,4 +30,7 @@ package struct LogEventFact: Fact {
     package var text: String
     /// Line number of the last one; NULL where only the end of the log was read.
     package var line: Int?
+    /// How many of the recent ones are requested failovers, or clean shutdowns of a replica or Sentinel; rules read
+    /// these in `maintenance`.
+    package var requestedCount: Int?
 }

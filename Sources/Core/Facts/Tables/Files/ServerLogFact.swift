@@ -20,4 +20,6 @@ package struct ServerLogFact: Fact {
     package var format: String?
     /// Why it could not be read.
     package var problem: String?
+    /// The time since the log was read, if the second check of a scan has reused it.
+    package var secondsSinceRead: Int?
 }
