@@ -49,6 +49,8 @@ package struct KeyReport: Sendable {
         /// The file has a later version than rcdoctor knows.
         case newerFormat(version: Int, RDBError)
         case noReplicaInSync
+        /// The master was read, because this replica could not be queried.
+        case replicaNotRead(replica: String, reason: String)
         case slotStatisticsRefused(error: String)
         /// An upper bound on the script time that the server attributes to no slot.
         case slotTimeUnattributed(microseconds: Int)

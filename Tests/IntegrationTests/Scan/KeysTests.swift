@@ -221,6 +221,20 @@ extension RealClusters {
             }
         }
 
+        @Test("a replica that denies a command is reported with that reason", arguments: ["-readonly", "-info"])
+        func deniedOnReplica(permission: String) async throws {
+            try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { cluster in
+                // The key is in slot 3300, which the first master owns.
+                try cluster[0].askAll([["SET", "b", "value"], ["WAIT", "1", "0"]])
+                for replica in cluster.members.suffix(3) {
+                    try replica.execute("ACL", "SETUSER", "default", permission)
+                }
+                let run = try await cluster.doctor("keys", cluster.names[0], "--format", "json")
+                #expect(run.output.contains("replica_not_read"), "\(run.text)")
+                #expect(run.output.contains("NOPERM"), "\(run.text)")
+            }
+        }
+
         @Test("a scan finds a hash of 300,000 fields, and leads to its name")
         func finding() async throws {
             try await TestServer.with { server in

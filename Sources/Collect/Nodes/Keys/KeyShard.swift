@@ -7,7 +7,8 @@ struct KeyShard: Sendable {
     let node: NodeSample
     /// A replica that has the same data now.
     var replica: NodeSample?
-    var hasReplicas = false
+    /// Why none of the master's replicas can be read; nil if one can, or if there are none.
+    var replicaNote: KeyReport.Note?
 
     var isMaster: Bool { node.replication?.role == .master }
 
@@ -26,9 +27,11 @@ struct KeyShard: Sendable {
         for index in shards.indices {
             let master = shards[index].node
             let own = replicasByShard.removeValue(forKey: master.shardKey) ?? []
-            shards[index].hasReplicas = !own.isEmpty || master.replication?.replicas.isEmpty == false
             let inSync = own.filter { $0.isInSync(with: master) }
             shards[index].replica = inSync.first(where: \.isSeed) ?? inSync.first
+            if inSync.isEmpty, !own.isEmpty || !master.attachedReplicas.isEmpty {
+                shards[index].replicaNote = replicaNote(for: master, among: nodes)
+            }
         }
         // A replica that has not synced yet has another replication ID than its master.
         let read = Set(servers.flatMap(\.clientEndpoints))
@@ -42,6 +45,14 @@ struct KeyShard: Sendable {
             if let newest { shards.append(KeyShard(node: newest)) }
         }
         return (shards, missing(nodes, servers: servers, shards: shards))
+    }
+
+    private static func replicaNote(for master: NodeSample, among nodes: [NodeSample]) -> KeyReport.Note {
+        let attached = master.attachedReplicas
+        guard let replica = nodes.first(where: { attached.contains($0.endpoint) && $0.replication == nil }) else {
+            return .noReplicaInSync
+        }
+        return .replicaNotRead(replica: replica.name.text, reason: replica.failure)
     }
 
     private static func missing(

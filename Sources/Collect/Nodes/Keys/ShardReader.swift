@@ -41,12 +41,16 @@ struct ShardReader: Sendable {
         guard shard.keys > 0, !Task.isCancelled else { return }
         var node = shard.node
         var reader: KeyReader?
-        if let replica = shard.replica, let opened = try? await open(replica) {
-            node = replica
-            reader = opened
-            source.replica = replica.name.text
-        } else if shard.hasReplicas, !Task.isCancelled {
-            notes.append(.noReplicaInSync)
+        if let replica = shard.replica {
+            do throws(ReadError) {
+                reader = try await open(replica)
+                node = replica
+                source.replica = replica.name.text
+            } catch {
+                if !Task.isCancelled { notes.append(.replicaNotRead(replica: replica.name.text, reason: error.reason)) }
+            }
+        } else if let note = shard.replicaNote {
+            notes.append(note)
         }
         // A second connection to the master, used only while the keys are read from a replica.
         var master: KeyReader?

@@ -150,8 +150,12 @@ struct KeyReportMessages {
             )
         case .noReplicaInSync:
             return localized(
-                "Keys were read from the master \(name), because none of its replicas was reachable and in sync."
+                "Keys were read from the master \(name), because none of its replicas was found to be in sync."
             )
+        case .replicaNotRead(let replica, let reason):
+            return localized(
+                "Keys were read from the master \(name), because its replica \(replica) could not be read (\(reason))."
+            ) + (reason.contains("NOPERM") ? Self.permissions(language) + " +info" : "")
         case .elementsOfLargestOnly:
             return localized(
                 """
@@ -252,6 +256,7 @@ extension KeyReport.Note {
         case .damaged: "damaged"
         case .newerFormat: "newer_format"
         case .noReplicaInSync: "no_replica_in_sync"
+        case .replicaNotRead: "replica_not_read"
         case .elementsOfLargestOnly: "elements_of_largest_only"
         case .elementsNotCounted: "elements_not_counted"
         case .expiredKeys: "expired_keys"
