@@ -24,6 +24,7 @@ evidence:
   - { source: "INFO server on new connections to {node:node}", text: "run_id differs" }
 falsepositives:
   - "An address that clients use only for reads."
+  - "A host name whose masters are separate on purpose, because clients shard the keys themselves."
 references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
 fix:
   - advice:
@@ -34,7 +35,52 @@ cases:
   masters:
     message: Connections to {node:node} are load-balanced across independent masters
     impact: "Keys written on one connection may be missing on the next."
+  name:
+    title: A host name resolves to several independent masters
+    key: [name]
+    optional: [sentinel_master, sentinel_replica]
+    sql: |
+      SELECT p.target AS name, MIN(p.node) AS node, COUNT(*) AS masters, GROUP_CONCAT(p.node, ', ') AS addresses
+      FROM probe AS p
+      JOIN node AS n ON n.node = p.node
+      WHERE p.kind = 'shared-name' AND n.role = 'master' AND n.cluster_enabled = 0 AND n.service IS NULL
+        -- The clients of these servers get the address from a Sentinel.
+        AND p.node NOT IN (SELECT master FROM sentinel_master UNION SELECT replica FROM sentinel_replica)
+      GROUP BY p.target
+      HAVING COUNT(*) > 1
+    message: "{name} resolves to {masters:number} masters that do not replicate from each other"
+    impact: "If clients connect to this name, keys written on one connection may be missing on the next."
+    evidence: [{ source: "INFO replication", text: "role:master on {addresses}" }]
+    fix:
+      - advice:
+          - text: Give the clients a name that resolves to one master only.
+          - text: If the servers should have the same data, back up each master before you make it a replica, because
+              its dataset will be replaced.
 tests:
+  - name: two masters behind one host name
+    given:
+      probe: [{ kind: shared-name, node: "a:1", target: "db:1" }, { kind: shared-name, node: "b:1", target: "db:1" }]
+      node:
+        - { node: "a:1", role: master, cluster_enabled: 0 }
+        - { node: "b:1", role: master, cluster_enabled: 0 }
+    expect: [{ case: name, name: "db:1", masters: 2 }]
+  - name: the other servers behind a host name are no independent masters
+    given:
+      probe:
+        - { kind: shared-name, node: "a:1", target: "db:1" }
+        - { kind: shared-name, node: "b:1", target: "db:1" }
+        - { kind: shared-name, node: "c:1", target: "db:1" }
+        - { kind: shared-name, node: "d:1", target: "db:1" }
+        - { kind: shared-name, node: "e:1", target: "db:1" }
+        - { kind: path, node: "a:1", target: "db:1" }
+      node:
+        - { node: "a:1", role: master, cluster_enabled: 0 }
+        - { node: "b:1", role: replica, cluster_enabled: 0 }
+        - { node: "c:1", role: master, cluster_enabled: 1 }
+        - { node: "d:1", role: master, cluster_enabled: 0, service: ElastiCache }
+        - { node: "e:1", role: master, cluster_enabled: 0 }
+      sentinel_master: [{ node: "s:1", name: main, master: "e:1" }]
+    expect: []
   - name: a Service in front of three masters
     given:
       probe: [{ kind: same-server, node: "h:1", ok: 0, detail: master }]

@@ -11,6 +11,13 @@ address-balanced:
     masters:
       message: "到 {node:node} 的连接被负载均衡器、Kubernetes Service 或 DNS 分散到了互不相关的多个主节点上"
       impact: 一个连接写入的数据，下一个连接读不到。
+    name:
+      title: 一个主机名解析到多个互不相关的主节点
+      message: "{name} 解析到 {masters:number} 个主节点，它们之间没有复制关系"
+      impact: 如果客户端连接这个名字，一个连接写入的键在下一个连接上可能读不到。
+      fix:
+        - 为客户端提供只解析到一个主节点的名字。
+        - 如果这些服务器应当有相同的数据，请在把主节点改为从节点之前先做备份，因为它的数据会被覆盖。
 address-lost:
   title: 一个活着的节点宣告了错误的地址，谁也找不到它
   message: "{node}（{role}）似乎仍在运行，但其他节点无法通过它宣告的地址访问它。{how}"

@@ -17,7 +17,7 @@ sql: |
   GROUP BY a.origin
 message: >-
   {node:node} would fail to replicate from {target:node}, because its masterauth does not match that node's password
-impact: "Nothing is failing yet. The node will stop replicating after the next failover or reconnect."
+impact: "Nothing is failing yet. After a failover or reconnect, the node may be unable to replicate."
 words:
   result:
     no_password: requires a password

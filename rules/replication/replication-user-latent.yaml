@@ -15,7 +15,7 @@ sql: |
     AND a.result IN ('unknown_user', 'user_off', 'no_permission')
   GROUP BY a.origin
 message: "{node:node} would fail to replicate from {target:node}, where the replication user \"{account}\" {result}"
-impact: "Nothing is failing yet. The node will stop replicating after the next failover or reconnect."
+impact: "Nothing is failing yet. After a failover or reconnect, the node may be unable to replicate."
 words:
   result:
     unknown_user: does not exist

@@ -167,7 +167,7 @@ master-restart-wipes-replicas:
 masterauth-latent:
   title: 节点将无法认证到新的主节点
   message: "{node:node} 的 masterauth 与 {target:node} 的密码不匹配，将无法从该节点复制"
-  impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随主节点。
+  impact: 现在还没有失败；故障转移或重连之后，该节点可能无法复制。
   words:
     result:
       no_password: 需要密码
@@ -526,7 +526,7 @@ replication-link-down:
 replication-user-latent:
   title: 节点将无法用它的复制用户认证到新的主节点
   message: "{node:node} 会以用户 {account} 向 {target:node} 认证，而在那里{result}"
-  impact: 现在还没有失败；下次故障转移或重连之后，这个节点的副本就不再跟随。
+  impact: 现在还没有失败；故障转移或重连之后，该节点可能无法复制。
   words:
     result:
       unknown_user: 没有这个用户

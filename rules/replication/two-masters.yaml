@@ -59,7 +59,8 @@ explain: |
   working.
   To check manually: in INFO replication, master_replid2 of the new master equals master_replid of the old master.
 breaks: [routing]
-explains: [sentinel/masters-differ, sentinel/no-replica-to-promote, traffic/dangerous-command, traffic/keys-missing]
+explains: [sentinel/masters-differ, sentinel/no-replica-to-promote, traffic/dangerous-command, traffic/keys-missing,
+  network/address-balanced]
 evidence:
   - { node: master, info: role }
   - { node: other, info: role }

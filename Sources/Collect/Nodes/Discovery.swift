@@ -82,6 +82,8 @@ struct Discovery {
     let names: [Endpoint]
     /// The name that each address was resolved from; an unresponsive address is ignored if another responds.
     private var namesByAddress: [Endpoint: Endpoint] = [:]
+    /// The addresses of each user-supplied name that has several.
+    private var addressesByName: [Endpoint: [Endpoint]] = [:]
     private var aliases: [Endpoint: NodeID] = [:]
     /// Addresses of Sentinels that were named or asked, by ID prefix; cloned ones share an ID.
     private var sentinels: [String: Set<Endpoint>] = [:]
@@ -169,6 +171,7 @@ struct Discovery {
         case .resolved(let name, let addresses):
             pendingOtherTasks -= 1
             guard addresses.count > 1 else { return [] }
+            addressesByName[name] = addresses
             let new = addresses.filter { asked.insert($0).inserted }
             for address in new { namesByAddress[address] = name }
             pendingQueries += new.count
@@ -209,6 +212,7 @@ struct Discovery {
             named[id].flatMap { $0.endpoint == address ? nil : Alias(address: address, node: $0.name) }
         }
         scan.aliases += aliasesOfSilentNodes(in: ordered)
+        scan.probes += sharedNames(of: named)
         scan.skippedCount = skippedCount
         scan.possibleSuccessors = possibleSuccessors.union(isAmbiguous ? presumed : []).sorted()
         scan.guessedServers = unresolvedGuesses
@@ -220,6 +224,17 @@ struct Discovery {
         var later = scan
         later.nodes = ordered.map { secondSamples[$0.endpoint].map(checkingClusterMode) ?? $0 }
         return (scan, later)
+    }
+
+    /// Returns a fact for each node that shares a user-supplied name with another node.
+    private func sharedNames(of nodes: [NodeID: NodeSample]) -> [ProbeFact] {
+        addressesByName.sorted { $0.key < $1.key }.flatMap { name, addresses -> [ProbeFact] in
+            let reached = Set(addresses.compactMap { aliases[$0] }.compactMap { nodes[$0]?.name })
+            guard reached.count > 1 else { return [] }
+            return reached.sorted().map {
+                ProbeFact(kind: .sharedName, node: $0, target: name.description, ok: true, result: .open)
+            }
+        }
     }
 
     /// The guessed servers that no member has named since, while something is still missing that they could be.

@@ -45,6 +45,17 @@ import Testing
         #expect(queries(discovery.handle(.queried(samples[1]))) == [])
     }
 
+    @Test("a name is shared only if several nodes respond at its addresses", arguments: [(1, 0), (3, 3)])
+    func sharedName(responding: Int, expected: Int) throws {
+        let samples = try SampleCluster().samples.prefix(3)
+        let name = Endpoint(host: "db.example", port: 9001)
+        var discovery = Discovery(seeds: [name])
+        _ = discovery.handle(.resolved(name, samples.map(\.endpoint)))
+        for sample in samples.prefix(responding) { _ = discovery.handle(.queried(sample)) }
+        let shared = discovery.samples().first.probes.filter { $0.kind == .sharedName }
+        #expect(shared.map(\.target) == Array(repeating: "db.example:9001", count: expected))
+    }
+
     @Test("one node under two names is one node")
     func twoNames() throws {
         let samples = try SampleCluster().samples

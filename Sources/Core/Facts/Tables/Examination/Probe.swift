@@ -7,6 +7,7 @@ package enum ProbeKind: String, Sendable, FactConvertible {
     case replicationStart = "replication-start"
     case keyEvents = "key-events"
     case sameServer = "same-server"
+    case sharedName = "shared-name"
     case path, pause
     case peerClientPort = "peer-client-port"
     case peerBusPort = "peer-bus-port"

@@ -8,7 +8,8 @@ package struct ProbeFact: Fact {
     /// bus-port, replication-login, announced-address, replication-state (the state of a disconnected replica),
     /// key-events (clients subscribe to keyspace notifications that are off), same-server (whether new connections
     /// reach the same process; if not, detail is the role of the other one), path (packet loss), pause (writes are
-    /// paused), peer-client-port and peer-bus-port (from the host of a node), or replication-start (what would prevent
+    /// paused), peer-client-port and peer-bus-port (from the host of a node), shared-name (target is a host name that
+    /// resolves to this node and to other nodes), or replication-start (what would prevent
     /// replication, based on the files of stopped servers).
     package var kind: ProbeKind
     /// For replication-login: the node whose password was tried.
