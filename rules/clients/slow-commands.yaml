@@ -15,8 +15,8 @@ sql: |
       WHEN MIN(s.age_seconds) <= 2 AND SUM(s.duration_us * (s.age_seconds < 5)) >= 1250000 THEN 'error' END AS severity,
     IIF(s.command = 'publish' AND EXISTS (SELECT 1 FROM info AS i
       WHERE i.node = s.node AND i.field = 'pubsub_patterns' AND i.value + 0 > 5000), 'patterns', '') AS why,
-    MIN(s.client_host) AS client_host, IIF(COUNT(DISTINCT s.client_host) = 1, 'one', '') AS who,
-    s.command AS command_name
+    MIN(s.client_host) AS client_host, s.command AS command_name,
+    IIF(COUNT(DISTINCT s.client_host) = 1 AND COUNT(s.client_host) = COUNT(*), 'one', '') AS who
   FROM slow_entry AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.duration_us >= :milliseconds * 100
@@ -31,7 +31,8 @@ sql: |
   HAVING SUM(s.duration_us >= :milliseconds * 1000) >= 3 OR MAX(s.duration_us) >= :milliseconds * 10000
     -- Shorter ones count if together they take a twentieth of the time.
     OR COUNT(*) >= 10 AND SUM(s.duration_us) >= (MAX(s.age_seconds) + 1) * 50000
-  ORDER BY s.node, SUM(s.duration_us) DESC
+  -- Only the master's log names the client of a replicated command.
+  ORDER BY who DESC, s.node, SUM(s.duration_us) DESC
 message: >-
   The "{command}" command{who} took up to {longest_ms:number} ms on {node:node}
   ({times:plural(slow log entry|slow log entries)} in the last hour){why}
@@ -111,6 +112,13 @@ cases:
       - source: "{client} to {node:node}"
         text: "{command}: {ms} ms, frames {request_frame} and {reply_frame}, tcp.stream eq {stream}"
 tests:
+  - name: a client is named only if it sent all calls
+    given:
+      node: [{ node: "h:1" }]
+      slow_entry:
+        - { node: "h:1", kind: slow, command: del, duration_us: 1500000, age_seconds: 90, client_host: app }
+        - { node: "h:1", kind: slow, command: del, duration_us: 2500000, age_seconds: 90 }
+    expect: [{ who: "" }]
   - name: PUBLISH is slow on a node with many patterns, and on one with few
     given:
       node: [{ node: "h:1" }, { node: "h:2" }]

@@ -40,6 +40,7 @@ struct DetailCollector {
         )
         reader.lines = lines
         reader.usesTLS = sample.usesTLS
+        reader.replicationPorts = ReplicationPorts(sample.info)
         reader.sentBytes = sample.info?.integer("total_net_output_bytes")
         reader.largeReplyCapacity = (sample.config?["commandlog-large-reply-max-len"]?.text).flatMap { Int($0) }
         for batch in Self.batches(of: queries, clusterSize: sample.nodes?.nodes.count ?? 0) {

@@ -16,6 +16,7 @@ struct DetailReader {
     var largeReplyCapacity: Int?
     var lines: SharedLines?
     var usesTLS = false
+    var replicationPorts = ReplicationPorts(nil)
 
     func read(_ reply: RESPValue, to query: DetailQuery, into details: inout DetailFacts) {
         switch query {
@@ -141,7 +142,7 @@ struct DetailReader {
             bytes: kind == "slow" ? nil : amount,
             command: CommandTitle.of(arguments.prefix(2).compactMap(\.string)),
             arguments: CommandTitle.count(arguments.compactMap(\.string)),
-            clientHost: parts.count > 4 ? parts[4].string.flatMap { Endpoint($0)?.host } : nil
+            clientHost: parts.count > 4 ? parts[4].string.flatMap(replicationPorts.clientHost) : nil
         )
     }
 

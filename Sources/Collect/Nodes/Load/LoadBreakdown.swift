@@ -260,7 +260,8 @@ struct LoadBreakdown {
 
     private func sender(of entry: CommandLog.Entry) -> Client? {
         entry.address.flatMap { address in
-            window.clients.byAddress[address] ?? Endpoint(address).map { Client(host: $0.host, name: entry.name) }
+            window.clients.byAddress[address]
+                ?? ReplicationPorts(window.last).clientHost(of: address).map { Client(host: $0, name: entry.name) }
         }
     }
 

@@ -22,6 +22,6 @@ package struct SlowEntryFact: Fact {
     package var command: String
     /// Number of arguments, including the command name.
     package var arguments: Int
-    /// Host of the client (4.0+).
+    /// Host of the client (4.0+); NULL for a command that the node replicated from its master.
     package var clientHost: String?
 }
