@@ -11,6 +11,7 @@ sql: |
     SELECT p.node AS node, n.role AS role, p.changes_since_save AS changes, l.text AS text, n.version_num AS version,
       COALESCE(NULLIF(d.path, ''), NULLIF(f.value, ''), w.value) AS data_dir, d.free_bytes AS free_bytes,
       IIF(n.role = 'master' AND s.value IS NOT 'no', 'refuses', 'memory_only') AS effect,
+      IIF(p.aof_enabled = 1 AND p.aof_write_status = 'ok', 'aof', 'unsaved') AS storage,
       CASE WHEN d.free_bytes < 1048576 OR l.kind = 'disk-full' THEN 'disk_full'
         WHEN l.text LIKE '%by signal 9' THEN 'killed'
         WHEN l.kind = 'fork-failed' THEN 'no_fork'
@@ -37,16 +38,18 @@ sql: |
   )
   SELECT f.*, IIF(f.effect = 'refuses', 'writes_fail', NULL) AS client_effect,
     (SELECT h.user FROM host_process AS h WHERE h.node = f.node) AS server_user, f.data_dir AS folder,
+    IIF(f.why = 'folder_deleted', 'unsaved', f.storage) AS restart,
     CASE WHEN f.why = 'disk_full' THEN 'disk_full' WHEN f.why <> 'folder_deleted' THEN NULL
       -- From 7.0 on, CONFIG SET refuses dir by default.
       WHEN f.version < 70000 THEN 'set_dir' WHEN f.role = 'master' THEN 'restart_master'
       ELSE 'restart_replica' END AS "case"
   FROM failing AS f
 message: "{node:node} can't save its RDB file {why}. {effect}"
-impact: >-
-  A restart would lose any unsaved changes (currently {changes:number}). There is no failover, because the process is
-  still running.
+impact: "{restart}{#cluster} A failed save does not cause a failover.{/cluster}"
 words:
+  restart:
+    aof: The RDB file is not updated, but the AOF is enabled and its last write succeeded.
+    unsaved: A restart could lose the changes since the last save (currently {changes:number}).
   why:
     disk_full: because the disk is full
     killed: because the child process was killed, probably by the OOM killer
@@ -56,7 +59,7 @@ words:
     unknown: "(see the server log for the reason)"
   effect:
     refuses: The node refuses every write with MISCONF until a save succeeds
-    memory_only: Changes are kept only in memory
+    memory_only: Changes are missing from the RDB file
 explain: |
   A background save is a fork of the server that writes all data into a temporary file in dir and renames it. The save
   fails when the disk is full, the directory is not writable, or there is not enough memory to fork. With
@@ -183,7 +186,7 @@ cases:
     message: >-
       {node:node} can't write its data to disk and refuses writes ({count:plural(MISCONF error)}, first in frame
       {first_frame})
-    impact: "All writes to the node fail, and its recent changes are not saved to disk."
+    impact: "Writes to the node fail, and its recent changes may not be on disk."
     evidence: [{ source: "{node:node}", text: "-MISCONF for {clients:plural(client)}: first in frame {first_frame}" }]
     fix:
       - advice:
@@ -202,7 +205,7 @@ cases:
     evidence: [{ source: "{source}", text: "{text}" }]
     fix:
       - advice:
-          - text: Don't restart the server, because its newest data is only in memory. If the error is "Permission
+          - text: Don't restart the server, because its newest data may be only in memory. If the error is "Permission
               denied", make the server's user the owner of the data directory.
           - text: If the error is "Cannot allocate memory" or signal 9, add memory, and enable memory overcommit as
               root.
@@ -211,6 +214,20 @@ cases:
           - text: Then save the dataset. A successful save clears the error.
             run: BGSAVE
 tests:
+  - name: an AOF has the changes, unless it fails too or was deleted
+    given:
+      node: [{ node: "h:1" }, { node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
+      persistence:
+        - { node: "h:1", save_status: err, aof_enabled: 1, aof_write_status: ok }
+        - { node: "h:2", save_status: err, aof_enabled: 1, aof_write_status: err }
+        - { node: "h:3", save_status: err, aof_enabled: 0, aof_write_status: ok }
+        - { node: "h:4", save_status: err, aof_enabled: 1, aof_write_status: ok }
+      config: [{ node: "h:4", name: dir, value: "", origin: live }]
+    expect:
+      - { node: "h:1", restart: aof }
+      - { node: "h:2", restart: unsaved }
+      - { node: "h:3", restart: unsaved }
+      - { node: "h:4", restart: unsaved }
   - name: its directory was deleted, with the log
     given:
       node: [{ node: "h:9001", state: answered, role: master }]

@@ -267,8 +267,11 @@ rdb-corrupt:
 rdb-save-failing:
   title: 节点无法写入 RDB
   message: "{node:node} 无法保存 RDB（{why}）：{effect}"
-  impact: 重启会丢失上次成功保存以来的 {changes:number} 次变更；不会发生故障转移，因为进程还活着。
+  impact: "{restart}{#cluster}保存失败不会触发故障转移。{/cluster}"
   words:
+    restart:
+      aof: RDB 文件没有更新，但 AOF 已启用，且最近一次写入成功。
+      unsaved: 重启可能丢失上次成功保存以来的 {changes:number} 次变更。
     why:
       disk_full: 磁盘已满
       killed: 保存进程被杀死，通常是因为内存不足
@@ -278,7 +281,7 @@ rdb-save-failing:
       unknown: 原因见日志
     effect:
       refuses: 在保存成功之前，它以 MISCONF 拒绝所有写入
-      memory_only: 它的变更只在内存中
+      memory_only: 它的变更没有写入 RDB 文件
   explain: "后台保存由 fork 出的子进程把全部数据写入 dir 中的临时文件，然后改名。磁盘已满、目录不可写，\
     或者内存不够 fork 时，保存就会失败。在 stop-writes-on-bgsave-error yes（默认值）下，\
     服务器随后对写入应答 “MISCONF Redis is configured to save RDB snapshots, but it's currently unable to persist to \
@@ -324,7 +327,7 @@ rdb-save-failing:
     capture:
       title: 节点因无法保存而拒绝写入
       message: "{node:node} 无法把数据写到磁盘，拒绝写入：{count:number} 次 MISCONF，首次在第 {first_frame} 帧"
-      impact: 对它的槽的写入全部失败，内存中的数据也没有保存到磁盘。
+      impact: 对它的写入会失败，最近的变更可能没有保存到磁盘。
       fix:
         - 从日志中找出原因并排除。不要重启服务器，因为它最新的数据可能只在内存中。
         - 然后保存数据集。保存成功后错误即会消除。
@@ -332,7 +335,7 @@ rdb-save-failing:
       message: "{node:node} 无法保存：{text}"
       impact: "默认情况下，保存成功之前它拒绝写入（MISCONF），从节点也无法全量同步。"
       fix:
-        - "不要重启服务器，因为它最新的数据只在内存中。如果错误是“Permission denied”，\
+        - "不要重启服务器，因为它最新的数据可能只在内存中。如果错误是“Permission denied”，\
           请把数据目录的属主改为服务器的用户。"
         - 如果错误是“Cannot allocate memory”或信号 9，请增加内存，并以 root 身份启用内存过量分配（overcommit）。
         - 然后保存数据集。保存成功后错误即会消除。
