@@ -79,7 +79,7 @@ cases:
         COUNT(DISTINCT a.target) AS sentinels, REPLACE(GROUP_CONCAT(DISTINCT a.target), ',', ' ') AS nodes
       FROM authentication AS a
       JOIN sentinel_master AS m ON m.node = a.target AND m.name = a.name
-      WHERE a.variant = 'running' AND a.result = 'no_permission'
+      WHERE a.variant = 'running' AND a.missing <> '+ping'
       GROUP BY a.name, a.user, a.missing
     message: "{sentinels:plural(Sentinel rejects|Sentinels reject)} commands from the other Sentinels"
     cause: "the ACL user \"{user}\" lacks \"{permissions}\""
@@ -91,6 +91,29 @@ cases:
               over.
             on: nodes
             run: ACL SETUSER {user} {permissions:words}
+          - on: nodes
+            run: ACL SAVE
+  ping_denied:
+    title: Sentinels reject PING from other Sentinels
+    severity: warning
+    key: [name, user]
+    breaks: []
+    sql: |
+      SELECT a.name AS name, a.user AS user, MIN(m.master) AS master, MIN(a.target) AS node,
+        COUNT(DISTINCT a.target) AS sentinels, REPLACE(GROUP_CONCAT(DISTINCT a.target), ',', ' ') AS nodes
+      FROM authentication AS a
+      JOIN sentinel_master AS m ON m.node = a.target AND m.name = a.name
+      WHERE a.variant = 'running' AND a.missing = '+ping'
+      GROUP BY a.name, a.user
+    message: "{sentinels:plural(Sentinel rejects|Sentinels reject)} PING from the other Sentinels"
+    cause: "the ACL user \"{user}\" lacks \"+ping\""
+    impact: "These Sentinels can still vote, but are shown as s_down, and SENTINEL CKQUORUM does not count them."
+    evidence: [{ source: "{node:node} ACL LIST", text: "user {user} lacks +ping" }]
+    fix:
+      - advice:
+          - text: Grant the missing permission on the Sentinels.
+            on: nodes
+            run: ACL SETUSER {user} +ping
           - on: nodes
             run: ACL SAVE
   votes_denied:
@@ -149,6 +172,18 @@ cases:
           - text: Use the same requirepass in the config files of all Sentinels. If sentinel-pass is set, that password
               must be valid on all other Sentinels.
 tests:
+  - name: the user may vote, but not PING
+    given:
+      sentinel_master:
+        - { node: "s:1", name: main, master: "b:1" }
+        - { node: "s:2", name: main, master: "h:1" }
+        - { node: "s:2", name: cache, master: "a:1" }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +ping }
+        - { origin: "s:2", target: "s:1", purpose: sentinel_peer, variant: saved,
+            name: main, user: peer, result: no_permission, missing: +ping }
+    expect: [{ case: ping_denied, nodes: "s:2", master: "h:1" }]
   - name: the others reach it
     given:
       node: [{ node: "s:3", state: answered, auth_required: 1 }]

@@ -4,11 +4,16 @@ applies: ">=3.0"
 key: [name]
 subjects: { master: shard }
 confirm: 2s
+optional: [authentication]
 sql: |
   WITH lost AS (
-    SELECT p.node AS node, p.name AS name, SUM(p.down) AS down,
-      GROUP_CONCAT(CASE WHEN p.down THEN p.peer END, ', ') AS peers
+    SELECT p.node AS node, p.name AS name, SUM(a.target IS NULL) AS down, COUNT(a.target) AS voting,
+      GROUP_CONCAT(IIF(a.target IS NULL, p.peer, NULL), ', ') AS peers
     FROM sentinel_peer AS p
+    -- A Sentinel that rejects only PING is s_down, but still votes.
+    LEFT JOIN authentication AS a
+      ON (a.origin, a.target, a.name, a.variant, a.missing) = (p.node, p.peer, p.name, 'running', '+ping')
+    WHERE p.down = 1
     GROUP BY p.node, p.name
   ),
   successor AS (
@@ -38,6 +43,7 @@ sql: |
   LEFT JOIN successor AS h ON h.master = m.master
   LEFT JOIN node AS n ON n.node = h.node
   WHERE m.has_quorum = 0
+    AND (COALESCE(l.voting, 0) = 0 OR m.sentinels - l.down < MAX(m.quorum, m.sentinels / 2 + 1))
   GROUP BY m.name, m.master
 message: >-
   A failover of the master "{name}" needs {needed:plural(vote)}, but only {usable:plural(Sentinel)} can vote. {why}
@@ -128,6 +134,26 @@ cases:
               is up, reset the Sentinels 30 seconds apart, so that they forget the lost ones.
             run: SENTINEL FAILOVER {MASTER_NAME}
 tests:
+  - name: too few votes, even with a Sentinel that rejects only PING
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 3, down: 0 }]
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 1 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +ping }
+    expect: [{ usable: 2, missing: "s:3" }]
+  - name: Sentinels that reject only PING still vote
+    given:
+      sentinel_master: [{ node: "s:1", name: main, master: "h:1", has_quorum: 0, sentinels: 3, quorum: 2, down: 0 }]
+      sentinel_peer:
+        - { node: "s:1", name: main, peer: "s:2", down: 1 }
+        - { node: "s:1", name: main, peer: "s:3", down: 1 }
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +ping }
+    expect: []
   - name: three of six are permanently lost, and the master dies
     given:
       sentinel_master:

@@ -5,6 +5,7 @@ for: replication
 key: [server]
 subjects: { server: node, master: about, watched: shard }
 confirm: 2s
+optional: [authentication]
 sql: |
   SELECT c.target AS server, COUNT(DISTINCT c.origin) AS sentinels, MIN(c.origin) AS node, MIN(m.master) AS master,
     MIN(m.name) AS name,
@@ -28,6 +29,8 @@ sql: |
     AND c.result = 'silent'
   -- Authentication failures have a finding of their own.
   WHERE c.purpose = 'watch' AND c.layer <> 'login'
+    AND (c.origin, c.target, 'sentinel_peer', 'running', '+ping') NOT IN (
+      SELECT a.origin, a.target, a.purpose, a.variant, COALESCE(a.missing, '') FROM authentication AS a)
   GROUP BY c.target
 message: "{server:node} is up, but {sentinels:plural(Sentinel)} cannot reach it"
 cause: "{how}{split}"
@@ -83,6 +86,14 @@ fix:
         on: server
         run: PING
 tests:
+  - name: a Sentinel that rejects only PING is reachable
+    given:
+      node: [{ node: "s:2", state: answered, role: sentinel }]
+      broken_connection: [{ origin: "s:1", target: "s:2", purpose: watch, layer: data, result: silent }]
+      authentication:
+        - { origin: "s:1", target: "s:2", purpose: sentinel_peer, variant: running,
+            name: main, user: peer, result: no_permission, missing: +ping }
+    expect: []
   - name: a firewall before the Sentinel's host
     given:
       node: [{ node: "h:1", host: h, port: 1, state: answered }]

@@ -270,6 +270,13 @@ peer-refused:
       impact: Sentinel 可能无法就主节点 {name} 已宕机达成一致，因而无法进行故障转移。
       fix:
         - 在各 Sentinel 上授予缺少的权限。如果主节点已宕机，Sentinel 随后即可进行故障转移。
+    ping_denied:
+      title: Sentinel 拒绝其他 Sentinel 的 PING
+      message: "{sentinels:number} 个 Sentinel 拒绝其他 Sentinel 的 PING"
+      cause: "ACL 用户 {user} 缺少 +ping"
+      impact: 这些 Sentinel 仍能投票，但会被显示为 s_down，SENTINEL CKQUORUM 也不计入它们。
+      fix:
+        - 在各 Sentinel 上授予缺少的权限。
     votes_denied:
       title: Sentinel 拒绝其他 Sentinel 所需的命令
       message: "Sentinel {node:node} 拒绝其他 Sentinel 的命令"

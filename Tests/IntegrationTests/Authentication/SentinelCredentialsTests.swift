@@ -91,6 +91,21 @@ extension RealClusters {
             try await wait(for: "the promotion of the replica") { (try? cluster[1].info("role")) == "master" }
         }
 
+        @Test("Sentinels that reject only PING from each other get a warning, and still fail over", .tags(.long))
+        func pingDenied() async throws {
+            try await withUsers(TestServer.executable) { cluster in
+                for sentinel in cluster.sentinels { try sentinel.execute("ACL", "SETUSER", "peer", "-ping") }
+                try await wait(for: "the Sentinels to mark each other as down") {
+                    cluster.sentinels.allSatisfy { $0.log.ranges(of: "+sdown sentinel").count >= 2 }
+                }
+                let report = try await scan(cluster)
+                #expect(report.findings(of: "sentinel/peer-refused").map(\.severity) == ["warning"])
+                #expect(report.findings.filter { $0.severity == "error" }.map(\.rule) == [])
+                try await killMaster(of: cluster)
+                try await waitForPromotion(in: cluster)
+            }
+        }
+
         @Test("minimal permissions cause no finding", .tags(.long), arguments: ServerExecutable.sample)
         func minimalPermissions(server: ServerExecutable) async throws {
             try await withUsers(server.path) { cluster in
