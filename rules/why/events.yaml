@@ -36,8 +36,8 @@ promoted:
     WHERE i.votes_asked > 0 AND i.my_epoch = i.current_epoch AND NOT EXISTS (SELECT 1 FROM log_event AS l WHERE l.node
       = i.node AND l.kind = 'election-won')
   text:
-    en: "{node} won the latest failover election (epoch {epoch}); see its log for the time"
-    zh: "{node} 赢得了最近一次选举（纪元 {epoch}）；时间见它的日志"
+    en: "{node} probably won the latest failover election (epoch {epoch}); see its log for the time"
+    zh: "{node} 很可能赢得了最近一次选举（纪元 {epoch}）；时间见它的日志"
 
 promoted-in-log:
   sql: |

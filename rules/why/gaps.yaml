@@ -21,15 +21,15 @@ reset:
   sql: SELECT GROUP_CONCAT(node, ', ') AS nodes FROM measurement_gap WHERE reason = 'reset' GROUP BY reason
   text:
     en: >-
-      The load of {nodes} is unknown, because CONFIG RESETSTAT reset the counters during each attempt. Pause the job
-      that resets them, or use a shorter --for.
-    zh: "{nodes} 的负载未知：每次测量期间它的计数器都被重置（CONFIG RESETSTAT）。请暂停重置它们的程序，或者缩短 --for。"
+      The load of {nodes} is unknown, because the counters were reset during each attempt. Pause any job that runs
+      CONFIG RESETSTAT, or use a shorter --for.
+    zh: "{nodes} 的负载未知：每次测量期间它的计数器都被重置。如果有任务在运行 CONFIG RESETSTAT，请暂停它，或者缩短 --for。"
 
 too-many-clients:
   sql: SELECT GROUP_CONCAT(node, ', ') AS nodes FROM measurement_gap WHERE reason = 'too_many_clients' GROUP BY reason
   text:
-    en: The clients of {nodes} were not listed, because CLIENT LIST would stall a server with over 10,000 connections.
-    zh: "没有列出 {nodes} 的客户端：连接数超过 10,000，CLIENT LIST 会让它停顿。"
+    en: The clients of {nodes} were not listed, because CLIENT LIST can stall a server with over 10,000 connections.
+    zh: "没有列出 {nodes} 的客户端：连接数超过 10,000，CLIENT LIST 可能让它停顿。"
 
 refused:
   sql: |

@@ -29,6 +29,10 @@ package struct Answer: Sendable {
         package let options: [String]
         /// The row of the query that its texts are filled from.
         package var row: ResultRow?
+        /// The findings that make an open cause more likely.
+        package var suggestingFindings: [Finding] = []
+        /// Whether the message names this cause, so that its fix is shown even if no fact confirms the cause.
+        package var isImplied = false
     }
 
     /// Something that happened shortly before.
@@ -47,6 +51,10 @@ package struct Answer: Sendable {
     package let language: Language
     /// Causes in the order confirmed, possible with evidence, possible, ruled out; the likeliest first in each group.
     package var causes: [Cause]
+    /// The problems of the scan that are neither among the causes nor a repetition of the message.
+    package var otherProblems: [Problem] = []
+    /// The scan's first problem, if it is critical and no cause is confirmed.
+    package var urgentProblem: Problem?
     /// The oldest first.
     package var events: [Event] = []
     /// The values of the settings that affect the symptom, such as `cluster-node-timeout 5000`.

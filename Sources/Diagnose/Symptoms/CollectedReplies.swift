@@ -33,11 +33,12 @@ struct CollectedReplies {
         guard collectors.isSuperset(of: needed.map(\.rawValue)) else { return candidate.check }
         if let remaining = candidate.remainingCheck { return remaining }
         guard let command = asked.first?.name else { return candidate.check }
+        // Rules cover only some of what a reply can show, so the reply may still show the cause.
         let text =
             hasEvidence
             ? language.localized("To see whether this coincides with the error, record when it begins and ends:")
             : language.localized(
-                "rcdoctor found no sign of this in \(command). If the problem is intermittent, record it:"
+                "rcdoctor has read \(command), but could not confirm this cause. If the problem is intermittent, record it:"
             )
         return [AdviceStep(text, kind: .rcdoctor, arguments: ["watch", "{seed}"])]
     }

@@ -53,7 +53,7 @@ package struct Complaint: Sendable {
 
     /// Nil if no symptom is found in the text.
     ///
-    /// Libraries wrap the errors of servers and of the system, so the innermost kind wins, then a message that proves
+    /// Libraries wrap the errors of servers and of the system, so the innermost kind wins, then a message that names
     /// its cause, and then the longest phrase.
     package init?(_ pasted: String, book: SymptomBook) {
         let text = PastedText(pasted)
@@ -72,8 +72,8 @@ package struct Complaint: Sendable {
         let counts = Dictionary(grouping: hits, by: \.pattern.text).mapValues(\.count)
         func score(_ hit: Hit) -> (Int, Int, Int, Int, Int) {
             let isDominant = counts[hit.pattern.text, default: 0] >= Self.dominantMatchCount
-            let provesCause = !hit.symptom.provenCandidates.isEmpty
-            return (isDominant ? 1 : 0, hit.rank, provesCause ? 1 : 0, hit.pattern.weight, hit.match.range.lowerBound)
+            let namesCause = !hit.symptom.impliedCandidates.isEmpty
+            return (isDominant ? 1 : 0, hit.rank, namesCause ? 1 : 0, hit.pattern.weight, hit.match.range.lowerBound)
         }
         guard let best = hits.max(by: { score($0) < score($1) }) else { return nil }
         // Neither the Kubernetes DNS suffix nor "Sentinel cluster" refers to a Redis cluster.
@@ -96,6 +96,11 @@ package struct Complaint: Sendable {
             consume(match.fields, text: text)
         }
         host = address?.host ?? host
+    }
+
+    /// Whether a line contains one of the messages of the symptom.
+    func isRepeated(in line: String) -> Bool {
+        !Self.hits(symptom.messagePatterns + [pattern], of: symptom, in: PastedText(line)).isEmpty
     }
 
     private static func hits(

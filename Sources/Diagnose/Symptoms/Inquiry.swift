@@ -8,7 +8,8 @@ package import Rules
 
 /// Checks each possible cause of a complaint against the facts and findings of an examination.
 ///
-/// Only a fact that contradicts a candidate rules it out; the absence of a finding never does.
+/// Only a fact that contradicts a candidate rules it out; the absence of a finding never does. The message never confirms
+/// a candidate, and neither does a finding that only repeats the message.
 package struct Inquiry {
     /// What queries can use as `:name`, and texts as `{name}`; NULL where it is not known.
     static let parameters = [
@@ -22,6 +23,8 @@ package struct Inquiry {
     private struct Support {
         var evidence: [Evidence] = []
         var findings: [Finding] = []
+        /// Findings that only repeat the message; they neither confirm a cause nor keep it from being ruled out.
+        var repetitions: [Finding] = []
         /// The first row of a query; texts may use its columns.
         var row: ResultRow?
 
@@ -37,6 +40,9 @@ package struct Inquiry {
     private let language: Language
     private var values: [String: RuleScalar] = [:]
     private var findings: [Finding] = []
+    private var problems: [Problem] = []
+    /// The IDs of the findings whose only evidence is the message.
+    private var repetitions: Set<String> = []
     /// The members that did not respond, by role.
     private var unreachableByRole: [String: [String]] = [:]
     private var labels = NodeLabels()
@@ -48,7 +54,7 @@ package struct Inquiry {
     private var observations: [Note] = []
     private var failures: [String] = []
 
-    /// Without facts, all candidates are open, except those that the message itself proves.
+    /// Without facts, all candidates are open.
     package init(_ complaint: Complaint, book: SymptomBook, language: Language) {
         self.complaint = complaint
         self.book = book
@@ -69,7 +75,13 @@ package struct Inquiry {
         connection = try RuleConnection(store)
         labels = diagnosis.labels
         findings = diagnosis.unmutedFindings
-        isLive = try store.run()?.kind == "live"
+        let kind = try store.run()?.kind
+        isLive = kind == "live"
+        repetitions = Set(findings.filter { repeatsMessage($0, hasOnlyText: kind == "pasted") }.map(\.id))
+        // Beside running nodes, a problem that only the message reports is not a result of the scan.
+        problems = diagnosis.problems.filter { problem in
+            !isLive || (problem.findings + problem.consequences).contains { !repetitions.contains($0.id) }
+        }
         if isLive { replies = try CollectedReplies(store) }
         let addresses = complaint.address.map(Self.spellings) ?? []
         let slot = complaint.slot
@@ -96,6 +108,13 @@ package struct Inquiry {
         values.merge(found.compactMapValues { $0.map(RuleScalar.text) }) { $1 }
     }
 
+    /// Whether all evidence of a finding is the message; the same words in a node's reply or a capture are a fact.
+    private func repeatsMessage(_ finding: Finding, hasOnlyText: Bool) -> Bool {
+        let quotations = finding.evidence.filter { hasOnlyText || $0.source.hasPrefix(InputFact.messageName) }
+        return !quotations.isEmpty && quotations.count == finding.evidence.count
+            && quotations.allSatisfy { complaint.isRepeated(in: $0.text) }
+    }
+
     /// The address, and for loopback the other ways to write it; no name is looked up.
     private static func spellings(of address: Endpoint) -> [String] {
         let loopback = HostKind.localhostSpellings
@@ -109,7 +128,7 @@ package struct Inquiry {
     package mutating func answer() throws -> Answer {
         observations = notes(.observations, rowsEach: 1)
         var checks: Set<[AdviceStep]> = []
-        let causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
+        var causes = complaint.symptom.candidates.compactMap { book.candidates[$0] }.compactMap {
             candidate -> Answer.Cause? in
             let cause = evaluate(candidate)
             if let own = candidate.topology, let reported = complaint.topology, own != reported, cause.evidence.isEmpty
@@ -120,11 +139,18 @@ package struct Inquiry {
             let isUnmeasured = candidate.summary != nil && cause.status == .open && cause.evidence.isEmpty
             return isUnmeasured && !checks.insert(candidate.check).inserted ? nil : cause
         }
+        let unlisted = problems(notAmong: causes)
+        let hints = Set(causes.flatMap(\.suggestingFindings).map(\.id))
+        causes += unlisted.filter { explainsSymptom($0, hints: hints) }.map(cause(from:))
         let load = try store.map(NodeLoad.all) ?? []
         let sorted = causes.enumerated().sorted {
             (rank(of: $0.element, given: load), $0.offset) < (rank(of: $1.element, given: load), $1.offset)
         }
         var answer = Answer(complaint: complaint, language: language, causes: sorted.map(\.element))
+        if answer.causes(.confirmed).isEmpty, problems.first?.worst == .critical {
+            answer.urgentProblem = problems.first
+        }
+        answer.otherProblems = problems(notAmong: causes).filter { $0.rule.id != answer.urgentProblem?.rule.id }
         answer.events = events()
         answer.settings = try settings()
         answer.load = load
@@ -135,13 +161,52 @@ package struct Inquiry {
         return answer
     }
 
+    /// Returns the problems whose root cause no cause shows; a confirmed cause shows the root cause of its findings.
+    private func problems(notAmong causes: [Answer.Cause]) -> [Problem] {
+        let confirming = Set(causes.flatMap(\.findings).map(\.id))
+        let quoted = confirming.union(causes.flatMap(\.suggestingFindings).map(\.id))
+        return problems.filter { problem in
+            !problem.findings.contains { quoted.contains($0.id) }
+                && !problem.consequences.contains { confirming.contains($0.id) }
+        }
+    }
+
+    /// Whether a problem breaks a function that the symptom depends on, or causes a finding that suggests a candidate.
+    ///
+    /// - Parameter hints: the IDs of the findings that suggest a candidate.
+    private func explainsSymptom(_ problem: Problem, hints: Set<String>) -> Bool {
+        (problem.findings + problem.consequences).contains { finding in
+            let breaksFunction = complaint.symptom.symptomOf.contains(where: finding.rule.breaks.contains)
+            return hints.contains(finding.id) || breaksFunction && finding.severity > .notice && fitsSlot(finding)
+        }
+    }
+
+    /// Makes a possible cause, named after its rule, from a problem that no candidate lists.
+    private func cause(from problem: Problem) -> Answer.Cause {
+        let text = language.localized("This problem can cause the symptom. A scan shows its evidence and its fix.")
+        let step = AdviceStep(text, kind: .rcdoctor, arguments: ["scan", "{seed}"])
+        return Answer.Cause(
+            name: problem.rule.id,
+            title: problem.rule.title,
+            status: .open,
+            evidence: problem.findings.prefix(Self.maxEvidence).map(Self.quote),
+            findings: [],
+            summary: nil,
+            check: adviser?([step], completed(nil)) ?? [],
+            fix: nil,
+            options: [],
+            suggestingFindings: problem.findings
+        )
+    }
+
     private func rank(of cause: Answer.Cause, given load: [NodeLoad]) -> Int {
         switch cause.status {
         case .confirmed: cause.findings.isEmpty || cause.findings.contains { $0.causedBy == nil } ? 0 : 1
-        case .open where observations.contains { $0.candidate == cause.name }: 2
-        case .open where !cause.evidence.isEmpty: 3
-        case .open: !load.isEmpty && book.candidates[cause.name]?.isMeasured == true ? 5 : 4
-        case .ruledOut: 6
+        case .open where cause.isImplied || observations.contains { $0.candidate == cause.name }: 2
+        case .open where cause.suggestingFindings.contains { $0.severity >= .error }: 3
+        case .open where !cause.evidence.isEmpty: 4
+        case .open: !load.isEmpty && book.candidates[cause.name]?.isMeasured == true ? 6 : 5
+        case .ruledOut: 7
         }
     }
 
@@ -161,25 +226,30 @@ package struct Inquiry {
         if isLive, !found.evidence.isEmpty {
             return cause(candidate, status: .confirmed, support: Support(evidence: found.evidence, row: found.row))
         }
-        if complaint.symptom.provenCandidates.contains(candidate.name) {
-            let message = Evidence(source: language.localized("the message"), text: complaint.pattern)
-            return cause(candidate, status: .confirmed, support: Support(evidence: [message]))
-        }
         var hints = support(candidate.suggestedBy, candidate: candidate)
         if let observation = observations.first(where: { $0.candidate == candidate.name }) {
             hints.evidence.insert(Evidence(source: language.localized("measured"), text: observation.text), at: 0)
             hints.row = observation.row
         }
-        if isLive, found.isEmpty {
+        let isImplied = complaint.symptom.impliedCandidates.contains(candidate.name)
+        if isImplied {
+            // The message may come from another server or an earlier time, so no fact rules out what it names.
+            hints.evidence.insert(Evidence(source: language.localized("the message"), text: complaint.pattern), at: 0)
+        } else if isLive, found.isEmpty {
             let against = support(
                 candidate.ruledOutBy + (hints.isEmpty ? candidate.unlikelyIf : []),
                 candidate: candidate
             )
             if !against.evidence.isEmpty { return cause(candidate, status: .ruledOut, support: against) }
         }
-        let fitting = (found.findings + hints.findings).filter { fits($0, candidate: candidate) }
+        let fitting = (found.findings + hints.findings + found.repetitions + hints.repetitions).filter {
+            fits($0, candidate: candidate)
+        }
         let evidence = found.evidence + fitting.map(Self.quote) + hints.evidence
-        return cause(candidate, status: .open, support: Support(evidence: evidence, row: found.row ?? hints.row))
+        var open = cause(candidate, status: .open, support: Support(evidence: evidence, row: found.row ?? hints.row))
+        open.suggestingFindings = fitting
+        open.isImplied = isImplied
+        return open
     }
 
     private static func quote(_ finding: Finding) -> Evidence {
@@ -192,6 +262,10 @@ package struct Inquiry {
             let roles = unreachableByRole.filter { $0.value.contains { finding.nodes.contains(NodeName($0)) } }
             if !roles.isEmpty, roles[role.rawValue] == nil { return false }
         }
+        return fitsSlot(finding)
+    }
+
+    private func fitsSlot(_ finding: Finding) -> Bool {
         guard let slot = complaint.slot else { return true }
         if let slots = finding.subjects.slots { return slots.contains(slot) }
         return finding.row["slot"]?.integer.map { $0 == Int64(slot) } ?? true
@@ -208,7 +282,10 @@ package struct Inquiry {
         var support = Support()
         for proof in proofs {
             switch proof {
-            case .finding(let id): support.findings += findings.filter { $0.rule.id == id }
+            case .finding(let id):
+                let matching = findings.filter { $0.rule.id == id }
+                support.findings += matching.filter { !repetitions.contains($0.id) }
+                support.repetitions += matching.filter { repetitions.contains($0.id) }
             case .query(let sql, let source, let text):
                 // Quote only the first query that returns rows; later ones are weaker evidence.
                 guard support.row == nil else { continue }

@@ -7,11 +7,15 @@ import Rules
 package struct SymptomCheck {
     private let book: SymptomBook
     private let rules: Set<String>
+    private let functions: Set<String>
     private let store: FactStore
     private let connection: RuleConnection
 
-    /// - Parameter rules: the ids of the rules that exist.
-    package init(_ book: SymptomBook, rules: Set<String>) throws {
+    /// - Parameters:
+    ///   - rules: the ids of the rules that exist.
+    ///   - dependencies: the functions that `symptom_of` may name.
+    package init(_ book: SymptomBook, rules: Set<String>, dependencies: Dependencies) throws {
+        functions = Set(dependencies.needs.keys)
         self.book = book
         self.rules = rules
         store = try FactStore()
@@ -39,15 +43,16 @@ package struct SymptomCheck {
             source: source
         )
         problems += names(
-            symptom.provenCandidates,
+            symptom.impliedCandidates,
             path: "proves",
             among: Set(symptom.candidates),
             what: "candidate",
             source: source
         )
-        for name in symptom.provenCandidates where book.candidates[name]?.fix == nil {
+        problems += names(symptom.symptomOf, path: "symptom_of", among: functions, what: "function", source: source)
+        for name in symptom.impliedCandidates where book.candidates[name]?.fix == nil {
             problems.append(
-                source.problem("proves", message: "'\(name)' is confirmed without a finding, so it needs a fix")
+                source.problem("proves", message: "'\(name)' is named by the message, so it needs a fix")
             )
         }
         for (index, name) in symptom.candidates.enumerated() {

@@ -147,7 +147,9 @@ import Testing
         for (key, lines) in [(wrong, [1]), (right, [])] {
             let symptom = "candidates: [one]\ntitle: a\nkind: server\ntexts: [FROB]\nexamples: [FROB]\n\(key)"
             try book.add(symptom, file: "why/symptoms/ours.yaml")
-            #expect(try SymptomCheck(book, rules: []).problems.map(\.line) == lines)
+            #expect(
+                try SymptomCheck(book, rules: [], dependencies: StockRules.dependencies).problems.map(\.line) == lines
+            )
         }
     }
 
@@ -172,7 +174,7 @@ import Testing
             """
         try book.add(symptom, file: "why/symptoms/ours.yaml")
         try book.add(candidates, file: "why/candidates/ours.yaml")
-        let problems = try SymptomCheck(book, rules: []).problems
+        let problems = try SymptomCheck(book, rules: [], dependencies: StockRules.dependencies).problems
         #expect(problems.map(\.line) == [3, 4, 6, 7, 3, 4, 5], "\(problems)")
     }
 }

@@ -48,6 +48,43 @@ extension RealClusters {
             }
         }
 
+        @Test("a healthy cluster rules out a cause that only the message reports")
+        func messageBesideHealthyCluster() async throws {
+            try await TestCluster.withShared { cluster in
+                let run = try await cluster.doctor("why", "Waiting for the cluster to join", cluster.names[0])
+                #expect(run.exit == 2, "\(run.text)")
+                #expect(run.output.contains(/ruled out +bus-broken/), "\(run.text)")
+                #expect(!run.output.contains("network/bus-port-blocked"))
+            }
+        }
+
+        @Test("NOGOODSLAVE: s_down confirms that no replica is eligible, and the replica's fault is a candidate")
+        func frozenReplica() async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { cluster in
+                let sentinel = cluster.sentinels[0]
+                cluster[1].freeze()
+                defer { cluster[1].thaw() }
+                try await wait(for: "the replica to be s_down") { sentinel.log.contains("+sdown slave") }
+                let run = try await cluster.doctor("why", "NOGOODSLAVE", sentinel.name, "--no-host", "--format", "json")
+                let status = try candidates(run).status
+                #expect(status["sentinel-no-replica"] == "confirmed", "\(status)")
+                #expect(status["topology/node-unresponsive"] == "open", "\(status)")
+            }
+        }
+
+        @Test("only the master's slow log names the client of a replicated command")
+        func replicatedSlowCommand() async throws {
+            let settings = ["slowlog-log-slower-than 0"]
+            try await TestCluster.withDaemons(nodes: 2, settings: { _ in settings }) { cluster in
+                try cluster[0].askAll([["SADD", "set", "member"], ["WAIT", "1", "0"]])
+                _ = try await cluster.doctor("scan", cluster.names[0], "--no-host")
+                let sql = "SELECT node || '=' || COALESCE(client_host, 'none') FROM slow_entry WHERE command = 'sadd'"
+                let run = try await cluster.doctor("query", sql)
+                #expect(run.output.contains("\(cluster.names[0])=127.0.0.1"), "\(run.text)")
+                #expect(run.output.contains("\(cluster.names[1])=none"), "\(run.text)")
+            }
+        }
+
         @Test("a check asks for a reply only if rcdoctor could not read it")
         func remainingChecks() async throws {
             try await TestCluster.with(nodes: 3) { cluster in

@@ -70,8 +70,9 @@ bus-broken:
         LEFT JOIN cluster_info AS i ON i.node = n.node
         HAVING MIN(n.state = 'answered' AND COALESCE(n.known_nodes > 1 AND i.state = 'ok' AND i.slots_pfail = 0
           AND NOT EXISTS (SELECT 1 FROM blind_spot), 0))
+          AND MIN(n.node IN (SELECT node FROM collection WHERE collector = 'CLUSTER NODES' AND status = 'ok'))
       source: CLUSTER INFO, CLUSTER NODES
-      text: cluster_state:ok and all bus links connected on {nodes:plural(node)}
+      text: cluster_state:ok and no broken bus link found on {nodes:plural(node)}
   check:
     - text: Look for links that are disconnected. Each node must reach the bus port of all other nodes, by default the
         client port plus 10000.
@@ -103,6 +104,7 @@ views-disagree:
         HAVING MIN(n.state = 'answered' AND COALESCE(NOT EXISTS (SELECT 1 FROM slot_disagreement) AND NOT EXISTS
           (SELECT 1 FROM slot_conflict) AND NOT EXISTS (SELECT 1 FROM unknown_member) AND NOT EXISTS (SELECT 1 FROM
           slot_disowned), 0))
+          AND MIN(n.node IN (SELECT node FROM collection WHERE collector = 'CLUSTER NODES' AND status = 'ok'))
       source: CLUSTER NODES
       text: the same members and slot owners on {nodes:plural(node)}
   check:
@@ -133,6 +135,7 @@ slot-open:
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
         HAVING MIN(n.state = 'answered' AND COALESCE(NOT EXISTS (SELECT 1 FROM open_slot), 0))
+          AND MIN(n.node IN (SELECT node FROM collection WHERE collector = 'CLUSTER NODES' AND status = 'ok'))
       source: CLUSTER NODES
       text: "no open slot on {nodes:plural(node)}"
   check:
@@ -149,8 +152,8 @@ slot-open:
 redirect-not-followed:
   for: cluster
   title:
-    en: The client does not follow redirects, because its cluster mode or retries are disabled
-    zh: 客户端不跟随重定向：它没有使用集群模式，或不允许重试
+    en: The client does not follow redirects; its cluster mode or retries may be disabled
+    zh: 客户端不跟随重定向：它可能没有使用集群模式，或不允许重试
   confirmed_by:
     - sql: |
         SELECT e.node AS node, e.count AS count, :owner AS owner
@@ -201,7 +204,7 @@ readonly-per-connection:
         WHERE (s.command GLOB '*get*' OR s.command GLOB '*range*' OR s.command IN ('exists', 'smembers', 'ttl'))
         GROUP BY n.node
       source: "{node} INFO commandstats"
-      text: this replica received READONLY {calls:plural(time)}, but still redirected {rejected:plural(read)}
+      text: this replica received READONLY {calls:plural(time)}, and rejected {rejected:plural(read)}
   ruled_out_by:
     - *no_cluster
     - sql: |
@@ -209,8 +212,9 @@ readonly-per-connection:
         FROM node AS n
         LEFT JOIN command_stat AS s ON s.node = n.node AND s.command = 'readonly'
         HAVING MIN(n.state = 'answered' AND COALESCE(s.node IS NULL, 0))
+          AND MIN(n.node IN (SELECT o.node FROM command_stat AS o))
       source: INFO commandstats
-      text: no READONLY since startup on {nodes:plural(node)}
+      text: no READONLY is counted on {nodes:plural(node)}
   check:
     - text: On the replica, check that the application's connections have the flag r, which allows reads.
       zh: 在从节点上确认应用的连接带有允许读取的 r 标志。
@@ -248,7 +252,7 @@ replica-redirects:
         HAVING MIN(n.state = 'answered' AND COALESCE((n.role = 'master' OR n.version_num >= 60200 AND e.node IS NULL),
           0))
       source: INFO errorstats
-      text: no replica has returned MOVED ({nodes:plural(node)} checked)
+      text: no MOVED is counted on any replica ({nodes:plural(node)} checked)
   check:
     - text: Check whether the node is a replica. A replica redirects all writes, and all reads unless the connection has
         sent READONLY.
@@ -297,7 +301,7 @@ stale-map:
           AND (:host = 'localhost' OR :host GLOB '*:*' OR :host NOT GLOB '*[^0-9.]*')
         HAVING COUNT(*) > 1
       source: CLUSTER NODES
-      text: the address in the error message ({address}) is not a cluster member
+      text: the address in the error message ({address}) matches no member that the scan found
   check:
     - text: If restarting the application helps, enable topology refresh in its library, and do not hard-code the
         address of a master.
@@ -306,8 +310,8 @@ stale-map:
 
 recent-failover:
   title:
-    en: Requests failed while a failover was in progress
-    zh: 发生过故障转移，期间客户端请求失败
+    en: A failover took place, during which requests can fail
+    zh: 发生过故障转移，期间请求可能失败
   confirmed_by: [topology/failover-churn, sentinel/failovers-often]
   suggested_by:
     - traffic/failover
@@ -327,7 +331,7 @@ recent-failover:
           1 FROM info AS f WHERE f.node = n.node AND f.field = 'second_repl_offset' AND f.value = '-1')
           AND COALESCE(i.votes_asked, 0) + COALESCE(i.votes_given, 0) = 0, 0))
       source: CLUSTER INFO
-      text: no failover election since startup (over an hour ago) on {nodes:plural(node)}
+      text: no votes are counted, and the uptime exceeds an hour, on {nodes:plural(node)}
   check:
     - text: Compare the time of the error with the failovers in the logs. Clients must keep retrying for longer than a
         failover takes.
@@ -379,8 +383,8 @@ recent-restart:
 back-before-timeout:
   for: cluster
   title:
-    en: The master restarted within cluster-node-timeout, so there was no failover
-    zh: 主节点在节点超时之前就恢复了，所以没有故障转移
+    en: The master restarted without a failover, probably within cluster-node-timeout
+    zh: 主节点重启了但没有发生故障转移，很可能在节点超时之前就已恢复
   confirmed_by:
     - sql: |
         SELECT n.node AS node, n.uptime_seconds AS uptime, n.node_timeout_ms AS node_timeout_ms, t.replica AS replica
@@ -392,7 +396,7 @@ back-before-timeout:
           * 1000)
       source: "{node} INFO, {replica} CLUSTER INFO"
       text: >-
-        the master restarted {uptime:duration} ago, and its replica never started an election (cluster-node-timeout
+        the master started {uptime:duration} ago, and its replica reports no vote requests (cluster-node-timeout
         {node_timeout_ms})
   suggested_by:
     - sql: |
@@ -404,7 +408,7 @@ back-before-timeout:
         WHERE n.uptime_seconds < 86400
       source: "{node} INFO, {replica} CLUSTER INFO"
       text: >-
-        the master restarted {uptime:duration} ago, and its replica never started an election (cluster-node-timeout
+        the master started {uptime:duration} ago, and its replica reports no vote requests (cluster-node-timeout
         {node_timeout_ms})
   ruled_out_by:
     - *no_cluster
@@ -426,8 +430,8 @@ back-before-timeout:
 node-timeout-short:
   for: cluster
   title:
-    en: Nodes stall for longer than cluster-node-timeout
-    zh: 节点超时比节点的停顿时间还短
+    en: cluster-node-timeout leaves too little room for stalls
+    zh: 节点超时太短，难以容忍停顿
   confirmed_by:
     - config/node-timeout-too-low
     - clients/event-loop-blocked
@@ -523,7 +527,7 @@ nothing-promotes:
         FROM node AS n
         HAVING MIN(n.state = 'answered' AND COALESCE(n.cluster_enabled = 0 AND n.role <> 'sentinel', 0))
       source: INFO
-      text: "cluster_enabled:0 and no Sentinel on {nodes:plural(node)}"
+      text: "cluster_enabled:0 on {nodes:plural(node)}, and no Sentinel was found"
   ruled_out_by:
     - sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MIN(cluster_enabled) = 1
       source: INFO cluster
@@ -551,8 +555,8 @@ node-timeout-long:
 
 node-not-empty:
   title:
-    en: A node still has keys or cluster state from a previous cluster
-    zh: 节点还保留着以前集群的状态或键
+    en: A node already has keys or cluster state
+    zh: 节点已经有键或集群状态
   confirmed_by:
     - slots/slot-already-busy
     - sql: |
@@ -618,8 +622,8 @@ cli-too-old:
 # redis-cli 8.8.0 looks up an ID only among the nodes that it can connect to.
 tool-skips-dead-node:
   title:
-    en: The node is down, and redis-cli only recognizes the IDs of running nodes
-    zh: 该节点已宕机，而 redis-cli 只能找到正在运行的节点
+    en: A node does not respond, and redis-cli only recognizes the IDs of nodes that respond
+    zh: 有节点没有应答，而 redis-cli 只能找到有应答的节点
   confirmed_by:
     - sql: SELECT node, id FROM member WHERE answered = 0 AND fail_votes + pfail_votes + disconnected_votes > 0
       source: CLUSTER NODES
@@ -685,8 +689,8 @@ setslot-waits:
 tryagain-retries:
   for: cluster
   title:
-    en: The client keeps retrying a request whose keys are split by a slot migration
-    zh: 请求中的键因槽迁移而分散在两个节点，客户端不断重试
+    en: A slot migration splits the keys of requests, which the client may keep retrying
+    zh: 请求中的键因槽迁移而分散在两个节点，客户端可能不断重试
   measured: true
   confirmed_by:
     - sql: |
@@ -701,7 +705,7 @@ tryagain-retries:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'TRYAGAIN'
         HAVING MIN(n.state = 'answered' AND n.version_num >= 60200 AND e.node IS NULL)
       source: INFO errorstats
-      text: no TRYAGAIN since startup on {nodes:plural(node)}
+      text: no TRYAGAIN is counted on {nodes:plural(node)}
   check:
     - text: Check whether a reshard was running at that time.
       zh: 检查当时是否正在迁移槽。

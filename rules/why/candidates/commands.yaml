@@ -4,7 +4,11 @@ keys-in-several-slots:
   title:
     en: A command, transaction or script uses keys in different slots
     zh: 一条命令、一个事务或脚本用到了多个槽的键
-  confirmed_by: [clients/crossslot-errors]
+  confirmed_by:
+    - clients/crossslot-errors
+    - sql: SELECT node, count FROM error_stat WHERE error = 'CROSSSLOT' ORDER BY count DESC
+      source: "{node} INFO errorstats"
+      text: "errorstat_CROSSSLOT:count={count}"
   check:
     - text: Set KEY_NAME to each key in turn, and compare the slots.
       zh: 查出每个键（KEY_NAME）所在的槽并比较。
@@ -70,7 +74,7 @@ server-too-old:
 
 is-a-sentinel:
   title:
-    en: The client connects to a Sentinel instead of a data node
+    en: The address belongs to a Sentinel instead of a data node
     zh: 该地址是 Sentinel，它不存储数据
   confirmed_by:
     - sql: |
@@ -118,7 +122,12 @@ script-not-loaded:
   title:
     en: The script or function is not loaded on the node
     zh: 节点上没有该脚本或函数
-  confirmed_by: [clients/script-not-loaded, clients/functions-drift]
+  confirmed_by:
+    - clients/script-not-loaded
+    - clients/functions-drift
+    - sql: SELECT node, count FROM error_stat WHERE error = 'NOSCRIPT' ORDER BY count DESC
+      source: "{node} INFO errorstats"
+      text: "errorstat_NOSCRIPT:count={count}"
   check:
     - text: Set SCRIPT_SHA to the script's SHA1 digest, and check whether the node has the script. Each node has its own
         script cache, which is lost in a restart or failover.
@@ -134,6 +143,10 @@ wrong-type:
   title:
     en: The key has a different type than the command expects
     zh: 键的类型与命令不符
+  confirmed_by:
+    - sql: SELECT node, count FROM error_stat WHERE error = 'WRONGTYPE' ORDER BY count DESC
+      source: "{node} INFO errorstats"
+      text: "errorstat_WRONGTYPE:count={count}"
   check:
     - text: Set KEY_NAME to the key, and check its type.
       zh: 查看该键（KEY_NAME）的类型。

@@ -2,8 +2,8 @@
 
 seed-down:
   title:
-    en: No server is listening at the seed address
-    zh: 种子地址上没有进程监听
+    en: The seed address refuses connections
+    zh: 种子地址拒绝连接
   confirmed_by:
     - sql: |
         SELECT r.node AS node, COALESCE(r.detail, r.result) AS detail
@@ -336,7 +336,7 @@ other-servers:
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NOT NULL,
           0))
       source: INFO errorstats
-      text: no {error} since startup on {nodes:plural(node)}
+      text: no {error} is counted on {nodes:plural(node)}
   check:
     - text: Print the host and port that the running application uses. If no address is configured, most libraries
         fall back to localhost:6379.
@@ -372,8 +372,8 @@ two-clusters:
 
 not-a-cluster:
   title:
-    en: A cluster client connects to servers that are not in cluster mode
-    zh: 集群客户端连接的是普通服务器
+    en: A server is not in cluster mode, which a cluster client requires
+    zh: 服务器没有启用集群客户端所需的集群模式
   confirmed_by:
     - topology/member-not-in-cluster-mode
     - sql: |
@@ -545,8 +545,8 @@ idle-timeout:
 
 idle-dropped:
   title:
-    en: A firewall, NAT or load balancer drops idle connections
-    zh: 防火墙、NAT 或负载均衡器丢弃了空闲连接
+    en: Connections are dropped on the way, possibly by a firewall, NAT or load balancer
+    zh: 连接在途中被丢弃，可能是防火墙、NAT 或负载均衡器所为
   confirmed_by: [traffic/forged-resets, traffic/dead-peer]
   suggested_by:
     - sql: |
@@ -655,8 +655,8 @@ client-closed:
 
 client-ports:
   title:
-    en: The application's host has run out of ports or file descriptors
-    zh: 应用所在的主机耗尽了端口或文件描述符
+    en: The application opens many connections, which can exhaust its ports or file descriptors
+    zh: 应用打开了大量连接，可能耗尽端口或文件描述符
   confirmed_by: [clients/connection-churn]
   suggested_by: [clients/idle-connection-leak]
   check:
@@ -673,8 +673,8 @@ client-ports:
 sentinel-trouble:
   for: replication
   title:
-    en: The Sentinels do not return a master address that the application can reach
-    zh: Sentinel 给不出应用能访问的主节点
+    en: The Sentinels have a fault that can keep them from returning a reachable master
+    zh: Sentinel 存在故障，可能给不出可访问的主节点
   confirmed_by:
     - sentinel/address-wrong
     - sentinel/loopback-address
@@ -706,8 +706,8 @@ sentinel-trouble:
 sentinel-full:
   for: replication
   title:
-    en: A Sentinel, rather than a data node, has reached maxclients
-    zh: 达到 maxclients 的是 Sentinel，而不是服务器
+    en: A Sentinel has rejected connections, probably at maxclients
+    zh: 有 Sentinel 拒绝过连接，很可能是达到了 maxclients
   confirmed_by:
     - sql: |
         SELECT i.node, i.value FROM info AS i JOIN sentinel AS s ON s.node = i.node

@@ -171,8 +171,8 @@ fsync-stalls:
 
 cpu-limit:
   title:
-    en: A node is throttled at its CPU limit
-    zh: 节点达到 CPU 限额而被限流
+    en: A node with a CPU limit stalls under load
+    zh: 有 CPU 限额的节点在负载下停顿
   confirmed_by:
     - sql: |
         SELECT p.node AS node, COALESCE(h.processor_limit, c.processor_limit) AS percent, p.stalls AS stalls,
@@ -188,8 +188,8 @@ cpu-limit:
       source: "PING to {node}"
       text: "{stalls:plural(stall)}, the longest {worst_ms} ms"
   summary:
-    en: "{node} stalled for up to {worst_ms} ms, because the load exceeds its CPU limit ({percent}% of one CPU)."
-    zh: "{node} 最长停顿 {worst_ms} 毫秒：客户端的需求超过了它的限额，即单个 CPU 的 {percent}%。"
+    en: "{node} stalled for up to {worst_ms} ms, probably because of its CPU limit ({percent}% of one CPU)."
+    zh: "{node} 最长停顿 {worst_ms} 毫秒，很可能是因为它的 CPU 限额，即单个 CPU 的 {percent}%。"
   check: *again
   fix:
     - text: Raise or remove the node's CPU limit.
@@ -197,7 +197,7 @@ cpu-limit:
 
 waiting-stalls:
   title:
-    en: A node stalls while waiting for CPU time, swap or the network
+    en: A node stalls without doing any work
     zh: 节点停顿，却没有在工作
   confirmed_by:
     - sql: |
@@ -212,9 +212,9 @@ waiting-stalls:
       text: "{part}: {amount} ms; {stalls:plural(stall)}"
   summary:
     en: >-
-      {node} stalled for up to {worst_ms} ms. Over {seconds} s, it spent {percent}% of its busy time waiting for a CPU,
-      for swap or for the network.
-    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内它在等待 CPU、换页或网络，占繁忙时间的 {percent}%。"
+      {node} stalled for up to {worst_ms} ms. Over {seconds} s, it spent {percent}% of its busy time waiting, possibly
+      for a CPU, for swap or for the network.
+    zh: "{node} 最长停顿 {worst_ms} 毫秒：{seconds} 秒内等待占繁忙时间的 {percent}%，可能是在等 CPU、换页或网络。"
   check: *again
   fix:
     - text: No command accounts for this time. Check the node's host for CPU limits, swapping and competing processes.
@@ -275,8 +275,8 @@ costly-command:
 
 connection-flood:
   title:
-    en: A client opens a connection for each request
-    zh: 某个客户端为每个请求新建连接
+    en: Clients open many connections, possibly one for each request
+    zh: 客户端大量新建连接，可能每个请求一个
   confirmed_by:
     - sql: |
         SELECT s.*, s.amount * 1000 / p.window_ms AS rate
@@ -325,8 +325,8 @@ saturated:
 
 buffers-take-memory:
   title:
-    en: A client does not read its replies, so its buffers fill the memory
-    zh: 某个客户端不读取发给它的数据
+    en: The buffers of one client use a large share of the memory
+    zh: 某个客户端的缓冲区占用了大量内存
   confirmed_by:
     - sql: |
         SELECT s.*, g.seconds_left AS seconds_left
@@ -402,8 +402,9 @@ connections-leak:
     zh: "{node} 在 {seconds} 秒内增加了 {amount:number} 个连接{who}，总共允许 {maximum:number} 个{time_left}。"
   check: *again
   fix:
-    - text: Unless that client has just started, it leaks connections. Close them after use, and limit its pool.
-      zh: 除非该客户端刚刚启动，否则它在泄漏连接。用完后关闭连接，并限制连接池的大小。
+    - text: Unless that client has just started, it probably leaks connections. Close them after use, and limit its
+        pool.
+      zh: 除非该客户端刚刚启动，否则它很可能在泄漏连接。用完后关闭连接，并限制连接池的大小。
 
 connections-held:
   title:
@@ -429,8 +430,8 @@ connections-held:
   check: *again
   fix:
     - text: >-
-        The client leaks connections, or its pool is too large. Close connections after use, and limit the pool size.
-      zh: 该客户端泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
+        The client may leak connections, or its pool may be too large. Close connections after use, and limit the pool.
+      zh: 该客户端可能泄漏连接，或者连接池太大：用完后关闭连接，并限制连接池的大小。
 
 queue-unread:
   title:
@@ -493,8 +494,8 @@ queue-grows:
       {seconds} 秒内增加 {growth:number} 项。"
   check: *again
   fix:
-    - text: Add workers, or find what has made them slower.
-      zh: 增加 worker，或者查明它们为什么变慢。
+    - text: Add workers, or check whether they have become slower.
+      zh: 增加 worker，或者查看它们是否变慢了。
     - *names
 
 group-unread:
@@ -562,8 +563,8 @@ group-unacknowledged:
 
 consumer-dead:
   title:
-    en: A consumer has stopped, and no other consumer claims its pending entries
-    zh: 某个消费者已停止，它的待确认条目无人认领
+    en: A consumer is idle, and no other consumer claims its pending entries
+    zh: 某个消费者处于空闲状态，它的待确认条目无人认领
   confirmed_by:
     - sql: |
         SELECT q.*, 1 AS has_keys FROM queue AS q
@@ -582,9 +583,9 @@ consumer-dead:
       text: *held
   summary:
     en: >-
-      A consumer in a group{which_group} has stopped reading its stream{which_keys} in database {database} on {node}.
+      A consumer in a group{which_group} is not reading its stream{which_keys} in database {database} on {node}.
       The consumer has left {held:plural(entry|entries)} pending for up to {held_seconds:duration}.
-    zh: "{node} 的数据库 {database} 中，流{which_keys} 的消费者组{which_group} 有一个消费者已停止：\
+    zh: "{node} 的数据库 {database} 中，流{which_keys} 的消费者组{which_group} 有一个消费者没有在读取：\
       它持有 {held:number} 项，最长已有 {held_seconds:duration}。"
   check: *again
   fix:

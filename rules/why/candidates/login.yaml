@@ -4,8 +4,8 @@
 
 wrong-password:
   title:
-    en: The application sends the wrong password
-    zh: 应用发送的密码错误
+    en: A client sends the wrong password
+    zh: 有客户端发送了错误的密码
   confirmed_by:
     - sql: |
         SELECT l.node AS node, l.user AS user, l.client_host AS client, l.count AS count,
@@ -55,7 +55,7 @@ wrong-password:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no WRONGPASS since startup on {nodes:plural(node)}
+      text: no WRONGPASS is counted on {nodes:plural(node)}
   check:
     - text: "Set APP_USER to the application's user name, and try to authenticate with its password. In a URI,
         characters such as @, : and # must be percent-encoded."
@@ -124,7 +124,7 @@ user-missing:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no WRONGPASS since startup on {nodes:plural(node)}
+      text: no WRONGPASS is counted on {nodes:plural(node)}
   check:
     - text: Check that the user exists on every node. Users are not replicated.
       zh: 确认每个节点上都有该用户。用户不会被复制。
@@ -141,8 +141,8 @@ user-missing:
 
 password-as-user:
   title:
-    en: The application sends its password as the user name
-    zh: 应用把密码当作用户名发送
+    en: A client sends its password as the user name
+    zh: 有客户端把密码当作用户名发送
   confirmed_by:
     - sql: |
         SELECT l.node AS node, l.client_host AS client, l.count AS count, CAST(l.age_seconds AS INTEGER) AS ago
@@ -168,7 +168,7 @@ password-as-user:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'WRONGPASS'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no WRONGPASS since startup on {nodes:plural(node)}
+      text: no WRONGPASS is counted on {nodes:plural(node)}
   check:
     - text: Check the application's URI. In redis://PASSWORD@HOST, many libraries treat the password as a user name.
       zh: 查看应用的 URI：写成 redis://PASSWORD@HOST 时，很多客户端库会把密码当作用户名。
@@ -182,6 +182,10 @@ no-password:
   title:
     en: The server requires a password, but the application does not send one
     zh: 服务器要求密码，而应用没有发送
+  confirmed_by:
+    - sql: SELECT node, count FROM error_stat WHERE error = 'NOAUTH' AND :symptom = 'no-auth' ORDER BY count DESC
+      source: "{node} INFO errorstats"
+      text: "errorstat_NOAUTH:count={count}"
   suggested_by:
     - sql: |
         SELECT e.node AS node, e.count AS count
@@ -208,7 +212,7 @@ no-password:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOAUTH'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no NOAUTH since startup on {nodes:plural(node)}
+      text: no NOAUTH is counted on {nodes:plural(node)}
   check:
     - text: Check whether the password is set for all nodes of the client, not only in the URI of the seed.
       zh: 确认密码对客户端连接的所有节点都生效，而不只是写在种子节点的 URI 中。
@@ -266,6 +270,10 @@ password-not-set:
   title:
     en: The application sends a password, but no password is set on the server
     zh: 应用发送了密码，而服务器没有设置密码
+  confirmed_by:
+    - sql: SELECT node FROM node WHERE seed = 1 AND auth_required = 0 AND :symptom = 'auth-without-password'
+      source: "connect to {node}"
+      text: no password is required
   suggested_by:
     - sql: |
         SELECT s.node AS node, s.failed AS failed
@@ -286,8 +294,9 @@ password-not-set:
         FROM node AS n
         LEFT JOIN command_stat AS s ON s.node = n.node AND s.command = 'auth'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND COALESCE(s.failed, 0) = 0, 0))
+          AND MIN(n.node IN (SELECT o.node FROM command_stat AS o))
       source: INFO commandstats
-      text: "AUTH has never failed on {nodes:plural(node)}"
+      text: "no failed AUTH is counted on {nodes:plural(node)}"
   check:
     - text: Check whether the application has a password, even an empty one, in its settings.
       zh: 查看应用的配置中是否有密码（空密码也算）。
@@ -341,7 +350,7 @@ permission-missing:
         LEFT JOIN error_stat AS e ON e.node = n.node AND e.error = 'NOPERM'
         HAVING MIN(n.state = 'answered' AND COALESCE(n.version_num >= 60200 AND e.node IS NULL AND :error IS NULL, 0))
       source: INFO errorstats
-      text: no NOPERM since startup on {nodes:plural(node)}
+      text: no NOPERM is counted on {nodes:plural(node)}
   check:
     - text: Check what was refused, or repeat this command with the options --as-user and --library.
       zh: 查看被拒绝的操作，或加上 --as-user 和 --library 选项重新运行本命令。

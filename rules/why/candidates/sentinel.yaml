@@ -30,6 +30,11 @@ sentinel-no-replica:
   confirmed_by:
     - sentinel/no-replica-to-promote
     - sentinel/replica-address-wrong
+    - sql: |
+        SELECT node, name, GROUP_CONCAT(replica, ', ') AS replicas
+        FROM sentinel_replica GROUP BY node, name HAVING MIN(down) = 1
+      source: "{node} SENTINEL REPLICAS {name}"
+      text: "every replica is s_down ({replicas})"
   ruled_out_by:
     - *in_cluster
   check:
@@ -39,6 +44,10 @@ sentinel-no-replica:
         已完成同步且 slave-priority 大于 0 的从节点。"
       on: SENTINEL_ADDRESS
       run: SENTINEL REPLICAS {MASTER_NAME}
+  fix:
+    - text: A failover needs a replica that replies to the Sentinels. Scan the servers to find out why none does.
+      zh: 故障转移需要一个能应答 Sentinel 的从节点。请扫描这些服务器，查明为什么没有从节点应答。
+      rcdoctor: scan {seed}
 
 sentinel-refused:
   for: replication
@@ -66,8 +75,8 @@ sentinel-refused:
 sentinel-stalls:
   for: replication
   title:
-    en: A Sentinel has stalled and entered TILT mode, so it takes no action
-    zh: Sentinel 出现停顿，不采取任何行动（TILT）
+    en: A Sentinel has entered TILT mode, in which it takes no action
+    zh: Sentinel 进入了 TILT 模式，期间不采取任何行动
   confirmed_by:
     - sentinel/tilt
   ruled_out_by:
@@ -80,8 +89,8 @@ sentinel-stalls:
 sentinel-impatient:
   for: replication
   title:
-    en: The master stalls for longer than down-after-milliseconds
-    zh: down-after-milliseconds 比主节点的停顿还短
+    en: down-after-milliseconds leaves too little room for stalls of the master
+    zh: down-after-milliseconds 太短，难以容忍主节点的停顿
   confirmed_by:
     - sentinel/down-after-too-short
   ruled_out_by:

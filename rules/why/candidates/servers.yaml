@@ -20,8 +20,8 @@ node-frozen:
 
 node-pauses:
   title:
-    en: A node stalls for longer than the client's timeout
-    zh: 节点的停顿时间超过了客户端的等待时间
+    en: A node stalls, possibly for longer than the client's timeout
+    zh: 节点出现停顿，可能超过客户端的超时时间
   measured: true
   confirmed_by:
     - traffic/server-stall
@@ -181,8 +181,8 @@ network-slow:
 
 blocking-command:
   title:
-    en: A blocking command waits for longer than the socket timeout
-    zh: 阻塞命令的等待时间超过了套接字超时
+    en: A blocking command can wait for longer than the socket timeout
+    zh: 阻塞命令的等待时间可能超过套接字超时
   confirmed_by: [clients/wait-for-missing-replicas]
   suggested_by:
     - sql: |
@@ -328,8 +328,8 @@ memory-wasted:
 
 machine-memory:
   title:
-    en: The host has too little memory
-    zh: 主机内存不足
+    en: The host has run out of memory, or can run out
+    zh: 主机内存已经不足，或可能耗尽
   confirmed_by: [host/killed-for-memory, memory/swapped-out, memory/maxmemory-over-ram, memory/maxmemory-unset]
   suggested_by: [memory/cow-oom-risk, host/overcommit-off]
   check:
@@ -361,7 +361,7 @@ save-fails:
         LEFT JOIN persistence AS p ON p.node = n.node
         HAVING MIN(n.state = 'answered' AND COALESCE(p.save_status = 'ok' AND p.aof_write_status = 'ok', 0))
       source: INFO persistence
-      text: the last RDB and AOF writes succeeded on {nodes:plural(node)}
+      text: no failed RDB or AOF write is reported on {nodes:plural(node)}
   check:
     - text: Look in the server's log for the cause, such as a full disk, an unwritable directory or a failed fork.
       zh: 在服务器日志中查找原因，例如磁盘已满、目录不可写或 fork 失败。
@@ -516,8 +516,8 @@ link-down:
 
 replica-lags:
   title:
-    en: A replica can't keep up with its master's writes
-    zh: 从节点应用写入的速度跟不上
+    en: A replica lags behind its master, or has different data
+    zh: 从节点落后于主节点，或数据不一致
   confirmed_by: [replication/replica-lagging, replication/copy-differs]
   check:
     - text: Compare the offsets on the master. Replication is asynchronous, so an application that must read its own
@@ -566,7 +566,7 @@ flushed:
     - sql: |
         SELECT node, command, calls FROM command_stat WHERE command IN ('flushall', 'flushdb') AND calls > 0
       source: "{node} INFO commandstats"
-      text: "{command}: {calls:plural(call)} since startup"
+      text: "{command}: {calls:plural(call)}"
   unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes

@@ -19,6 +19,7 @@ tells:
   - "further information: {address}"
   - "timed out: {address}"
   - "ms: {address}"
+symptom_of: [connections, responses]
 candidates:
   - seed-down
   - seed-name

@@ -1,6 +1,6 @@
 title:
-  en: The server rejects writes because it can't save to disk (MISCONF)
-  zh: 服务器因无法保存而拒绝写入（MISCONF）
+  en: The server can't save to disk, and may reject writes (MISCONF)
+  zh: 服务器无法保存，可能拒绝写入（MISCONF）
 kind: server
 error: MISCONF
 texts:
@@ -11,6 +11,7 @@ texts:
   - background saving error
   - failed opening the RDB file
 words: [misconf, bgsave]
+symptom_of: [disk]
 candidates: [save-fails, machine-memory, other-servers]
 settings: [dir, stop-writes-on-bgsave-error]
 examples:

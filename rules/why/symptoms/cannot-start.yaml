@@ -3,6 +3,7 @@ title:
   zh: 集群客户端无法从任何种子节点读取槽映射表
 kind: library
 words: [can't start, cannot start, 无法启动]
+symptom_of: [connections, responses]
 candidates:
   - seed-down
   - seed-name

@@ -2,6 +2,7 @@ title:
   en: The client is closed or offline
   zh: 客户端已关闭或离线
 kind: library
+symptom_of: [sessions, process, network]
 candidates:
   - seed-down
   - master-down

@@ -5,6 +5,7 @@ kind: server
 error: CLUSTERDOWN
 texts: [CLUSTERDOWN, the cluster is down, "cluster_state:fail"]
 words: [clusterdown, cluster down, 集群宕机, 集群不可用, 集群下线]
+symptom_of: [service]
 candidates:
   - slots-uncovered
   - master-down

@@ -29,6 +29,7 @@ tells:
   - "further information: {address}"
   - "timed out: {address}"
   - "ms: {address}"
+symptom_of: [connections, responses]
 candidates:
   - seed-unreachable
   - announced-address

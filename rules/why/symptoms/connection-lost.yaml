@@ -15,6 +15,7 @@ texts:
   - 连接被重置
 words: [EOF, disconnects, connection lost, connection closed, 连接断开]
 tells: ["reading from {address}"]
+symptom_of: [sessions, process, network]
 candidates:
   - max-clients
   - master-down

@@ -12,6 +12,7 @@ texts:
   - MASTER aborted replication
   - timeout connecting to the MASTER
 words: [masterdown, masterauth, primaryauth, not syncing, full sync, 无法同步, 同步失败, 全量同步]
+symptom_of: [replication]
 candidates: [replica-login, sync-fails, link-down, master-down]
 settings: [repl-timeout, replica-serve-stale-data, client-output-buffer-limit]
 examples:

@@ -10,6 +10,7 @@ texts:
   - "Redirected to slot [{slot}] located at {address}"
   - "signalled by the server: {slot}"
 words: [MOVED, ASK, 重定向]
+symptom_of: [routing]
 candidates:
   - redirect-not-followed
   - readonly-per-connection

@@ -13,6 +13,7 @@ texts:
   - getaddrinfo ... failed
   - no address associated with hostname
 tells: ["connecting to {address}", "getaddrinfo for {host} failed", "lookup {host}", "UnknownHostException: {host}"]
+symptom_of: [address]
 candidates: [no-address, announced-name, ipv6-address, seed-name, stale-map]
 examples:
   - getaddrinfo ENOTFOUND redis-0.redis

@@ -3,6 +3,7 @@ title:
   zh: 主节点没有宕机却发生故障转移
 kind: complaint
 words: [failovers, random failover, unexpected failover, flapping, 频繁切换, 频繁故障转移]
+symptom_of: [speed, network]
 candidates: [node-timeout-short, slow-command, node-pauses, sentinel-impatient, bus-broken,
   recent-restart, network-slow]
 settings: [cluster-node-timeout]

@@ -5,6 +5,7 @@ kind: library
 words: [pool, 连接池]
 ping: 3s
 measure: load
+symptom_of: [speed, responses, connections, timely_replies]
 candidates:
   - seed-down
   - master-down

@@ -3,6 +3,7 @@ title:
   zh: 从节点没有接管
 kind: complaint
 words: [failover, fail over, not promoted, take over, 故障转移, 没有切换, 不切换, 未切换]
+symptom_of: [election, failover, sentinel_failover]
 candidates:
   - no-majority
   - no-replica-eligible

@@ -5,6 +5,7 @@ kind: server
 error: NOREPLICAS
 texts: [NOREPLICAS, not enough good replicas, not enough good slaves]
 words: [noreplicas]
+symptom_of: [redundancy]
 candidates: [min-replicas, setslot-waits, replica-login, link-down, replica-down, other-servers]
 settings: [min-replicas-to-write, min-replicas-max-lag]
 examples:

@@ -3,6 +3,7 @@ title:
   zh: 节点之间的配置不一致
 kind: server
 texts: [nodes don't agree about configuration, "Slot {slot} has ... owners", ERR Unknown node, I don't know about node]
+symptom_of: [agreement]
 candidates: [views-disagree, bus-broken, announced-address, slot-open]
 examples:
   - "[ERR] Nodes don't agree about configuration!"

@@ -12,6 +12,7 @@ texts:
   - BUSYKEY
   - "I'm not the owner of hash slot {slot}"
   - clusterManagerMoveSlot
+symptom_of: [migration]
 candidates: [slot-open, views-disagree, slots-uncovered, announced-address, password-differs, slow-command]
 examples:
   - "[WARNING] The following slots are open: 5461."

@@ -6,6 +6,7 @@ error: OOM
 texts: [OOM command not allowed, not allowed when used memory, "server:OutOfMemoryError"]
 words: [OOM, maxmemory]
 measure: memory
+symptom_of: [memory]
 candidates: [buffers-take-memory, keys-take-memory, memory-full, memory-wasted, other-servers]
 settings: [maxmemory, maxmemory-policy]
 examples:

@@ -10,6 +10,7 @@ texts:
   - force unblock from blocking operation
   - ReadOnlyError
 words: [readonly, read only, 只读]
+symptom_of: [routing]
 candidates: [writes-to-replica, stale-map, recent-failover, other-servers]
 examples:
   - READONLY You can't write against a read only replica.

@@ -25,6 +25,7 @@ tells:
   - "further information: {address}"
   - "timed out: {address}"
   - "ms: {address}"
+symptom_of: [address, process]
 candidates:
   - seed-down
   - master-down

@@ -3,6 +3,7 @@ title:
   zh: Sentinel 找不到可以提升的从节点
 kind: server
 texts: [failover-abort-no-good-slave, NOGOODSLAVE]
-candidates: [sentinel-no-replica, replica-login, sentinel-refused, replica-down]
+symptom_of: [redundancy, sentinel_discovery]
+candidates: [replica-down, sentinel-no-replica, replica-login, sentinel-refused]
 examples:
   - "-failover-abort-no-good-slave master main 10.0.0.11 6379"

@@ -3,6 +3,7 @@ title:
   zh: Sentinel 得不到服务器的有效应答
 kind: server
 texts: [sdown, odown]
+symptom_of: [connections, responses]
 candidates: [master-down, replica-down, sentinel-refused, sentinel-impatient, sentinel-trouble]
 examples:
   - "+sdown master main 10.0.0.11 6379"

@@ -2,6 +2,7 @@ title:
   en: The client finds no master for some slots
   zh: 客户端找不到某些槽的主节点
 kind: library
+symptom_of: [slot_owners]
 candidates:
   - slots-uncovered
   - master-down

@@ -3,6 +3,7 @@ title:
   zh: 命令很慢
 kind: complaint
 words: [latency, slowly, high cpu, hangs, 慢, 延迟高, 卡顿]
+symptom_of: [speed, network]
 candidates:
   - node-frozen
   - script-busy

@@ -13,6 +13,7 @@ texts:
   - resource temporarily unavailable
 words: [timed out, timeouts, time out, TimeoutError, 超时]
 tells: ["timed out after {timeout}", "timeout of {timeout}", "->{address}"]
+symptom_of: [speed, responses, connections, timely_replies]
 candidates:
   - master-down
   - slots-uncovered

@@ -6,6 +6,7 @@ texts:
   - too many cluster redirections
   - too many redirections
   - "too many cluster redirections ... MOVED {slot} {address}"
+symptom_of: [routing, slot_owners]
 candidates:
   - master-down
   - announced-address

@@ -43,7 +43,9 @@ struct RulesCheck: ParsableCommand {
     private func checkSymptoms(rules: Set<String>) throws -> Int {
         guard try !RuleDirectory(path).symptoms().isEmpty else { return 0 }
         let (book, unreadable) = try SymptomBook.read(directories: [path])
-        let problems = try unreadable.isEmpty ? SymptomCheck(book, rules: rules).problems : unreadable
+        let problems =
+            try unreadable.isEmpty
+            ? SymptomCheck(book, rules: rules, dependencies: StockRules.dependencies).problems : unreadable
         for problem in problems { Output.result("\(problem)\n") }
         Output.result(
             "\(book.symptoms.count) symptoms, \(book.candidates.count) candidates, \(book.libraries.count) libraries: "

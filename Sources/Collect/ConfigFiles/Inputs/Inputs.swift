@@ -26,7 +26,6 @@ package struct Inputs: Sendable {
     private var scratch: [ScratchDirectory] = []
 
     static let standardInput = "standard input"
-    static let message = "the pasted message"
     private static let maxTextBytes = 4 << 20
     /// A pipe that never ends is read up to here.
     private static let maxStreamBytes = 4 << 30
@@ -66,7 +65,7 @@ package struct Inputs: Sendable {
     ///
     /// - Throws: if a temporary copy of a config file can't be written.
     package mutating func add(pastedWithMessage text: String) throws {
-        if try addText(text, name: Self.message), !targets.contains("-") { targets.append("-") }
+        if try addText(text, name: InputFact.messageName), !targets.contains("-") { targets.append("-") }
     }
 
     /// Records why `files` and `directories` gave no server.

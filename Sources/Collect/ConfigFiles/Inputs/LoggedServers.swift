@@ -117,7 +117,7 @@ struct LoggedServers: Sendable {
     /// The log's file name, with its directory if another log has the same name.
     private func fileName(of log: Log) -> String {
         let path = log.source.split(separator: "/")
-        guard ![Inputs.standardInput, Inputs.message].contains(log.source), !log.source.hasPrefix("/dev/") else {
+        guard ![Inputs.standardInput, InputFact.messageName].contains(log.source), !log.source.hasPrefix("/dev/") else {
             return PastedServer.unnamed
         }
         let isShared = logs.contains { $0.source != log.source && $0.source.split(separator: "/").last == path.last }

@@ -34,8 +34,10 @@ package struct Symptom: Sendable {
     package let detailPatterns: [String]
     /// Names of candidates, the likeliest first.
     package let candidates: [String]
-    /// Candidates that the message alone proves.
-    package let provenCandidates: [String]
+    /// Candidates that the message names; they come first among the possible causes, but only a fact confirms them.
+    package let impliedCandidates: [String]
+    /// The functions (see `Dependencies`) whose failure can cause the symptom.
+    package let symptomOf: [String]
     /// Names of the relevant server settings.
     package let settings: [String]
     /// How long to PING the nodes to detect pauses.

@@ -63,7 +63,7 @@ package struct SymptomBook: Sendable {
     private static func symptom(_ name: String, node: Node, in context: YAMLContext) -> Symptom? {
         let known = [
             "title", "kind", "error", "texts", "words", "tells", "candidates", "proves", "settings", "ping", "measure",
-            "examples",
+            "examples", "symptom_of",
         ]
         guard let map = YAMLMapping(node, context: context, known: known) else { return nil }
         _ = map.required("candidates")
@@ -76,7 +76,8 @@ package struct SymptomBook: Sendable {
             keywords: map.strings("words"),
             detailPatterns: map.strings("tells"),
             candidates: map.strings("candidates"),
-            provenCandidates: map.strings("proves"),
+            impliedCandidates: map.strings("proves"),
+            symptomOf: map.strings("symptom_of"),
             settings: map.strings("settings"),
             pingMilliseconds: map.milliseconds("ping").map { min(max($0, 0), 60_000) },
             measures: map.node("measure") == nil ? nil : map.choice("measure", type: Symptom.Measurement.self),

@@ -36,12 +36,13 @@ extension JSONReport {
     }
 
     private static func candidate(_ cause: Answer.Cause) -> JSONValue {
-        [
+        let fix = cause.status == .confirmed || cause.isImplied ? cause.fix : nil
+        return [
             "cause": .string(cause.name), "title": .string(cause.title), "status": .string(cause.status.rawValue),
             "evidence": .array(cause.evidence.map { ["source": .string($0.source), "text": .string($0.text)] }),
             "findings": .strings(cause.findings.map(\.id)), "check": .string(cause.check.text),
-            "checkSteps": steps(cause.check), "fixSteps": steps(cause.status == .confirmed ? cause.fix ?? [] : []),
-            "fix": text(cause.status == .confirmed ? cause.fix?.text : nil), "options": .strings(cause.options),
+            "checkSteps": steps(cause.check), "fixSteps": steps(fix ?? []),
+            "fix": text(fix?.text), "options": .strings(cause.options),
             "summary": text(cause.summary),
         ]
     }

@@ -173,11 +173,8 @@ package struct AnswerReport {
         return text
     }
 
-    /// The scan's first problem, if it is critical and no candidate is confirmed.
     private var urgent: String {
-        guard answer.causes(.confirmed).isEmpty, let problem = report?.diagnosis.problems.first,
-            problem.worst == .critical
-        else { return "" }
+        guard let problem = answer.urgentProblem else { return "" }
         return section(
             style.localized("The scan found a critical problem that may be the root cause"),
             blocks: [block(problem)]
@@ -221,13 +218,7 @@ package struct AnswerReport {
                 width: style.width
             )
                 + evidence(cause.evidence, indent: 5)
-                + TerminalText.entry(
-                    style.localized("check"),
-                    text: advice(cause.check),
-                    indent: 5,
-                    column: 7,
-                    width: style.width
-                )
+                + steps(for: cause)
                 + options(cause, indent: 5)
         }
         if !brief.isEmpty {
@@ -241,6 +232,16 @@ package struct AnswerReport {
         return section(title, blocks: blocks)
     }
 
+    /// How to check a possible cause, and its fix if the message names the cause.
+    private func steps(for cause: Answer.Cause) -> String {
+        var parts = [(label: style.localized("check"), text: advice(cause.check))]
+        if cause.isImplied, let fix = cause.fix, fix.text != cause.check.text {
+            parts.append((style.localized("fix"), advice(fix)))
+        }
+        return parts.map { TerminalText.entry($0.label, text: $0.text, indent: 5, column: 7, width: style.width) }
+            .joined()
+    }
+
     private var footer: String {
         guard let report else {
             let message = style.localized(
@@ -251,9 +252,7 @@ package struct AnswerReport {
         }
         let confirmed = answer.causes(.confirmed)
         let related = confirmed.flatMap { problems(of: $0) }
-        let others = report.diagnosis.problems.dropFirst(urgent.isEmpty ? 0 : 1).filter { problem in
-            !related.contains { $0.rule.id == problem.rule.id }
-        }
+        let others = answer.otherProblems
         var text =
             confirmed.isEmpty && urgent.isEmpty ? "  \(style.localized("No cause is confirmed."))\n" : ""
         if !others.isEmpty {

@@ -11,3 +11,8 @@ package struct InputFact: Fact {
     /// skipped.
     package var skipped: String?
 }
+
+extension InputFact {
+    /// The name of the text that was passed to `why`; the source of evidence from that text begins with it.
+    package static let messageName = "the pasted message"
+}
