@@ -221,7 +221,10 @@ extension RealClusters {
             }
         }
 
-        @Test("a replica that denies a command is reported with that reason", arguments: ["-readonly", "-info"])
+        @Test(
+            "a replica that denies a command is reported with that reason",
+            arguments: ["-readonly", "-info", "-cluster"]
+        )
         func deniedOnReplica(permission: String) async throws {
             try await TestCluster.withDaemons(nodes: 6, topology: .cluster) { cluster in
                 // The key is in slot 3300, which the first master owns.

@@ -49,7 +49,7 @@ struct KeyShard: Sendable {
 
     private static func replicaNote(for master: NodeSample, among nodes: [NodeSample]) -> KeyReport.Note {
         let attached = master.attachedReplicas
-        guard let replica = nodes.first(where: { attached.contains($0.endpoint) && $0.replication == nil }) else {
+        guard let replica = nodes.first(where: { attached.contains($0.endpoint) && $0.state != .answered }) else {
             return .noReplicaInSync
         }
         return .replicaNotRead(replica: replica.name.text, reason: replica.failure)

@@ -155,7 +155,7 @@ struct KeyReportMessages {
         case .replicaNotRead(let replica, let reason):
             return localized(
                 "Keys were read from the master \(name), because its replica \(replica) could not be read (\(reason))."
-            ) + (reason.contains("NOPERM") ? Self.permissions(language) + " +info" : "")
+            ) + (reason.contains("NOPERM") ? Self.permissions(language) + " +info +cluster|nodes +cluster|info" : "")
         case .elementsOfLargestOnly:
             return localized(
                 """
