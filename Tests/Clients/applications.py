@@ -40,7 +40,7 @@ INCIDENTS = [
     ("eviction", "redis-7.2", "--maxmemory 120mb --maxmemory-policy allkeys-lru", 1_200_000, "eviction", "slow", "evicted", False),
     ("fork", "valkey-9.1", "--rdb-key-save-delay 0", -4000, "saves", "slow", r"forked|BGSAVE", False),
     ("fsync", "redis-8.8", "--appendonly yes --appendfsync always", 0, "writes", "slow", r"AOF", False),
-    ("no-cpu", "redis-7.2", "", 0, "", "slow", r"waiting for a CPU", False),
+    ("no-cpu", "redis-7.2", "", 0, "", "slow", r"possibly for a CPU", False),
     ("churn", "redis-7.2", "", 0, "churn", "slow", r"new connections per second", True),
     ("leak", "redis-8.8", "--maxclients 1000", 0, "leak", "too many connections", r"980 connections", True),
     ("fill", "valkey-9.1", "--maxmemory 40mb", 0, "fill", OOM, r"result:\*.*limit will be reached in", False),
