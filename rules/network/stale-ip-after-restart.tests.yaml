@@ -17,3 +17,25 @@ tests:
       node: [{ node: "h:9001", state: answered }]
       pod_service: [{ node: "h:9001", address: "s:9001", fault: no_pod }]
     expect: []
+  - name: behind a possible tunnel, an address at which the peers are connected is not stale
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "x:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "h:1", own: 1 }
+        - { id: bb, node: "h:2", address: "x:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "h:2", own: 1 }
+        - { id: cc, node: "h:3", address: "x:3", own: 0, result: timed_out }
+        - { id: cc, node: "h:3", address: "h:3", own: 1 }
+        - { id: dd, node: "h:4", address: "x:4", own: 0, result: timed_out }
+        - { id: dd, node: "h:4", address: "h:4", own: 1 }
+      node:
+        - { node: "h:1", state: answered }
+        - { node: "h:2", state: answered }
+        - { node: "h:3", state: answered }
+        - { node: "h:4", state: answered, forwarded: 0 }
+      node_view:
+        - { subject: "x:1", health: ok, connected: 1 }
+        - { subject: "x:2", health: ok, connected: 0 }
+        - { subject: "x:3", health: pfail, connected: 1 }
+        - { subject: "x:4", health: ok, connected: 1 }
+    expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }]

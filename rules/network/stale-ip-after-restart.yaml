@@ -25,6 +25,9 @@ sql: |
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
     -- Nor is that of its Service an old one.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
+    -- Without CLIENT LIST a tunnel may go unnoticed, so the peers' working links outweigh a failed probe.
+    AND (n.forwarded IS NOT NULL OR c.address NOT IN (
+      SELECT v.subject FROM node_view AS v GROUP BY v.subject HAVING MIN(v.health = 'ok' AND v.connected)))
     -- Seen through one forwarded port, a healthy cluster has addresses that work only inside.
     AND (EXISTS (SELECT 1 FROM node AS l WHERE l.state = 'answered' AND l.node <> n.node)
       OR NOT EXISTS (SELECT 1 FROM member AS m WHERE m.elsewhere = 1))

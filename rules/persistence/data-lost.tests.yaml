@@ -244,3 +244,16 @@ tests:
         - { kind: empty-copy, node: a, peer: m, age_seconds: 3000000 }
         - { kind: empty-copy, node: b, peer: n, age_seconds: 60 }
     expect: [{ replica: b }]
+  - name: an unknown key count is neither a loss nor part of the median
+    given:
+      shard:
+        - { master: "h:1", slot_count: 10 }
+        - { master: "h:2", slot_count: 10 }
+        - { master: "h:3", slot_count: 10 }
+        - { master: "h:4", slot_count: 10 }
+      node:
+        - { node: "h:1", state: answered, uptime_seconds: 10 }
+        - { node: "h:2", state: answered, uptime_seconds: 10, keys: 0 }
+        - { node: "h:3", state: answered, uptime_seconds: 900, keys: 5000 }
+        - { node: "h:4", state: answered, uptime_seconds: 900, keys: 5000 }
+    expect: [{ node: "h:2" }]

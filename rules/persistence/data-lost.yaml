@@ -8,10 +8,10 @@ subjects: [node]
 confirm: 2s
 sql: |
   WITH owner AS MATERIALIZED (
-    SELECT s.master AS node, s.slot_count AS slots, 1.0 * COALESCE(n.keys, 0) / s.slot_count AS density,
-      COUNT(*) OVER () AS owners, ROW_NUMBER() OVER (ORDER BY 1.0 * COALESCE(n.keys, 0) / s.slot_count) AS place
+    SELECT s.master AS node, s.slot_count AS slots, 1.0 * n.keys / s.slot_count AS density,
+      COUNT(*) OVER () AS owners, ROW_NUMBER() OVER (ORDER BY 1.0 * n.keys / s.slot_count) AS place
     FROM shard AS s JOIN node AS n ON n.node = s.master AND n.state = 'answered'
-    WHERE s.slot_count > 0
+    WHERE s.slot_count > 0 AND n.keys IS NOT NULL
   ),
   emptied AS (
     -- Keys are spread evenly over the slots, so the median master shows how many there should be.
@@ -25,10 +25,10 @@ sql: |
     JOIN member AS r ON r.master = n.node
     JOIN node AS q ON q.node = r.node AND q.uptime_seconds > n.uptime_seconds + 5
     JOIN memory AS y ON y.node = r.node AND y.peak_bytes > 2 * y.used_bytes
-    WHERE n.cluster_enabled = 0 AND COALESCE(n.keys, 0) = 0 AND COALESCE(q.keys, 0) = 0
+    WHERE n.cluster_enabled = 0 AND n.keys = 0 AND q.keys = 0
   ),
   oldest AS (SELECT MAX(o.uptime_seconds) AS seconds FROM node AS o)
-  SELECT e.node AS node, COALESCE(n.keys, 0) AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
+  SELECT e.node AS node, n.keys AS keys, e.expected AS expected, n.uptime_seconds AS uptime_seconds,
     COALESCE(c.calls, 0) AS flushes, IIF(c.calls > 0 AND p.aof_enabled = 1, e.node, NULL) AS logged_on,
     -- Where all masters were flushed as often, that is not what sets this one apart.
     CASE WHEN c.calls > 0 AND (e.expected IS NULL OR EXISTS (SELECT 1 FROM owner AS w WHERE w.node NOT IN (
@@ -277,8 +277,8 @@ tests:
   - name: a master and its replica, both empty now
     given:
       node:
-        - { node: "h:1", state: answered, cluster_enabled: 0, uptime_seconds: 9 }
-        - { node: "h:2", state: answered, cluster_enabled: 0, uptime_seconds: 900 }
+        - { node: "h:1", state: answered, cluster_enabled: 0, keys: 0, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, cluster_enabled: 0, keys: 0, uptime_seconds: 900 }
       member: [{ node: "h:1", role: master }, { node: "h:2", role: replica, master: "h:1" }]
       memory: [{ node: "h:2", used_bytes: 1000000, peak_bytes: 9000000 }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]

@@ -21,3 +21,9 @@ tests:
   - name: in a pasted log
     given: { reported_fault: [{ node: a, kind: replication-error, peer: m }, { node: b, kind: exits }] }
     expect: [{ replica: a }]
+  - name: the key count is unknown in pasted INFO without the keyspace section
+    given:
+      replica_link: [{ node: "r:1", master: "m:1", status: up }]
+      node: [{ node: "r:1", state: answered }, { node: "m:1", state: answered, keys: 5000 }]
+      replication: [{ node: "r:1" }]
+    expect: []

@@ -21,7 +21,7 @@ sql: |
   WHERE l.status = 'up' AND COALESCE(a.lag_bytes, 0) < 1048576
     AND COALESCE(a.lag_seconds, 0) < 3
     -- Writes in transit make a small difference.
-    AND ABS(COALESCE(r.keys, 0) - COALESCE(m.keys, 0)) > 100 + MAX(COALESCE(r.keys, 0), COALESCE(m.keys, 0)) / 10
+    AND ABS(r.keys - m.keys) > 100 + MAX(r.keys, m.keys) / 10
 message: >-
   The replica {replica:node} is connected, but has {keys:plural(key)} while its master {master:node} has
   {master_keys:plural(key)}

@@ -24,3 +24,12 @@ tests:
   - name: a log that repeats +fix-slave-config
     given: { reported_fault: [{ node: a, kind: replica-reconfigured, peer: r }, { node: b, kind: exits }] }
     expect: [{ server: r }]
+  - name: the peers of a Sentinel are unknown if its reply timed out
+    given:
+      sentinel_master:
+        - { node: "a:1", name: main, master: "h:1" }
+        - { node: "b:1", name: main, master: "h:3" }
+        - { node: "c:1", name: main, master: "h:1" }
+      sentinel_replica: [{ node: "a:1", name: main, replica: "h:3" }, { node: "c:1", name: main, replica: "h:3" }]
+      collection: [{ node: "a:1", status: timed_out }, { node: "c:1", status: ok }]
+    expect: [{ old_nodes: "c:1" }]

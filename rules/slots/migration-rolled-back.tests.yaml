@@ -37,3 +37,16 @@ tests:
         - { node: "h:2", field: rdb_saves, value: "0" }
         - { node: "h:3", field: loading, value: "0" }
     expect: []
+  - name: the commands that a target has run are unknown if its reply timed out
+    given:
+      persistence: [{ node: "t:1", aof_enabled: 0, loaded_keys: 5 }, { node: "t:2", aof_enabled: 0, loaded_keys: 5 }]
+      info:
+        - { node: "t:1", field: total_net_repl_input_bytes, value: "0" }
+        - { node: "t:2", field: total_net_repl_input_bytes, value: "0" }
+      member: [{ node: "t:1", id: aa }, { node: "t:2", id: bb }]
+      open_slot:
+        - { node: "s:1", owner: "s:1", direction: migrating, peer_id: aa }
+        - { node: "s:2", owner: "s:2", direction: migrating, peer_id: bb }
+      command_stat: [{ node: "s:1", command: migrate }, { node: "s:2", command: migrate }]
+      collection: [{ node: "t:1", status: timed_out }, { node: "t:2", status: ok }]
+    expect: [{ node: "s:2" }]

@@ -14,6 +14,7 @@ sql: |
     JOIN info AS i ON i.node = p.node AND i.field = 'total_net_repl_input_bytes' AND i.value = '0'
     WHERE p.aof_enabled = 0 AND p.loaded_keys > 0
       AND p.node NOT IN (SELECT c.node FROM command_stat AS c WHERE c.command IN ('cluster|setslot', 'restore-asking'))
+      AND p.node NOT IN (SELECT t.node FROM collection AS t WHERE t.status = 'timed_out')
   ), affected AS (
     SELECT o.node AS node, t.node AS target, 'target_restarted' AS how, NULL AS log, NULL AS text
     FROM open_slot AS o

@@ -361,7 +361,7 @@ package struct LiveCollector: Sendable {
         }
         let hasWaited = await visit.pool.acquirePermit()
         let start = hasWaited ? access.clock.now : visit.started
-        let limit = min(deadline(from: start), access.clock.now + .seconds(1))
+        let limit = min(deadline(from: start), access.clock.now + AddressProbe.timeout)
         let probe = await access.probe(target, deadline: limit)
         await visit.pool.releasePermit()
         return .probed(ProbeFact(bus: probe, node: node.name, target: target))
