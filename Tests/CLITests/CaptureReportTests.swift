@@ -28,6 +28,13 @@ import Testing
         #expect(try await report(capture).output.contains("slot migrations seen") == isListed)
     }
 
+    @Test("bus messages alone prove no effect on clients", arguments: ["node-failed", "no-candidate"])
+    func busOnly(_ capture: String) async throws {
+        let output = try await report(capture, options: ["--filter", "port 17001"]).output
+        #expect(output.contains("Only this capture was examined"), "\(output)")
+        #expect(!output.contains("clients get CLUSTERDOWN"))
+    }
+
     @Test("the slowest requests have a time of day")
     func slowest() async throws {
         #expect(try await report("slow-command").output.contains(/slowest\n +\d\d:\d\d:\d\d\.\d{3}  [A-Z]/))

@@ -129,7 +129,7 @@ cases:
       - advice:
           - text: Enable TLS in the client, for example with rediss:// instead of redis:// in its URL.
   tls_to_plain:
-    title: A client uses TLS on a plain-text port
+    title: "A node does not respond to a client's TLS handshake"
     severity: error
     key: [client, node]
     subjects: { node: node, client: about }
@@ -143,7 +143,8 @@ cases:
     message: >-
       {client} starts a TLS handshake with {node:node}, but gets no response ({connections:plural(connection)}, first in
       frame {first_frame})
-    impact: "The client hangs until it times out, because the server treats the handshake as an incomplete command."
+    impact: "The client waits until it times out. The port probably expects plain text, and treats the handshake as an
+      incomplete command."
     evidence:
       - { source: "{client} to {node:node}",
           text: "ClientHello without a response: frame {first_frame}, tcp.stream eq {stream}" }

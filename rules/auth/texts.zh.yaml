@@ -224,7 +224,7 @@ tls-mismatch:
     capture:
       message: "{client} 上的节点用 TLS 连接总线端口 {port}，而该端口使用明文：{count:number} 个连接，首次在第 \
         {first_frame} 帧"
-      impact: 两者永远收不到对方的消息，并互相认为对方已失效。
+      impact: "这两个节点无法通信，可能互相标记为失效。"
       fix:
         - 在所有节点上把 tls-cluster 设为相同的值。
 tls-refused:
@@ -335,9 +335,9 @@ clients-fail-tls:
       fix:
         - 在客户端启用 TLS，例如把 URL 中的 redis:// 改为 rediss://。
     tls_to_plain:
-      title: 客户端用 TLS 访问不使用 TLS 的端口
+      title: "节点不响应客户端的 TLS 握手"
       message: "{client} 用 TLS 连接 {node:node}，没有得到应答：{connections:number} 个连接，首次在第 {first_frame} 帧"
-      impact: 客户端一直等到自己超时；服务器则在等待一个永远不会到来的行尾。
+      impact: "客户端会一直等到超时。该端口很可能只接受明文，把握手当成了不完整的命令。"
       fix:
         - 让客户端连接 TLS 端口（tls-port）。如果服务器没有 TLS 端口，在客户端关闭 TLS，例如把 rediss:// 改为 redis://。
     reported:

@@ -68,7 +68,7 @@ cases:
     message: >-
       A node on {client} uses TLS to connect to the plain-text cluster bus port {port} ({count:plural(connection)},
       first in frame {first_frame})
-    impact: "The two nodes cannot communicate, and flag each other as failing."
+    impact: "The two nodes cannot communicate, and may flag each other as failing."
     evidence:
       - { source: "{client} to {port}",
           text: "TLS on a plain-text cluster bus port: frame {first_frame}, tcp.stream eq {stream}" }

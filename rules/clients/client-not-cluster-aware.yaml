@@ -27,8 +27,7 @@ impact: >-
 words:
   how: { replica: "use this replica without READONLY or treat it as a master", master: ignore the slot map }
   why:
-    discards_map: >-
-      . The client fetches the slot map, but either ignores the map or calculates slots incorrectly
+    discards_map: ". The client fetches the slot map, but probably ignores the map or calculates slots incorrectly"
 explain: |
   A cluster client caches the slot map and sends each request directly to the right node. MOVED means that the map is
   stale, and the client fetches it again. A few redirects are therefore normal after a reshard or failover. A steady
@@ -79,7 +78,8 @@ cases:
         OR 1 = (SELECT SUM(c.calls) FROM traffic_command AS c WHERE c.client = r.client
             AND c.command NOT IN ('AUTH', 'HELLO', 'PING', 'QUIT', 'CLIENT', 'CLIENT SETINFO', 'COMMAND DOCS'))
           AND NOT EXISTS (SELECT 1 FROM flow AS f WHERE f.client_host = r.client AND f.closed_by IS NULL)
-    message: "Client {client} received MOVED {count:plural(time)} but never requested the slot map"
+    message: "Client {client} received MOVED {count:plural(time)}, and the capture shows no request of this client for
+      the slot map"
     evidence:
       - source: "{client} to {node:node}"
         text: "MOVED {count:plural(time)}: first in frame {first_frame}, tcp.stream eq {stream}"

@@ -150,7 +150,7 @@ words:
     syntax: ". The server may be too old for an option"
   why:
     sentinel: ". The server is a Sentinel and stores no data"
-    disabled: ". The command was disabled with rename-command or by the provider"
+    disabled: ". The command was probably disabled with rename-command or by the provider"
 explain: |
   The first word of an error reply is its code. Servers count errors by code (INFO errorstats) and by command (INFO
   commandstats). An increase during the scan means that the errors are ongoing. A capture also shows the client.

@@ -84,7 +84,8 @@ cases:
           - text: Use a connection pool or persistent connections (pconnect in PHP) in the application on {client}.
   timeouts:
     title: A client times out and reconnects repeatedly
-    message: "{client} timed out waiting for {node:node} and reconnected {timeouts:plural(time)}"
+    message: "{client} closed {timeouts:plural(connection)} to {node:node} while waiting for a reply, probably after a
+      timeout"
     impact: "The requests fail or are retried, and each new connection adds load."
     evidence:
       - { source: "{client} to {node:node}",

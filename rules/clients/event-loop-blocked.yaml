@@ -128,7 +128,7 @@ cases:
         AND e.seconds > b.began_s AND e.seconds < b.ended_s + e.delay
       WHERE b.place = 1
       GROUP BY b.node
-    message: "{command} from {client} blocked {node:node} for {ms} ms at {at:time}, so {outcome}"
+    message: "{command} from {client} took {ms} ms on {node:node} at {at:time}. Afterwards, {outcome}"
     impact: A blocked node responds to neither clients nor the cluster bus. Requests are delayed or get no reply.
     evidence:
       - source: "{client} to {node:node}"

@@ -77,7 +77,7 @@ cases:
       GROUP BY s.slot
       HAVING SUM(s.reads + s.writes) * 100 >= t.total * :percent
         AND SUM(s.reads + s.writes) >= :rate * (SELECT MAX(c.last_s) FROM traffic_command AS c)
-    message: "Slot {slot} on {node:node} receives {percent}% of all key requests ({requests:plural(request)})"
+    message: "Slot {slot} on {node:node} receives {percent}% of the captured key requests ({requests:plural(request)})"
     evidence:
       - { source: "{node:node}", text: "{requests:plural(request)} for slot {slot}, {percent}% of the total" }
 tests:

@@ -62,7 +62,7 @@ cases:
           SELECT 1 FROM traffic_slot AS o
           WHERE o.node <> n.node GROUP BY o.node HAVING SUM(o.reads + o.writes) * 3 > n.requests * 2
         )
-    message: "{node:node} receives {percent}% of the key requests sent to {nodes:plural(node)}"
+    message: "{node:node} receives {percent}% of the captured key requests sent to {nodes:plural(node)}"
     evidence:
       - { source: "{node:node}", text: "{requests:plural(request)}, {percent}% of the total" }
     fix:

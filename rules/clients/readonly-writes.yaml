@@ -11,7 +11,8 @@ words:
   how:
     stale: the clients treat the replica as the master
     reverted: "the replica was promoted manually, and Sentinel demoted it again"
-  why: { demoted: ". The node was demoted, but the client still uses its old connection or slot map" }
+  why: { demoted: ". Earlier writes succeeded, which suggests that the node was demoted and the client still uses its
+           old connection or slot map" }
 explain: |
   After a failover the old master rejoins as a replica. Clients that are configured with its address, instead of
   querying a Sentinel or using a DNS name that points to the current master, keep writing to it and get READONLY. In a

@@ -91,7 +91,7 @@ cases:
       WHERE f.client_zero_windows > 0 AND f.closed_by = 'server' AND f.kind IN ('resp', 'replication')
         AND f.said_quit = 0
       GROUP BY f.client_host, f.server
-    message: "{server:node} disconnected {who} {client} {count:plural(time)} because the {who} had stopped reading"
+    message: "{server:node} disconnected {who} {client} {count:plural(time)} after the {who} had stopped reading"
     impact: >-
       A disconnected subscriber loses messages. A disconnected replica restarts its sync, possibly in an endless loop.
     evidence:

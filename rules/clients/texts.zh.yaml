@@ -36,7 +36,7 @@ client-not-cluster-aware:
   impact: 每个这样的请求都需要两次往返和一个新连接；如果客户端根本不懂 MOVED，请求就会失败。
   words:
     how: { replica: "没有发送 READONLY 就使用这个从节点，或把它当成了主节点", master: 不理会槽映射 }
-    why: { discards_map: "；它每次都重新获取槽映射，所以是槽计算有误（哈希标签）或丢弃了映射" }
+    why: { discards_map: "。客户端获取了槽映射，但很可能没有使用，或者算错了槽" }
   explain: "集群客户端保存槽映射，直接询问正确的节点；MOVED 告诉它映射已过期，它会重新获取。所以 reshard 或故障转移之后会有少量 MOVED，然后就安静了。持续不断的 MOVED 说明客户端不支持集群、\
     跟随重定向却不记住，或无法获取映射（代理，或没有 CLUSTER SLOTS 权限的用户）。集群前面有负载均衡器，或者客户端计算槽的方法不同，结果也一样。手动查看：隔几秒两次执行 INFO errorstats；\
     CLIENT LIST 显示是谁。"
@@ -47,7 +47,7 @@ client-not-cluster-aware:
       +cluster|shards 和 +cluster|nodes 权限。"
   cases:
     never_asks:
-      message: "{client} 收到 {count:number} 次 MOVED，却从未查询槽映射"
+      message: "客户端 {client} 收到了 {count:number} 次 MOVED，抓包中没有该客户端获取槽映射的请求"
       fix:
         - "使用客户端库的集群类，例如 RedisCluster 或 JedisCluster。其 ACL 用户需要 +cluster|slots、\
           +cluster|shards 和 +cluster|nodes 权限。"
@@ -135,7 +135,7 @@ commands-refused:
       syntax: "；可能是服务器版本太旧，不支持某个选项"
     why:
       sentinel: "，因为它是 Sentinel，没有数据"
-      disabled: "，因为 rename-command 或服务商禁用了它"
+      disabled: "。该命令很可能被 rename-command 或服务商禁用了"
   explain: "每个错误的第一个词就是原因。服务器对它们计数（INFO errorstats），也对失败最多的命令计数（INFO commandstats）；扫描期间仍在增加，说明问题正在发生。抓包还能看出是哪个客户端。\
     WRONGTYPE：应用的两个部分或两个版本用同一个键名存放不同的内容。不认识的命令比服务器更新，属于没有加载的模块，或者被改了名。其他错误多半来自应用的新版本，或者应用是为另一种服务器编写的。键、\
     值以及不是已知命令的词都不会显示。"
@@ -177,7 +177,7 @@ connection-churn:
         - 在 {client} 上的应用中使用连接池或持久连接（PHP 中为 pconnect）。
     timeouts:
       title: 客户端反复超时并重连
-      message: "{client} 等待 {node:node} 超时，重连了 {timeouts:number} 次"
+      message: "{client} 在等待应答时关闭了 {timeouts:number} 个到 {node:node} 的连接，很可能是因为超时"
       impact: 这些请求会失败或被重发，每个新连接都会增加负载。
       fix:
         - 查明应答延迟的原因。
@@ -231,7 +231,7 @@ event-loop-blocked:
     - 如果无法避免这类停顿，请在所有节点上调大节点超时。故障转移也会因此更晚开始。
   cases:
     capture:
-      message: "{client} 的 {command} 从 {at:time} 起阻塞 {node:node} 达 {ms} 毫秒，因此{outcome}"
+      message: "{client} 的 {command} 于 {at:time} 在 {node:node} 上耗时 {ms} ms。随后，{outcome}"
       impact: "在此期间节点不应答任何人，客户端和集群总线都一样：请求被延迟或没有应答。"
       fix:
         - 在慢日志中查看命令的参数和客户端。
@@ -305,7 +305,8 @@ hot-key-or-slot:
     - 查看该槽中有哪些键。
     - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   cases:
-    capture: { message: "所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot}：{requests:number} 个请求" }
+    capture: { message: "在抓到的流量中，所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot}：{requests:number} \
+                 个请求" }
 idle-connection-leak:
   title: 大多数连接已空闲一小时
   message: "{node:node} 的 {clients:number} 个连接中有 {idle:number} 个已一小时没有任何请求，其中多数来自 {client_host}"
@@ -403,7 +404,7 @@ readonly-writes:
   words:
     role: { master: 主节点, replica: 从节点 }
     how: { stale: 它们把它当作主节点, reverted: "有人手动把它变成主节点，而 Sentinel 撤销了这一改变" }
-    why: { demoted: "；此前这些写入是成功的，所以它被降级了，而客户端还在使用旧的连接或槽映射" }
+    why: { demoted: "。此前的写入是成功的，节点可能已被降级，而客户端仍在使用旧连接或旧的槽映射" }
   explain: "故障转移之后，旧的主节点回来时是从节点。如果客户端的设置中写死了它的地址，而不是向 Sentinel 查询，也不使用跟随主节点的域名，就会继续向它写入，并得到 READONLY。在集群中，\
     从节点改以 MOVED 应答；只有在发送过 READONLY 的连接上，脚本和事务中的写入才会以 READONLY 被拒绝。手动查看：INFO errorstats 中的 errorstat_READONLY 不断增加；\
     ROLE 说明谁是主节点。"
@@ -549,7 +550,7 @@ slow-readers-cut-off:
         - 取消普通客户端的上限，它们默认不受限制。
         - 让应用分批读取大集合。
     capture:
-      message: "{server:node} 关闭了 {client}（{who}）的连接，因为它不读取：{count:number} 次"
+      message: "{who} {client} 停止读取后，被 {server:node} 断开了 {count:number} 次"
       impact: 订阅者会丢失消息；从节点要重新开始全量同步，而且可能永远如此。
       fix:
         - 让 {client} 上的应用加快读取或减少单次获取的数据量。
@@ -613,8 +614,9 @@ wait-for-missing-replicas:
     - 解除等待最久的客户端的阻塞。它的 WAIT 会像超时一样返回。
   cases:
     capture:
-      message: "{client} 的 WAIT 在 {node:node} 上耗时 {ms} 毫秒：它要求的从节点多于已同步的从节点，共 {count:number} 次"
-      impact: 每次这样的写入都要等这么久，而且没有应用以为的那么安全。
+      message: "{client} 的 WAIT 在 {node:node} 上通常耗时 {ms} ms（{count:number} 次调用），很可能是因为要求的从节点\
+        数多于已同步的从节点数"
+      impact: "每个后跟 WAIT 的写入都会被延迟，收到写入的从节点也可能少于应用的预期。"
       fix:
         - 对比应用传给 WAIT 的数量与在线的从节点数，然后调小该数量或增加从节点。
 request-too-large:
@@ -636,7 +638,7 @@ hot-node:
     - 对于热键，可以在客户端缓存、从从节点读取或将其拆分。如果许多键共用一个哈希标签，请细化标签。
   cases:
     capture:
-      message: "{node:node} 得到 {percent}% 的带键请求，而节点共有 {nodes:number} 个"
+      message: "在抓到的流量中，{node:node} 得到 {percent}% 的带键请求，而节点共有 {nodes:number} 个"
       fix:
         - 先查找热键，因为它们的负载会随槽一起迁移。
         - 检查该节点的槽是否多于其他主节点；如果是，请重新均衡集群。

@@ -44,15 +44,15 @@ cases:
   capture:
     key: [client, node]
     subjects: { node: node, client: about }
+    client_effect: slow
     sql: |
       SELECT c.client AS client, c.node AS node, c.timed AS count, CAST(c.p50_us / 1000 AS INTEGER) AS ms,
         c.first_frame AS first_frame
       FROM traffic_command AS c
       WHERE c.command = 'WAIT' AND c.timed >= 3 AND c.p50_us >= 300000
-    message: >-
-      WAIT from {client} typically takes {ms} ms on {node:node} ({count:plural(call)}) because it requires more replicas
-      than are in sync
-    impact: "Each write followed by WAIT is delayed, and reaches fewer replicas than the application expects."
+    message: "WAIT from {client} typically takes {ms} ms on {node:node} ({count:plural(call)}), probably because the
+      client requires more replicas than are in sync"
+    impact: "Each write followed by WAIT is delayed, and may reach fewer replicas than the application expects."
     evidence:
       - { source: "{client} to {node:node}", text: "WAIT: median {ms} ms, first in frame {first_frame}" }
     fix:

@@ -64,7 +64,7 @@ cases:
       SELECT r.node AS node, r.source AS source, r.text AS text
       FROM reported_fault AS r WHERE r.kind = 'unfinished-start'
     message: "{node:node} is repeatedly killed during startup and logs no reason"
-    cause: "either it runs out of memory, or a health check or start timeout expires while it loads its data"
+    cause: "the server may run out of memory, or a health check or start timeout may expire while it loads its data"
     impact: "The server can't serve clients."
     evidence: [{ source: "{source}", text: "{text}" }]
 tests:

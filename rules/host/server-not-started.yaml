@@ -33,7 +33,7 @@ words:
     booted: "the server has not been started since the host booted {seconds:duration} ago"
     shut_down: "the server was shut down {seconds:duration} ago"
     # A server may log nothing for days, so the last line is not the time of its death.
-    killed: "the process was killed (its last log entry was {seconds:duration} ago)"
+    killed: "the process was probably killed (its last log entry was {seconds:duration} ago)"
 explain: |
   A server that shuts down cleanly logs "Redis is now ready to exit, bye bye". A server that is killed (kill -9, or the
   OOM killer) logs nothing. If the last log entry is older than the host's uptime, the server has not run since the

@@ -145,7 +145,7 @@ server-not-started:
     what:
       booted: "主机在 {seconds:duration}前重启，此后它没有再启动"
       shut_down: "它在 {seconds:duration}前被关闭"
-      killed: "它在写下最后一行日志（{seconds:duration}前）之后的某个时刻被杀死"
+      killed: "进程很可能被杀死了（最后一条日志在 {seconds:duration} 前）"
   explain: "正常退出的服务器会在日志中写下 “Redis is now ready to exit, bye bye”；如果是主机重启过，主机的运行时间会比\
     日志沉默的时间短。多半是服务没有设为开机自启（systemctl enable），或者有人为维护主机而停止了它，之后忘了启动。"
   fix:
@@ -451,7 +451,7 @@ restart-loop:
     reported:
       title: 服务器反复启动，却始终未能就绪
       message: "{node:node} 总是在就绪之前被结束，且没有记录原因"
-      cause: 它因内存不足被杀死，或者健康检查、启动超时比它的加载时间短
+      cause: "可能是内存耗尽，也可能是加载数据期间健康检查或启动超时到期"
       impact: 它不为任何客户端提供服务。
 system-refuses:
   title: 系统拒绝了文件操作或 fork

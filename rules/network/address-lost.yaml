@@ -29,8 +29,8 @@ impact: "Clients and replicas are sent to the wrong address. There is no failove
 words:
   how:
     bound_elsewhere: The server is bound to a different address
-    refused: Connections are refused, so the address is wrong or missing from the bind setting
-    unreachable: The address or the bind setting is wrong, or a firewall blocks the client and bus ports
+    refused: "Connections are refused, which suggests that the address is wrong or missing from the bind setting"
+    unreachable: "The address or the bind setting may be wrong, or a firewall may block the client and bus ports"
     loopback: The node announces a loopback address
     duplicate: The host of another node has the same IP address
     other_node: The node announces {address}, where a different node responds

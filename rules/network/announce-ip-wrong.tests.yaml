@@ -8,7 +8,7 @@ tests:
       config:
         - { node: "h:1", name: cluster-announce-port, value: "8", origin: live }
         - { node: "h:2", name: cluster-announce-port, value: "9", origin: live }
-    expect: [{ node: "h:1", severity: null }, { node: "h:2", severity: warning }]
+    expect: [{ node: "h:1", severity: null }, { node: "h:2", severity: warning, client_effect: none }]
   - name: in a capture, a wrong port, and a bus port that says nothing of the true one
     given:
       bus_node: [{ node: "h1:7009", bus_port: 12001, host: h1, last_frame: 50 }]

@@ -9,7 +9,7 @@ sql: |
   SELECT n.node AS node, c.address AS claimed, a.name AS setting, a.value AS announced, c.result AS result,
     c.answers_id AS answers_id, c.id AS id, IIF(a.name = 'cluster-announce-port', 'port', NULL) AS "case",
     -- Without CLIENT LIST, it is unknown whether rcdoctor is outside of the network in which the address is valid.
-    IIF(n.forwarded IS NULL, 'warning', NULL) AS severity
+    IIF(n.forwarded IS NULL, 'warning', NULL) AS severity, IIF(n.forwarded IS NULL, 'none', NULL) AS client_effect
   FROM address_claim AS c
   JOIN node AS n ON n.node = c.node AND n.state = 'answered'
   JOIN config AS a ON a.node = n.node AND a.origin = 'live'
@@ -19,8 +19,8 @@ sql: |
     AND (c.answers_id <> c.id OR (c.answers_id IS NULL AND c.result IN ('refused', 'timed_out', 'unreachable')))
     -- From outside, only the peers' links tell that an address is wrong, and they don't use the client port.
     AND (a.name = 'cluster-announce-ip' OR n.forwarded IS NOT 1)
-message: "{node:node} announces the address {claimed}, but is not reachable there"
-impact: "Redirected clients and replicas can't connect to the node, although cluster_state stays ok."
+message: "{node:node} announces the address {claimed}, but rcdoctor can't reach the node there"
+impact: "Clients and replicas that can't reach that address can't connect to the node, even if cluster_state stays ok."
 explain: |
   cluster-announce-ip and cluster-announce-port set the address that a node announces to other nodes and, through them,
   to clients. They are meant for containers and NAT. A value copied from another host, or left from an old network or
@@ -103,7 +103,7 @@ cases:
       answering AS (SELECT DISTINCT f.server AS address FROM flow AS f WHERE f.kind <> 'bus' AND f.server_bytes > 0)
       SELECT m.node AS node, m.host AS host, c.server AS announced, MIN(c.client) AS client, SUM(c.count) AS count,
         MIN(c.first_frame) AS first_frame, m.last_frame AS frame,
-        COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip,
+        COALESCE(m.announced_ip <> m.host, 0) AS wrong_ip, IIF(MIN(c.bus), 'none', NULL) AS client_effect,
         IIF(m.host LIKE '%:%', '[' || m.host || ']', m.host) || ':' || IIF(m.announced_ip <> m.host, m.port, m.usual)
           AS real_node,
         -- Its port there is a guess until it was seen to answer.
@@ -145,7 +145,8 @@ cases:
       -- Valkey lists this address in its replies to clients, and uses the real one on the bus.
       SELECT c.node AS node, c.address AS claimed, MIN(a.name) AS setting, c.result AS result,
         -- An address that is meant for another network does not answer from here.
-        IIF(c.result IN ('timed_out', 'unreachable'), 'warning', NULL) AS severity
+        IIF(c.result IN ('timed_out', 'unreachable'), 'warning', NULL) AS severity,
+        IIF(c.result IN ('timed_out', 'unreachable'), 'none', NULL) AS client_effect
       FROM address_claim AS c
       JOIN config AS a ON a.node = c.node AND a.origin = 'live' AND a.name LIKE 'cluster-announce-client-%'
         AND a.value NOT IN ('', '0')
@@ -207,10 +208,10 @@ tests:
       bus_node: [{ node: "10.9.9.9:7001", announced_ip: 10.9.9.9, host: h1, last_frame: 50 }]
       connect_failure:
         - { client: h2, server: "10.9.9.9:17001", node: "10.9.9.9:7001", server_host: 10.9.9.9, count: 3, syns: 3,
-            first_frame: 9 }
+            first_frame: 9, bus: 1 }
     expect:
       - { case: capture, node: "10.9.9.9:7001", announced: "10.9.9.9:17001", real: h1, client: h2, count: 3,
-          wrong_ip: 1, real_node: "h1:7001" }
+          wrong_ip: 1, real_node: "h1:7001", client_effect: none }
   - name: Valkey announces a wrong port for clients, another node an address of another network, a third a right one
     given:
       address_claim:

@@ -121,7 +121,7 @@ cases:
       GROUP BY c.node, c.server
     message: The cluster bus port of {node:node} did not respond to {count:plural(connection attempt)} from
       {hosts:plural(host)} (first in frame {first_frame}). {itself}
-    impact: "The other nodes can't ping this node, and consider it failed after cluster-node-timeout."
+    impact: "Nodes that can't ping this node may flag it as PFAIL after cluster-node-timeout."
     evidence:
       - { source: "{client} to {server:node}",
           text: "unanswered SYN, {count:plural(time)}: first in frame {first_frame}" }

@@ -50,9 +50,8 @@ cases:
       WHERE m.type IN ('PUBLISH', 'PUBLISHSHARD')
       GROUP BY m.sender
       HAVING SUM(m.bytes) * 100 >= t.bytes * :percent AND (SUM(m.count) >= 200 OR SUM(m.bytes) >= 4194304)
-    message: >-
-      Pub/Sub messages from {node:node} make up {percent}% of the bytes on the cluster bus ({count:plural(message)},
-      {bytes:bytes})
+    message: "Pub/Sub messages from {node:node} make up {percent}% of the captured bytes on the cluster bus
+      ({count:plural(message)}, {bytes:bytes})"
     evidence:
       - { source: "{node:node}", text: "{count:plural(message)} with {bytes:bytes}: first in frame {first_frame}" }
 tests:

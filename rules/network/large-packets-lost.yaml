@@ -29,7 +29,7 @@ impact: "Connections open and then hang, because cluster bus pings, full syncs a
 words:
   why:
     interfaces: "their network interfaces have a larger MTU than those of the other hosts"
-    path: "the MTU of the network path is too small"
+    path: "the MTU of the network path is probably too small"
 explain: |
   An interface sends packets up to its MTU. If a switch, a tunnel or the other host accepts only smaller packets, larger
   packets are dropped silently. Small packets still get through, so connecting works, and so does PING. Jumbo frames
@@ -94,7 +94,7 @@ cases:
             AND a.first_frame BETWEEN f.unheard_frame AND f.last_frame))
       GROUP BY f.client_host
       HAVING COUNT(*) >= 2 OR COUNT(f.unheard_frame) > 0
-    message: "Full-size packets are dropped between {host} and {server:node}: the path MTU is too small"
+    message: "Full-size packets are dropped between {host} and {server:node}: the path MTU is probably too small"
     evidence:
       - { source: "{host} to {server:node}",
           text: "{connections:plural(connection)}, up to {seconds} s unacknowledged, tcp.stream eq {stream}" }

@@ -118,9 +118,8 @@ cases:
           WHERE f.server = l.server AND f.kind = 'bus'))
       GROUP BY 2, 3
       HAVING SUM(l.count) >= 20
-    message: >-
-      The network link of {node:node} is losing packets or is saturated: {count:number} of {packets:plural(packet)}
-      ({percent}%) were retransmitted
+    message: "The network link of {node:node} is probably losing packets or saturated: {count:number} of
+      {packets:plural(packet)} ({percent}%) were retransmitted"
     evidence:
       - { source: "{node:node}",
           text: "{count:plural(retransmission)} with {clients:plural(host)}, first connection in frame {first_frame}" }

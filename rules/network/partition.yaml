@@ -66,7 +66,7 @@ cases:
       GROUP BY a.reporter, b.reporter
     message: "{node:node} and {other:node} are both running, but report each other as failed (first in frame
       {first_frame})"
-    impact: "The network is partitioned. The majority side starts a failover, and writes on the minority side are lost."
+    impact: "A side with a majority of the masters can start a failover. Writes to a replaced master are then lost."
     evidence:
       - { source: "{node:node} and {other:node}",
           text: "each node reports the other as PFAIL or FAIL in gossip, first in frame {first_frame}" }

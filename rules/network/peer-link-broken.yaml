@@ -107,8 +107,7 @@ cases:
     message: >-
       {host} can't reach the cluster bus port of {node:node}, although the opposite direction works
       ({count:plural(attempt)} {outcome}, first in frame {first_frame})
-    impact: >-
-      {host} considers the node failed. If a majority of masters agree, the node is marked FAIL.
+    impact: "{host} may flag the node as PFAIL. If a majority of masters agree, the node is marked FAIL."
     evidence:
       - { source: "{host} to {server:node}",
           text: "SYN {outcome}: first in frame {first_frame}, while pings from {node} arrive" }

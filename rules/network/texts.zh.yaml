@@ -25,8 +25,8 @@ address-lost:
   words:
     how:
       bound_elsewhere: "服务器绑定的是另一个地址"
-      refused: "连接被拒绝，说明地址有误，或者不在 bind 设置中"
-      unreachable: "地址或 bind 设置有误，或者防火墙拦截了客户端端口和总线端口"
+      refused: "连接被拒绝，可能是地址有误，或者 bind 设置中缺少该地址"
+      unreachable: "可能是地址或 bind 设置有误，也可能是防火墙阻断了客户端端口和总线端口"
       loopback: "该节点宣告的是回环地址"
       duplicate: "另一个节点的主机使用了相同的 IP 地址"
       other_node: "该节点宣告的是 {address}，但在该地址应答的是另一个节点"
@@ -85,8 +85,8 @@ announce-bus-port-wrong:
         - 然后逐个重启节点，先重启从节点。每次重启前，先确认该节点可以安全停止。
 announce-ip-wrong:
   title: 节点在自己宣告的地址上没有应答
-  message: "{node:node} 宣告的是 {claimed}，但它在那里没有应答"
-  impact: 客户端会被 MOVED 引到那里而失败，从节点也连不上；cluster_state 仍为 ok。
+  message: "{node:node} 宣告的地址是 {claimed}，但 rcdoctor 无法通过该地址连接到它"
+  impact: "无法连通该地址的客户端和从节点连接不上该节点，即使 cluster_state 仍为 ok。"
   explain: "cluster-announce-ip 和 cluster-announce-port 是节点告诉其他节点的自身地址，其他节点又会把它告诉客户端，用于\
     容器和 NAT 环境。从另一台主机复制来的值，或旧网络、旧端口映射留下的值，会指向没有应答或由另一个节点应答的地址。已有\
     的总线连接仍然有效，所以没有节点被标记为 FAIL；受影响的是客户端和从节点。在抓包中，节点自己的消息显示了它的真实地\
@@ -180,7 +180,7 @@ bus-port-blocked:
       title: 节点的总线端口无法到达
       message: "{node:node} 的集群总线端口没有响应来自 {hosts:number} 台主机的 {count:number} 次连接尝试（首次在第 \
         {first_frame} 帧）。{itself}"
-      impact: 其他节点无法 ping 它；超过 cluster-node-timeout 后就认为它已失效。
+      impact: "无法 ping 通该节点的节点可能在 cluster-node-timeout 之后将其标记为 PFAIL。"
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
         - 从 {client} 测试该端口。
@@ -214,7 +214,8 @@ bus-pubsub-flood:
       小，或者把 Pub/Sub 迁到单独的服务器。"
   cases:
     capture:
-      message: "总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，{bytes:bytes}"
+      message: "在抓到的流量中，总线上 {percent}% 的字节是 {node:node} 转发的发布消息：{count:number} 条，\
+        {bytes:bytes}"
 bus-tls-refused:
   title: 总线端口是开放的，但其他节点通过 TLS 得不到应答
   message: "{node:node} 无法通过集群总线与其他 {peers:number} 个节点通信"
@@ -371,7 +372,8 @@ packet-loss:
     - 以 root 身份检查网卡错误，以及丢弃数据包的防火墙规则。
   cases:
     capture:
-      message: "{node:node} 的数据包有 {percent}% 被重传：{packets:number} 个数据包中重传 {count:number} 次"
+      message: "{node:node} 的网络链路很可能在丢包或已饱和：{packets:number} 个包中有 {count:number} 个（{percent}%）\
+        被重传"
       fix:
         - 检查网卡上的错误和丢包，同时检查交换机端口或云主机的网络限额。
     path:
@@ -393,7 +395,7 @@ partition:
   cases:
     capture:
       message: "{node:node} 和 {other:node} 都还在运行，却互相认为对方已失效：首次在第 {first_frame} 帧"
-      impact: 网络已分裂；多数派一侧会开始故障转移，另一侧的写入会丢失。
+      impact: "拥有多数主节点的一侧可以发起故障转移。届时写入被取代的主节点的数据会丢失。"
       fix:
         - 双向测试总线端口。对不通的方向，检查防火墙、路由和交换机。
 peer-link-broken:
@@ -423,7 +425,7 @@ peer-link-broken:
       title: 两个节点之间的总线只有一个方向是通的
       message: "{host} 连不上 {node:node} 的总线端口，反方向却是通的：{count:number} 次尝试（{outcome}），首次\
         在第 {first_frame} 帧"
-      impact: "{host} 认为该节点已失效，而该节点看不出任何异常；如果多数派都这样认为，它就会被判为 FAIL。"
+      impact: "{host} 可能将该节点标记为 PFAIL。如果多数主节点同意，该节点会被标记为 FAIL。"
       fix:
         - 以 root 身份向所有其他节点开放总线端口。
         - 从 {host} 测试该端口。
@@ -455,8 +457,8 @@ unreachable-from-here:
   words:
     how:
       client_port: 它的主机在线，但客户端端口不对本机开放
-      internal: 节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用
-      refused: 这个地址上没有监听：它绑定了别的地址，或宣告了错误的地址
+      internal: "很可能是节点宣告的是内部地址（容器、NAT），从外面只有转发的端口能用"
+      refused: "连接被拒绝，可能是节点绑定了其他地址，或者宣告了错误的地址"
       no_answer: 没有数据包返回：途中有防火墙，或者缺少路由
   explain: "其他节点能收到它的消息，所以它没有下线，不通的是从这里到它的路径。rcdoctor 会尝试两个端口。总线端口有应答而\
     客户端端口没有，说明客户端端口前有过滤规则。两个都没有应答，说明数据包在途中被丢弃，或者那是内部地址，例如在容器中\
@@ -536,7 +538,7 @@ large-packets-lost:
   words:
     why:
       interfaces: 它们的网络接口发送的数据包比其他主机的大
-      path: 中间有什么只放行较小的数据包
+      path: "网络路径的 MTU 很可能太小"
   explain: "网络接口发送的数据包最大为它的 MTU。如果交换机、隧道或对方主机只接受更小的，大的就会被悄悄丢弃。小的仍能通\
     过，所以能建立连接，PING 也有应答。常见的原因是只在部分主机上设置了巨型帧（MTU 9000），或者 VPN、叠加网络需要为自己\
     的包头留出空间。在抓包中，握手成功，之后满尺寸的报文段反复重传却没有确认。手动查看：ping -s 100 成功，而 ping -M \
@@ -549,7 +551,7 @@ large-packets-lost:
     from_here:
       message: "{node:node} 与本机之间的大数据包丢失（MTU）：{why}"
     capture:
-      message: "{host} 与 {server:node} 之间的大数据包被丢弃：路径 MTU 过小"
+      message: "{host} 与 {server:node} 之间的大包被丢弃：路径 MTU 很可能太小"
       fix:
         - 在 {host} 上调整 1472 这个大小，找出能通过的最大数据包。路径 MTU 等于该大小加 28。
         - 把两台主机的 MTU 降到路径 MTU，或者在两者之间放行 ICMP“需要分片”消息。

@@ -29,9 +29,10 @@ impact: "Clients on the same network as rcdoctor can't connect when they are red
 words:
   how:
     client_port: "its bus port is reachable, but its client port is blocked"
-    internal: "the nodes announce internal addresses (containers or NAT), and only the forwarded port is reachable from
-      outside"
-    refused: "the connection is refused, so the node is bound to a different address or announces the wrong one"
+    internal: "the nodes probably announce internal addresses (containers or NAT), and only the forwarded port is
+      reachable from outside"
+    refused: "the connection is refused, which suggests that the node is bound to a different address or announces the
+      wrong one"
     no_answer: "there is no response, which suggests a firewall or a missing route"
 explain: |
   The other nodes receive messages from this node, so it is not down. The network path from rcdoctor to the node is

@@ -23,7 +23,7 @@ impact: "A replica falls behind at each disconnect, and needs a full sync if the
 words:
   why:
     master: the master closes the connection
-    timeout: the idle link times out, because repl-timeout is too short for the master's ping interval
+    timeout: "the idle link probably times out, because repl-timeout is too short for the master's ping interval"
     network: a network problem is the likely cause
 explain: |
   A replication link normally stays up for months. If it reconnects every minute, possible causes are a timeout in a

@@ -41,7 +41,7 @@ words:
     never_answered: "has never responded. A client set this address with REPLICAOF, either by mistake or in an attack"
     unresolvable: has a host name that does not resolve
     down: is down
-    silent: "does not respond: its host is down or unreachable, or its address has changed"
+    silent: "does not respond: its host may be down or unreachable, or its address may have changed"
 explain: |
   Outside a cluster, replicas do not promote themselves. Sentinels promote one of them after down-after-milliseconds, if
   enough Sentinels agree and a replica is eligible. Without Sentinels, failover is a manual task. "Connection refused"

@@ -26,7 +26,7 @@ message: >-
 impact: "Clients cannot write to this master, although the server itself is healthy."
 words:
   why:
-    replica_left: ". A replica disconnected and has not reconnected"
+    replica_left: ". A replica disconnected, and the capture does not show it reconnecting"
 explain: |
   min-replicas-to-write makes a master refuse writes unless that many replicas have acknowledged within
   min-replicas-max-lag seconds. The setting limits data loss in a failover, but writes fail when too many replicas are

@@ -73,7 +73,7 @@ cases:
           AND o.frame > r.frame)
     message: >-
       {replica:node} replicates from {master:node}, but the cluster lists {rightful:node} as its master (frame {frame})
-    impact: "If promoted, the replica would serve the data of another shard."
+    impact: "If promoted, the replica might serve the data of another shard."
     evidence:
       - source: "{replica:node} to {master:node}"
         text: "PSYNC accepted: frame {frame}, tcp.stream eq {stream}"

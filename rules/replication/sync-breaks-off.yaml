@@ -30,9 +30,9 @@ sql: |
 impact: "The replica has no usable dataset. For each attempt, the master forks and sends its entire dataset."
 words:
   why:
-    no_rdb: ": the master sent no data because it cannot fork or cannot write the RDB file"
+    no_rdb: ": the master sent no data, probably because it cannot fork or cannot write the RDB file"
     master: ": the master closed the connection"
-    timeout: ": the replica's repl-timeout expired before any data arrived"
+    timeout: ": the replica's repl-timeout probably expired before any data arrived"
 explain: |
   A full sync starts over whenever it is interrupted. The reason is in the log of the master or of the replica. The
   master closes the link when the replica's output buffer overflows or its child process fails; the replica closes it

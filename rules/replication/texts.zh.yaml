@@ -78,7 +78,8 @@ link-flapping:
   words:
     why:
       master: 主节点断开连接
-      timeout: 主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 repl-ping-replica-period
+      timeout: "很可能是主节点没有数据可发时从节点就断开，因为它的 repl-timeout 短于主节点的 \
+        repl-ping-replica-period"
       network: 可能是网络问题
   explain: "复制链路通常能持续几个月。如果每分钟都要重建，说明有什么在切断它：防火墙或负载均衡器的超时、repl-timeout、从节点的输出缓冲区限制、丢包，或执行 CLIENT KILL 的脚本。单个值就可能超过这个限制。\
     空闲的主节点每隔 repl-ping-replica-period 秒（10）发送一次 ping；repl-timeout 更短的从节点会把这段停顿当作连接已断。手动查看：\
@@ -104,7 +105,7 @@ master-down:
       never_answered: 自从有人用这个地址执行 REPLICAOF 以来从未应答：可能是操作失误，也可能是攻击
       unresolvable: 的名称无法解析
       down: 宕机
-      silent: 没有回应：它的主机宕机或断网，或者它换了地址
+      silent: "没有响应：其主机可能已宕机或不可达，也可能是地址变了"
   explain: "从节点不会自行接管。要由 Sentinel 在 down-after-milliseconds 之后提升其中一个，前提是有足够多的 Sentinel 同意，并且有可以提升的从节点。没有 Sentinel 时，\
     只能人工处理。“Connection refused” 说明没有进程监听该端口；如果只是没有回应，则要多数本该收到它消息的节点也收不到，才算宕机。手动查看：从节点 INFO replication 中的 \
     master_link_status:down。"
@@ -266,7 +267,7 @@ min-replicas-blocks-writes:
   impact: 虽然服务器本身正常，但无法写入。
   words:
     why:
-      replica_left: ，因为一个从节点已离开且没有回来
+      replica_left: "。一个从节点断开了连接，抓包中未见其重连"
   explain: "设置了 min-replicas-to-write 后，只有足够多的从节点在 min-replicas-max-lag 秒内确认过，主节点才接受写入。它限制了故障转移可能丢失的数据量，代价是从节点不足时无法写入。\
     手动查看：INFO replication 中的 min_slaves_good_slaves。"
   fix:
@@ -457,7 +458,7 @@ replica-wrong-master-address:
   cases:
     capture:
       message: "{replica:node} 从 {master:node} 复制，而它的集群说它的主节点是 {rightful:node}：第 {frame} 帧"
-      impact: 故障转移之后它会提供另一个分片的数据。
+      impact: "如果被提升，该从节点可能会提供另一个分片的数据。"
       fix:
         - 比较从节点连接的地址与 {rightful} 的实际地址，并改正该主节点的 cluster-announce-ip 和 cluster-announce-port。
 replicas-share-address:
@@ -581,9 +582,9 @@ sync-breaks-off:
   impact: 该分片没有可用的副本，每一轮都要主节点 fork 一次，并通过网络传输全部数据。
   words:
     why:
-      no_rdb: ，且尚未发送任何数据：主节点无法写入 RDB 文件或无法 fork
+      no_rdb: "：主节点没有发送数据，很可能是无法 fork 或无法写入 RDB 文件"
       master: ，由主节点断开
-      timeout: ，因为从节点等待第一批数据的时间不超过它的 repl-timeout
+      timeout: "：很可能在数据到达之前，从节点的 repl-timeout 就已到期"
   explain: 全量同步一旦中断就要从头开始。原因写在主节点或从节点的日志里。从节点的输出缓冲区溢出，或者子进程异常结束时，主节点会关闭连接；超过 repl-timeout 没有收到数据时，从节点会关闭连接。
   fix:
     - 从两台服务器的日志中查明同步失败的原因。

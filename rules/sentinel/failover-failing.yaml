@@ -37,9 +37,9 @@ words:
     not_elected: no Sentinel won a majority of the votes
     unknown: see the Sentinel log for the reason
   reason:
-    no_majority: too few Sentinels are still running to form a majority
+    no_majority: "too few Sentinels appear to be running to form a majority"
     election: no Sentinel won a majority, or no replica is eligible (replica-priority 0 or stale data)
-    no_quorum: too few Sentinels consider it down to reach the quorum
+    no_quorum: "too few Sentinels appear to consider it down to reach the quorum"
 explain: |
   One Sentinel is elected, picks a replica, and promotes it. If a step fails, the Sentinel aborts the failover, and the
   next attempt begins only after twice the failover-timeout. The election needs more than half of all Sentinels,
@@ -76,11 +76,11 @@ fix:
         rcdoctor: fix {node} --gone {master}
 cases:
   capture:
-    client_effect: writes_fail
     severity: critical
     subjects: [master, sentinel]
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time for which the master must have been down" }
+    client_effect: none
     sql: |
       WITH failure AS (SELECT c.* FROM connect_failure AS c WHERE c.outcome = 'refused' OR c.syns >= 2),
       gone AS (
@@ -122,7 +122,7 @@ cases:
         AND NOT EXISTS (SELECT 1 FROM flow AS f
           WHERE f.server = s.master AND f.handshake = 'answered' AND f.first_frame > g.frame)
       GROUP BY s.master
-    message: "The master {master:node} is down, and the Sentinels have not replaced it: {reason}"
+    message: "Connections to the master {master:node} fail, and the Sentinels have not replaced it: {reason}"
     evidence:
       - source: "{sentinel:node}"
         text: "still reports {master} as the master in frame {last_frame}: epoch {epoch}, config epoch {config_epoch}"

@@ -81,9 +81,9 @@ failover-failing:
       not_elected: 没有 Sentinel 得到多数票
       unknown: 原因见它们的日志
     reason:
-      no_majority: 大多数 Sentinel 也已消失，所以没有多数
+      no_majority: "仍在运行的 Sentinel 似乎不足以形成多数"
       election: 选举没有获得多数票，或者没有可以提升的从节点（replica-priority 0、数据过旧）
-      no_quorum: 认为它已下线的 Sentinel 太少，达不到 quorum
+      no_quorum: "认为主节点已下线的 Sentinel 似乎没有达到 quorum"
   explain: "选出的 Sentinel 会挑选一个从节点，并让它成为主节点。如果某一步失败，它就放弃，要等两倍的 failover-timeout 之后才再次尝试。选举需要全部 Sentinel 中过半数的投票，\
     已宕机的也计算在内，与 quorum 无关。手动查看：Sentinel 日志中的 “-failover-abort-…”。"
   fix:
@@ -94,7 +94,7 @@ failover-failing:
     - 如果 Sentinel 仍然无法替换主节点，请查看提升从节点的计划。
   cases:
     capture:
-      message: 主节点 {master:node} 已宕机，而 Sentinel 没有替换它：{reason}
+      message: "到主节点 {master:node} 的连接失败，而 Sentinel 没有替换它：{reason}"
       fix:
         - 启动已宕机的 Sentinel，并确认能够达到 quorum。
         - 确认 Sentinel 知道可以提升的从节点。通告主机名的从节点只有在 resolve-hostnames yes 时才会列出。

@@ -57,8 +57,8 @@ cases:
         -- A low rate does no harm, unless the node is full or the other masters get next to nothing.
         AND (MAX(filled.node) IS NOT NULL OR SUM(s.tagged) * 10 >= t.total * 8
           OR SUM(s.tagged) >= :rate * COALESCE((SELECT MAX(c.last_s) FROM traffic_command AS c), 0))
-    message: "Slot {slot} on {node:node} receives {percent}% of all key requests ({requests:plural(request)}), because
-      its keys share a hash tag"
+    message: "Keys with a hash tag in slot {slot} on {node:node} receive {percent}% of the captured key requests
+      ({requests:plural(request)})"
     evidence:
       - { source: "{node:node}",
           text: "{requests:plural(request)} for keys with a tag in slot {slot}, {percent}% of all" }

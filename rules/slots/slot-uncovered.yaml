@@ -90,6 +90,7 @@ cases:
             run: CLUSTER ADDSLOTSRANGE {FIRST_SLOT} {LAST_SLOT}
   capture:
     subjects: []
+    client_effect: none
     sql: |
       SELECT c.missing AS slots, c.missing_count AS slot_count, c.masters AS masters, c.frame AS frame
       FROM bus_coverage AS c

@@ -99,7 +99,7 @@ one-slot-holds-most:
   cases:
     capture:
       title: 一个哈希标签占了很大比例的请求
-      message: "所有带键请求中有 {percent}% 针对 {node:node} 的槽 {slot} 中带哈希标签的键：{requests:number} 个请求"
+      message: "{node:node} 上槽 {slot} 中带哈希标签的键占抓到的键请求的 {percent}%（{requests:number} 个请求）"
 partial-coverage-served:
   title: 有槽下线，而各节点若无其事地继续服务
   message: "{nodes:number} 个节点在 16384 个槽中只有 {slots_ok} 个正常时仍报 cluster_state:ok"

@@ -43,7 +43,7 @@ words:
     marked_failed: "the other nodes mark the replica as failed too"
     no_election: "no failover election has started"
     forgotten: "other nodes removed the master with CLUSTER FORGET, so they do not vote for its replicas"
-    no_replica: "the master has no live replica"
+    no_replica: "no live replica of the master was seen"
     all_disabled: "all its replicas have cluster-replica-no-failover set to yes"
     never_synced: "no replica has completed its initial sync"
     probably_too_old: "the data on its replicas is probably too old (cluster-replica-validity-factor)"
@@ -93,6 +93,7 @@ cases:
     subjects: { master: node, slots: slots }
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time after FAIL within which a replica must have asked for votes" }
+    client_effect: none
     sql: |
       SELECT f.subject AS master, MIN(f.frame) AS frame, MIN(f.at) AS at, b.slot_count AS slot_count, b.slots AS slots,
         COUNT(DISTINCT r.id) AS replicas, MIN(r.node) AS replica,
@@ -114,13 +115,13 @@ cases:
         -- The rest of the cluster must have been heard long enough for its silence to mean something.
         AND (SELECT MAX(n.last_s) FROM bus_node AS n) - f.seconds >= :seconds
       GROUP BY f.subject
-    message: "The master {master:node} ({slot_count:plural(slot)}) was marked as failed in frame {frame}, but no
-      failover election started"
+    message: "The master {master:node} ({slot_count:plural(slot)}) was marked as failed in frame {frame}, but the
+      capture shows no failover election"
     cause: "{why}"
     evidence:
       - { source: "{master:node}, {at}",
           text: "FAIL: frame {frame}; {replicas:plural(replica)} still active afterwards" }
-      - { source: "{replica:node}", text: "a live replica, which requested no votes" }
+      - { source: "{replica:node}", text: "a live replica, with no captured vote request" }
     fix:
       - advice:
           - text: Start the master only if its data files are current, because any replica that reconnects copies its

@@ -77,7 +77,7 @@ cases:
     message: "{node:node} still sends cluster bus messages {seconds:duration} after it was removed with CLUSTER FORGET
       on {forgetter:node} (frame
       {frame})"
-    impact: "The removed node rejoins the cluster as soon as the one-minute ban of CLUSTER FORGET expires on any node."
+    impact: "The removed node may rejoin the cluster when the one-minute ban of CLUSTER FORGET expires on any node."
     evidence:
       - { source: "{forgetter:node}", text: "CLUSTER FORGET propagated: frame {frame}" }
       - { source: "{node:node}", text: "its last message: frame {last_frame}" }

@@ -34,7 +34,7 @@ words:
     copy_lost: "The shard has one fewer replica until the node returns."
     slots_down: "The master's slots are not served until a replica is promoted."
   alive:
-    running: ". The server process is still running, so the problem is in the network"
+    running: ". The server process is still running, so the problem is probably in the network"
     unknown: ""
   bus:
     not_tried: "not tried"

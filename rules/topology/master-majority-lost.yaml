@@ -71,6 +71,7 @@ cases:
   capture:
     parameters:
       seconds: { default: 3, unit: "s", meaning: "time without messages after which a master counts as down" }
+    client_effect: none
     sql: |
       WITH ending AS (
         SELECT n.cluster AS cluster, MAX(n.last_s) AS s, COUNT(*) OVER () AS clusters
@@ -94,9 +95,9 @@ cases:
       FROM master AS m
       GROUP BY m.cluster
       HAVING (SUM(m.gone) + m.unheard) * 2 >= COUNT(*) + m.unheard AND SUM(m.gone) + m.unheard >= 2
-    message: "{lost} of {owners} masters are down ({nodes}). Without a majority of masters, no replica can be
-      promoted"
-    impact: "The entire cluster rejects requests until enough masters return."
+    message: "{lost} of {owners} masters are silent on the cluster bus ({nodes}). Without a majority of masters, no
+      replica can be promoted"
+    impact: "Nodes that can't reach a majority of the masters reject requests for keys."
     evidence:
       - { source: "the cluster bus, {at}", text: "no further messages: {nodes}, the first after frame {frame}" }
     fix:

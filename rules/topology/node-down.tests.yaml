@@ -15,3 +15,14 @@ tests:
       node: [{ node: "h:1", state: refused }]
       collection: [{ node: "h:1", collector: host, detail: "port 22: Connection refused" }]
     expect: [{ hint: no_ssh }]
+  - name: SSH is not mentioned if another member responds on the host
+    given:
+      member: [{ node: "a:1", role: master, slot_count: 1 }, { node: "b:1", role: master, slot_count: 1 }]
+      node:
+        - { node: "a:1", host: a, state: refused }
+        - { node: "a:2", host: a, state: answered }
+        - { node: "b:1", host: b, state: refused }
+      collection:
+        - { node: "a:1", collector: host, detail: Connection refused }
+        - { node: "b:1", collector: host, detail: Connection refused }
+    expect: [{ node: "a:1", hint: none }, { node: "b:1", hint: no_ssh }]

@@ -21,6 +21,8 @@ sql: |
   JOIN node AS n ON n.node = m.node
   LEFT JOIN absent_member AS b ON b.id = m.id
   LEFT JOIN collection AS s ON s.node = m.node AND s.collector = 'host' AND s.detail LIKE '%Connection refused%'
+    -- If another member responds there, the host only lacks an SSH server.
+    AND NOT EXISTS (SELECT 1 FROM node AS o WHERE o.host = n.host AND o.state = 'answered')
   WHERE m.role = 'master'
     -- A node that lives elsewhere announces a wrong address, and a host that says nothing may be cut off: other
     -- findings.
@@ -30,7 +32,7 @@ impact: "Requests for these slots fail until the master returns or a replica is 
 words:
   hint:
     other_program: ". Another process is listening on its port"
-    no_ssh: ". SSH connections are refused too, so the host is booting or its IP address now belongs to another host"
+    no_ssh: ". The host also refuses SSH connections"
     removed: ". Its files are missing from its host"
     none: ""
   owns: { slots: ", and still owns the slots {slots:slots}", nothing: "" }

@@ -126,9 +126,9 @@ cases:
     breaks: [responses]
     explains: [traffic/server-gone, operations/mixed-versions, traffic/foreign-bus-node]
   slots_lost:
-    client_effect: slots_down
     title: A master came back empty with a new node ID
     severity: critical
+    client_effect: none
     message: "{node:node} came back empty with a new node ID at {at:time}. Slots {slots} are still assigned to its old
       ID and are not
       served"

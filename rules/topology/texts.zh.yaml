@@ -188,7 +188,7 @@ failover-stuck:
       marked_failed: 其他节点认为它已失效
       no_election: 选举没有进行
       forgotten: 其他节点已将它遗忘（CLUSTER FORGET），因此不会投票
-      no_replica: 它没有存活的从节点
+      no_replica: "没有看到该主节点有存活的从节点"
       all_disabled: 它的从节点设置了 cluster-replica-no-failover yes
       never_synced: 它的从节点从未完成同步
       probably_too_old: 它的从节点很可能认为自己的数据过旧（cluster-replica-validity-factor）
@@ -201,7 +201,8 @@ failover-stuck:
   cases:
     capture:
       title: 主节点失效，却没有从节点请求接管
-      message: "{master:node} 在第 {frame} 帧被判定故障，没有从节点请求接管它的 {slot_count:number} 个槽"
+      message: "主节点 {master:node}（{slot_count:number} 个槽）在第 {frame} 帧被标记为失效，但抓包中没有故障转移选举\
+        "
       cause: "{why}"
       fix:
         - 只有主节点的数据文件是最新的，才可以启动它，因为从节点会复制它加载的任何数据。
@@ -226,7 +227,7 @@ forgotten-node-returns:
     capture:
       title: 已被要求忘记的节点仍然存在
       message: "{forgetter:node} 在第 {frame} 帧要求其他节点忘记 {node:node}；{seconds:duration}后它仍在发送消息"
-      impact: 只要某个节点上 CLUSTER FORGET 的一分钟一过，它就会自行回到集群中。
+      impact: "CLUSTER FORGET 的一分钟禁令在任一节点上到期后，被移除的节点可能重新加入集群。"
 ghost-node:
   title: 一个节点 ID 仍在列表中，却没有节点以它应答
   message: "{observers:number} 个节点仍列着一个已不存在的节点（节点 ID {id}）"
@@ -301,7 +302,7 @@ machine-unreachable:
       copy_lost: 在它恢复之前，它的分片少一个副本。
       slots_down: 在从节点接管之前，它的槽无人服务。
     alive:
-      running: ；它的 shell 有回应，服务器也在运行，所以故障在通往它地址的路径上
+      running: "。服务器进程仍在运行，问题很可能出在网络"
       unknown: ""
     bus:
       not_tried: 未尝试
@@ -385,8 +386,9 @@ master-majority-lost:
     - 如果这些主节点已永久丢失，请查看提升其从节点的计划。尚未复制的写入会丢失。
   cases:
     capture:
-      message: "{owners} 个主节点中有 {lost} 个已消失（{nodes}）：没有多数，就没有节点会被判定失效，也没有从节点接管"
-      impact: 在足够多的主节点恢复之前，整个集群拒绝请求。
+      message: "{owners} 个主节点中有 {lost} 个在集群总线上没有消息（{nodes}）。没有多数主节点，任何从节点都无法被提\
+        升"
+      impact: "无法连通多数主节点的节点会拒绝对键的请求。"
       fix:
         - "只启动数据文件是最新的那些主节点，因为从节点会复制主节点加载的任何数据。多数主节点恢复运行后，故障转移会自动\
           继续。"
@@ -500,7 +502,7 @@ node-down:
   words:
     hint:
       other_program: ；另一个程序在它的端口上应答
-      no_ssh: "；ssh 也被拒绝：主机正在启动，或者它的 IP 地址被另一台主机占用"
+      no_ssh: "。该主机也拒绝 SSH 连接"
       removed: ；它的文件已不在它的主机上
       none: ""
     owns: { slots: "，且仍持有槽 {slots:slots}", nothing: "" }
@@ -838,9 +840,9 @@ votes-denied:
   cases:
     capture:
       title: 从节点请求投票，却没有成为主节点
-      message: "{replica:node} 请求投票 {elections:number} 次都没有成功，最后一次为纪元 {epoch}：看到 {votes:number} 票，\
-        第一次请求在第 {first_frame} 帧"
-      impact: 它的槽继续处于下线状态。
+      message: "从节点 {replica:node} 发起了 {elections:number} 次选举，但抓包中未见其被提升（最新纪元 {epoch}，首次\
+        请求在第 {first_frame} 帧）。有 {votes:number} 张选票经过抓包点，可能还有其他选票"
+      impact: "如果主节点已失效，在从节点被提升之前，它的槽无法提供服务。"
       fix:
         - 确保多数主节点在运行，且能通过集群总线访问。查看目前是什么阻止了选举。
     reported:

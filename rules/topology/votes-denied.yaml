@@ -57,6 +57,7 @@ cases:
     subjects: [replica]
     parameters:
       seconds: { default: 2, unit: "s", meaning: "time that a capture must show after the last request" }
+    client_effect: none
     sql: |
       SELECT e.node AS replica, COUNT(DISTINCT e.epoch) AS elections, MAX(e.epoch) AS epoch,
         MIN(e.frame) AS first_frame,
@@ -72,10 +73,10 @@ cases:
           WHERE p.kind = 'promoted' AND p.node = e.node AND p.frame > e.frame)
       GROUP BY e.node
       HAVING MIN(e.seconds) + :seconds <= (SELECT MAX(n.last_s) FROM bus_node AS n)
-    message: "The replica {replica:node} started {elections:plural(failover election)} but was not promoted. The capture
-      shows {votes:plural(vote)} (latest epoch {epoch}, first request in frame
-      {first_frame})"
-    impact: "The slots of the shard stay down."
+    message: "The replica {replica:node} started {elections:plural(failover election)}, but the capture shows no
+      promotion (latest epoch {epoch}, first request in frame {first_frame}). {votes:plural(vote)} passed the capture
+      point, and others may have been cast"
+    impact: "If the master has failed, its slots are not served until a replica is promoted."
     evidence:
       - { source: "{replica:node}",
           text: "FAILOVER_AUTH_REQUEST: frame {first_frame}; {masters:plural(master)} with slots seen" }

@@ -16,8 +16,8 @@ sql: |
 message: >-
   {late} of {connections} new connections to {node:node} took a second or more to open, while existing connections
   worked
-cause: "the TCP accept queue of the node overflows"
-impact: "Clients time out when many of them connect at the same time."
+cause: "the TCP accept queue of the node probably overflows"
+impact: "Clients may time out when many of them connect at the same time."
 explain: |
   The kernel keeps new connections in a queue until the server accepts them. The queue length is the smaller of
   tcp-backlog and net.core.somaxconn. When the queue is full, SYNs are dropped, and clients retransmit them after a

@@ -107,7 +107,7 @@ words:
     redirect_loop: "clients were redirected in a loop"
     misses: "reads no longer found their keys"
     disconnects: "clients were disconnected"
-    stranded: "keys already migrated to the node were unreachable"
+    stranded: "keys already migrated to the node were probably unreachable"
 explain: |
   The problem began after this command and matches its effect. Such commands come from a person, a script or a tool on
   that host. Typical mistakes are a wrong terminal, a wrong address, a value without its unit, or a job that was meant

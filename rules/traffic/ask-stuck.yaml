@@ -1,4 +1,4 @@
-title: A slot migration has stopped halfway
+title: "A slot migration appears to have stopped halfway"
 severity: error
 applies: ">=3.0"
 key: [node, slot]
@@ -16,9 +16,8 @@ sql: |
   HAVING MAX(r.seconds) >= :seconds
     -- Or for most of a shorter capture.
     OR MAX(r.seconds) >= 3 AND MAX(r.seconds) * 3 >= (SELECT MAX(c.last_s) FROM traffic_command AS c) * 2
-message: >-
-  The migration of slot {slot} from {node:node} to {target:node} has stalled. Clients received ASK for
-  {seconds:duration}, but no keys were migrated
+message: "Clients received ASK for slot {slot} for {seconds:duration}, and the capture shows no keys being migrated
+  from {node:node} to {target:node}"
 impact: "Requests for migrated keys need two extra round trips, and multi-key commands may fail with TRYAGAIN."
 explain: |
   During a slot migration, the source node serves the keys that it still has and returns ASK for the rest. Keys are

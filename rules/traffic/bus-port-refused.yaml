@@ -1,4 +1,4 @@
-title: Nothing is listening on the cluster bus port of a node
+title: "The cluster bus port of a node refuses connections"
 severity: error
 applies: ">=3.0"
 key: [node]
@@ -20,7 +20,7 @@ sql: |
       SELECT 1 FROM flow AS f WHERE f.server = c.server AND f.handshake = 'answered' AND f.first_frame > c.first_frame
     )
 message: "{node:node} refused {count:plural(connection attempt)} on its cluster bus port ({server:node})"
-impact: "The node is disconnected from the cluster. Any slots that it owns fail over or become unavailable."
+impact: "If the node stays unreachable, any slots that it owns fail over or become unavailable."
 explain: |
   Each node tries to reconnect to a peer every 100 ms. If the host replies with RST, either the server is not running,
   or it announces a bus port on which it does not listen (cluster-announce-bus-port).

@@ -14,10 +14,9 @@ sql: |
   GROUP BY g.client, g.node
   -- What is not found is fetched elsewhere and stored again: one SET for each miss.
   HAVING ABS(SUM(s.calls) - g.misses) * 20 <= g.misses
-message: >-
-  {percent}% of the reads from {client} on {node:node} are cache misses followed by a SET ({misses} of
-  {reads:plural(read)})
-impact: "Each cache miss adds load to the database behind the cache."
+message: "{percent}% of the reads from {client} on {node:node} are cache misses ({misses} of {reads:plural(read)}). The
+  client sent about as many SET commands"
+impact: "If the client fetches the missing values from a database, each miss adds load there."
 explain: |
   Keys disappear before they are read again. They may be evicted because maxmemory is too small for the working set, or
   they may expire too soon. The key names may also contain a part that changes with every request. A cache that was just

@@ -19,9 +19,9 @@ sql: |
       WHERE o.node = c.node AND o.command <> c.command AND o.replies >= :times AND o.last_s > c.last_s - 5)
   GROUP BY c.client, c.node, c.command
   HAVING COUNT(*) >= :times AND c.calls - c.replies >= :times
-message: >-
-  {client} timed out on {command} {times:plural(time)}, disconnecting and retrying before {node:node} could reply
-impact: "The client never gets a reply. The node still runs every attempt, which delays other clients."
+message: "{client} disconnected {times:plural(time)} before {node:node} had replied to {command}, probably after a
+  timeout"
+impact: "The client gets no reply to these requests. The node may still run every attempt, which delays other clients."
 explain: |
   The command takes longer than the client's timeout. A busy server cannot detect that the client has disconnected, so
   it finishes each of these requests. When the client retries at once, the server spends its time on replies that are

@@ -55,9 +55,8 @@ cases:
       - advice:
           - text: Make the application use a separate connection for blocking commands.
   abandons_blocking:
-    message: >-
-      {client} disconnected during a blocking command {count:plural(time)} because its socket timeout is shorter than
-      the command's timeout
+    message: "{client} disconnected during a blocking command {count:plural(time)}, probably because its socket timeout
+      is shorter than the command's timeout"
     impact: "The client reconnects constantly. An element that is popped during a disconnect is lost."
     fix:
       - advice:
@@ -96,15 +95,15 @@ cases:
           - text: Make the application send EXEC or DISCARD on every code path before it returns a connection to the
               pool.
   split_request:
-    message: "{client} splits requests into several TCP writes without TCP_NODELAY (seen {count:plural(time)})"
+    message: "{client} splits requests into several TCP writes, probably without TCP_NODELAY (seen
+      {count:plural(time)})"
     impact: "Each request waits 40 ms for a delayed ACK."
     fix:
       - advice:
           - text: Make the application set TCP_NODELAY, or send each request in a single write.
   expiry_in_past:
-    message: >-
-      {client} sets expiration times in the past (seen {count:plural(time)}). The client's clock, time zone or time unit
-      is wrong
+    message: "{client} sets expiration times in the past (seen {count:plural(time)}). The client's clock, time zone or
+      time unit may be wrong"
     impact: "The affected keys are deleted immediately."
     fix:
       - advice:

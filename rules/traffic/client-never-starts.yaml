@@ -35,9 +35,9 @@ sql: |
           OR (SELECT TOTAL(p.short_lived) FROM traffic_peer AS p WHERE p.client = s.client) >= 10))
     -- Authentication failures have their own rules.
     AND NOT EXISTS (SELECT 1 FROM traffic_login AS l WHERE l.client = s.client AND l.outcome <> 'late')
-message: "{client} connects but never sends a data command"
+message: "{client} connects, but sends no data command in the capture"
 cause: "{why}"
-impact: "The application can't read or write any data."
+impact: "The application probably can't read or write any data."
 words:
   why:
     master_name: the client requests a master name that the Sentinels do not monitor

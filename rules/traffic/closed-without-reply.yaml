@@ -32,10 +32,11 @@ cause: "{why}"
 impact: "The requests fail, and the client sees only a closed connection."
 words:
   why:
-    big_request: "the requests are larger than client-query-buffer-limit"
-    idle_closed: "the client reuses idle connections that the node has already closed (timeout setting)"
-    idle_reset: a firewall, NAT or load balancer dropped the idle connections and reset them on the next request
-    reset: "a firewall, a proxy or a client memory limit reset the connections"
+    big_request: "the requests are probably larger than client-query-buffer-limit"
+    idle_closed: "the client probably reuses idle connections that the node has already closed (timeout setting)"
+    idle_reset: "a firewall, NAT or load balancer probably dropped the idle connections and reset them on the next
+      request"
+    reset: "a firewall, a proxy or a client memory limit may have reset the connections"
     big_reply: "the replies probably exceed client-output-buffer-limit or maxmemory-clients"
 explain: |
   A server sends no error when a client exceeds one of its buffer limits: it logs the reason and closes the connection.

@@ -1,6 +1,5 @@
 title: Nodes report that the cluster is down
 severity: error
-client_effect: cluster_down
 applies: ">=3.0"
 key: [scope]
 subjects: []
@@ -18,7 +17,8 @@ sql: |
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
 message: "The cluster is down according to {node:node} (reported by {nodes:plural(node)} in total)"
-impact: "The affected nodes reject requests with CLUSTERDOWN. If full coverage is required, all slots are affected."
+impact: "A node in this state would reject requests for keys with CLUSTERDOWN. Bus messages do not show whether clients
+  sent any."
 explain: |
   Each message on the bus carries the state of the cluster as its sender sees it. A node reports the cluster as down
   when it can't reach the majority of the masters, or when a slot has no live master and cluster-require-full-coverage

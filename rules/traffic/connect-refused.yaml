@@ -48,15 +48,14 @@ sql: |
       WHERE f.server = r.server AND f.handshake = 'answered' AND f.first_frame > r.last_frame)
   )
 message: "{server:node} refused {count:plural(connection attempt)} from {clients:plural(host)}. {what}"
-impact: "The affected clients can't send requests. The host itself is up, because it replies to each SYN with RST."
+impact: "The affected clients can't send requests to this address."
 words:
   what:
-    rejected: >-
-      Other connections still work, so a firewall rejects the attempts or the server has stopped listening on this
-      address
-    no_listener: "Nothing is listening on that port"
-    wrong_port: "The cluster node on that host uses a different port, so the clients have the wrong port"
-    no_member: "The address is not part of the cluster, so the clients' node list is out of date"
+    rejected: "Other connections still work, which suggests that a firewall rejects the attempts or the server has
+      stopped listening on this address"
+    no_listener: "Either nothing is listening on that port, or a firewall rejects the attempts"
+    wrong_port: "The cluster node on that host uses a different port, so the clients may have the wrong port"
+    no_member: "No captured bus message names this address, so the clients' node list may be out of date"
 explain: |
   The host is up, but nothing listens on this port. Either the node is not running, it listens on another address (bind)
   or port, or a firewall rejects with RST. If the node is active on the cluster bus, only its client port is wrong.

@@ -38,9 +38,9 @@ impact: >-
   Each attempt hangs until the client times out.
 words:
   others:
-    dropped: "Other clients can connect, so packets are being dropped between this client and the server"
+    dropped: "Other clients can connect, so packets are probably being dropped between this client and the server"
     answered: "The server did respond at another time in the capture"
-    no_member: "The address is not part of the cluster, so the clients' node list is out of date"
+    no_member: "No captured bus message names this address, so the clients' node list may be out of date"
     unreached: "No client in the capture reached this address"
 explain: |
   SYN packets get neither a SYN-ACK nor an RST. A host that is up with no listener on the port would refuse the

@@ -34,7 +34,7 @@ message: >-
 impact: A dead connection stays open. A client hangs on it until a timeout, and a node counts it toward maxclients.
 words:
   why:
-    forgotten: ". Newer connections work, so a firewall or NAT has dropped the older connections"
+    forgotten: ". Newer connections work, so a firewall or NAT has probably dropped the older connections"
     unknown: ""
 explain: |
   Every packet with data is acknowledged, and so are keep-alive probes. The kernel does this even for a frozen process.

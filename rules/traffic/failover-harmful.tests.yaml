@@ -47,3 +47,8 @@ tests:
         - { node: "h:4", kind: promoted, frame: 20 }
         - { node: "h:4", kind: promoted, frame: 30 }
     expect: []
+  - name: three requested failovers that harm no client are not a fault
+    given:
+      traffic_action: [{ node: "h:4", command: CLUSTER FAILOVER, frame: 5 }]
+      traffic_event: [{ node: "h:4", kind: promoted }, { node: "h:4", kind: promoted }, { node: "h:4", kind: promoted }]
+    expect: [{ case: repeated }]

@@ -7,7 +7,7 @@ sql: |
   SELECT a.node AS node, a.client AS client, MIN(a.frame) AS frame,
     'CLUSTER FAILOVER' || COALESCE(' ' || UPPER(a.name), '') AS typed,
     CASE WHEN s.node IS NOT NULL THEN 'timed_out' WHEN r.master IS NULL THEN 'repeated' ELSE 'writes_lost' END AS how,
-    r.asked_offset - r.offset AS lost_bytes
+    r.asked_offset - r.offset AS lost_bytes, IIF(COALESCE(s.node, r.master) IS NULL, 'repeated', NULL) AS "case"
   FROM traffic_action AS a
   -- The former master asks to continue from an offset that the new one has not reached.
   LEFT JOIN resync AS r ON a.name IN ('force', 'takeover') AND r.master = a.node AND r.frame > a.frame
@@ -25,12 +25,15 @@ impact: >-
   replicated.
 words:
   how:
-    timed_out: "while that replica was lagging. The master paused all writes for 5 s, and the failover timed out"
-    repeated: "repeatedly. Each time, another failover reverted the promotion"
-    writes_lost: "while that replica was lagging behind its master. Acknowledged writes were lost"
+    timed_out: "without effect. A request to the master then waited for more than 4 s, which suggests that the replica
+      was lagging and the failover timed out"
+    repeated: "during the capture, and the node was promoted at least three times"
+    writes_lost: "while that replica was lagging behind its master. The writes that the replica had not received were
+      lost"
 explain: |
   A plain CLUSTER FAILOVER waits until the replica has all writes. FORCE and TAKEOVER do not wait, so they are intended
-  for a master that is down. Repeated failovers mean that two controllers are promoting different masters.
+  for a master that is down. Repeated failovers are normal during maintenance. At other times, two controllers may be
+  promoting different masters.
 explains: [replication/link-flapping, topology/node-comes-and-goes, replication/two-masters, slots/slot-multiple-owners,
   traffic/keys-missing]
 evidence:
@@ -42,13 +45,17 @@ references:
   - "https://redis.io/docs/latest/commands/cluster-failover/"
 fix:
   - advice:
-      - text: Let only one process manage the roles of the nodes.
+      - text: If the failovers were not planned, let only one process manage the roles of the nodes.
         if: how = repeated
       - text: Make the tool on {client} wait until the replica is in sync before it requests a failover.
         if: how = timed_out
       - text: Repeat the lost writes from the application. Do not use FORCE or TAKEOVER for a failover while the master
           is running.
         if: how = writes_lost
+cases:
+  repeated:
+    title: A node was promoted repeatedly on request
+    severity: notice
 tests:
   - name: the old master was ahead
     given:

@@ -2,7 +2,7 @@ tests:
   - name: no election precedes it
     given:
       traffic_event: [{ node: "h:4", kind: promoted, epoch: 7, frame: 12 }, { node: "h:1", kind: fail, frame: 90 }]
-    expect: [{ reason: takeover }]
+    expect: [{ reason: unknown, votes: null }]
   - name: Valkey 9.1 with a failed master, where only the command proves a manual failover
     given:
       traffic_event:
@@ -17,3 +17,13 @@ tests:
         - { command: CLUSTER FAILOVER, node: "b:1", seconds: 19 }
         - { command: SHUTDOWN, name: force, node: "b:1", seconds: 19 }
     expect: [{ node: "a:1", reason: manual }, { node: "b:1", reason: automatic }]
+  - name: only an accepted, recent command to the same node proves a takeover
+    given:
+      traffic_event:
+        - { kind: promoted, node: "a:1", epoch: 7, frame: 12, seconds: 20 }
+        - { kind: promoted, node: "b:1", epoch: 8, frame: 13, seconds: 20 }
+      traffic_action:
+        - { command: CLUSTER FAILOVER, name: takeover, node: "a:1", seconds: 19 }
+        - { command: CLUSTER FAILOVER, name: takeover, node: "b:1", seconds: 2 }
+        - { command: CLUSTER FAILOVER, name: takeover, node: "b:1", seconds: 19, refusal: ERR }
+    expect: [{ node: "a:1", reason: takeover }, { node: "b:1", reason: unknown }]

@@ -14,10 +14,13 @@ sql: |
             -- A manual failover expires after five seconds by default.
             AND p.seconds - a.seconds BETWEEN 0 AND 5)
         THEN 'manual'
+      WHEN EXISTS (SELECT 1 FROM traffic_action AS a
+        WHERE a.name = 'takeover' AND a.node = p.node AND a.refusal IS NULL AND p.seconds - a.seconds BETWEEN 0 AND 5)
+        THEN 'takeover'
       WHEN EXISTS (SELECT 1 FROM traffic_event AS m WHERE m.kind IN ('election', 'fail', 'vote') AND m.frame <= p.frame)
         THEN 'automatic'
-      ELSE 'takeover' END AS reason,
-    (SELECT COUNT(*) FROM traffic_event AS v WHERE v.kind = 'vote' AND v.epoch = p.epoch) AS votes
+      ELSE 'unknown' END AS reason,
+    (SELECT NULLIF(COUNT(*), 0) FROM traffic_event AS v WHERE v.kind = 'vote' AND v.epoch = p.epoch) AS votes
   FROM traffic_event AS p
   WHERE p.kind = 'promoted' AND p.epoch > 0
 message: "{node:node} was promoted to master with config epoch {epoch} ({reason})"
@@ -28,9 +31,10 @@ words:
     manual: "requested by CLUSTER FAILOVER"
     automatic: "elected after its master had failed"
     takeover: "forced by CLUSTER FAILOVER TAKEOVER, without an election"
+    unknown: "no election was captured, which suggests CLUSTER FAILOVER TAKEOVER"
 explain: |
   A replica requests votes from the masters. If it wins a majority, it claims the slots of its master with a new config
-  epoch. The timeline shows which masters voted, when the new master first announced itself, and when the old master was
+  epoch. The timeline shows the captured votes, when the new master first announced itself, and when the old master was
   demoted. The FORCEACK flag of a vote request normally means CLUSTER FAILOVER. In Valkey 9.1.0 the best-ranked replica
   of a failed master also sets the flag. Such an election counts as manual only if the capture contains the command.
 symptom_of: [bus]
@@ -38,7 +42,7 @@ breaks: [routing]
 explains: [traffic/bus-update]
 evidence:
   - { source: "{node:node}, {at}", text: "first message as a master: frame {frame}" }
-  - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} were seen" }
+  - { source: "{node:node}", text: "{votes:plural(vote)} for epoch {epoch} passed the capture point" }
 falsepositives:
   - "A planned failover."
 references:

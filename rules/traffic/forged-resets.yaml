@@ -1,4 +1,4 @@
-title: A device on the network path resets connections
+title: "A device on the network path appears to reset connections"
 severity: error
 client_effect: disconnected
 applies: ">=3.0"
@@ -9,8 +9,8 @@ sql: |
   FROM traffic_pattern AS h
   -- In merged captures, the order of packets depends on the clocks of the hosts.
   WHERE h.access_pattern = 'forged_reset' AND h.count >= 3 AND (SELECT COUNT(*) FROM capture_file) = 1
-message: >-
-  A firewall or intrusion prevention system reset connections between {client} and {node:node} {count:plural(time)}
+message: "Connections between {client} and {node:node} were reset {count:plural(time)}, but the apparent sender of the
+  reset kept using them. A firewall or intrusion prevention system probably sent the resets"
 impact: "Requests in flight fail. If the content of a request triggers the reset, every retry also fails."
 explain: |
   A kernel that has reset a connection sends nothing more on it. Here the apparent sender of the reset kept using the

@@ -15,7 +15,7 @@ sql: |
   GROUP BY f.server
   HAVING COUNT(*) >= 2 AND MAX(f.idle_seconds) - MIN(f.idle_seconds) <= 2.0
 message: "{server:node} closed {count:plural(connection)} after {seconds:duration} of inactivity"
-impact: "A client gets an error when it reuses a closed connection. This happens repeatedly with connection pools."
+impact: "A client gets an error when it reuses a closed connection. This can happen repeatedly with connection pools."
 explain: |
   The server closed several connections after the same idle time. The cause is the timeout setting, or a firewall or
   load balancer that closes idle connections on the server's behalf. Clients that check a connection before they use it

@@ -31,10 +31,10 @@ message: "{client} did not find keys on {node:node} that existed on another node
 impact: "Acknowledged writes appear to be lost, and the application gets no error."
 words:
   why:
-    slot: the slot was reassigned with CLUSTER SETSLOT NODE without migrating its keys
-    failover: a replica was promoted before it had received the writes
-    replica: the client reads from a replica that has not received the writes yet
-    independent: requests for the same key are spread across independent masters
+    slot: "the slot was reassigned with CLUSTER SETSLOT NODE, and the capture shows no migration of its keys"
+    failover: "a replica was promoted, probably before it had received the writes"
+    replica: "the client reads from a replica that has probably not received the writes yet"
+    independent: "requests for the same key appear to be spread across independent masters"
 explain: |
   A key was written or read on one node, the capture shows no deletion or expiration, and a later read on this node
   found nothing. The role of the node and the events before that read indicate the cause.

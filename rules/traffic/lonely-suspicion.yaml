@@ -16,10 +16,9 @@ sql: |
     AND (SELECT COUNT(*) FROM bus_node AS b
       WHERE b.last_frame > g.last_frame AND b.node <> g.reporter AND b.node <> g.subject) >= 2
   GROUP BY g.reporter
-message: "{reporter:node} is the only node that flags {subject:node} as PFAIL"
-impact: >-
-  The link between the two nodes is broken. The reporting node may miss a failover vote and give clients a different
-  view of the cluster.
+message: "{reporter:node} is the only node in the capture that flags {subject:node} as PFAIL"
+impact: "The link between the two nodes is probably broken. The reporting node may miss a failover vote and give
+  clients a different view of the cluster."
 explain: |
   Each node sets PFAIL independently. If only one node sets it, the problem is between that node and the flagged node. A
   firewall may block one direction, or the reporting node may have a wrong address or stall intermittently.

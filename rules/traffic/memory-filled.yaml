@@ -1,4 +1,4 @@
-title: One client has filled the memory of a node
+title: "One client sent most of the writes to a node that reached maxmemory"
 severity: critical
 client_effect: writes_fail
 applies: ">=3.0"
@@ -21,9 +21,8 @@ sql: |
   GROUP BY w.node, w.client
   -- It was full before this client wrote anything.
   HAVING MIN(e.first_frame) > w.first_frame
-message: >-
-  {client} filled the memory of {node:node} by writing {bytes:bytes} ({percent}% of all bytes written). The node then
-  rejected {refusals:plural(request)} with OOM
+message: "{client} wrote {bytes:bytes} to {node:node} ({percent}% of the captured bytes written). The node rejected
+  {refusals:plural(request)} with OOM"
 impact: "The node rejects writes from all clients."
 explain: |
   The node reached maxmemory while the traffic was captured, and nearly all bytes that were written came from one host:

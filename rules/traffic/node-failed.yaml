@@ -16,7 +16,7 @@ impact: >-
 words:
   afterwards:
     back: "The failed node later recovered"
-    gone: "The failed node did not recover during the capture"
+    gone: "The capture does not show the failed node recovering"
 explain: |
   The majority of the masters received no pong from the node within the node timeout, and one of them broadcast FAIL.
   The preceding timeline shows why: SYNs that are refused (the process is not running), SYNs without a response (the

@@ -1,4 +1,4 @@
-title: One client floods a node and delays other clients
+title: "One client floods a node while other clients wait"
 severity: warning
 applies: ">=3.0"
 key: [node, client]
@@ -19,9 +19,8 @@ sql: |
   -- Its own requests queue up, too, so the delay is not a brief stall.
   WHERE s.calls >= 20000 AND s.calls * 10 >= s.total * 9 AND s.p50_us >= 50000
   GROUP BY s.node, s.client
-message: >-
-  {client} floods {node:node} with {command} commands ({percent}% of the node's requests). This delays client {victim}
-  by up to {ms} ms
+message: "{client} floods {node:node} with {command} commands ({percent}% of the node's captured requests). The client
+  {victim} waited up to {ms} ms for a reply"
 impact: "Small requests wait behind large pipelines, because the node serves its connections in turn."
 explain: |
   One host sends nearly all of a node's requests, faster than the node can process them. Benchmarks, imports and retry

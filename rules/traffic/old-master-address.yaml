@@ -36,10 +36,10 @@ sql: |
 message: >-
   {client} still uses the old master {server:node}, which {state} ({count:plural(failure)}). Sentinel has promoted
   {master:node}
-impact: "Writes from this client fail, while other clients use the new master."
+impact: "This client can't write until it connects to the new master."
 words:
   state:
-    down: is down
+    down: "does not accept connections"
     replica: is now a replica
 explain: |
   The address is hard-coded in the client's configuration, or the client queried Sentinel only once, at startup. Clients

@@ -1,4 +1,4 @@
-title: A full sync keeps failing because the replica output buffer overflows
+title: "A full sync keeps failing, probably at the replica output buffer limit"
 severity: error
 applies: ">=3.0"
 key: [replica, master]
@@ -24,9 +24,8 @@ sql: |
     AND e.node IS NULL
   GROUP BY c.replica, c.master
   HAVING COUNT(*) >= 2
-message: >-
-  {master:node} aborted the full sync of {replica:node} {count:plural(time)}. The writes during each sync (at least
-  {written:bytes}) exceed the client-output-buffer-limit for replicas
+message: "{master:node} aborted the full sync of {replica:node} {count:plural(time)}. The writes during each sync (at
+  least {written:bytes}) probably exceed the client-output-buffer-limit for replicas"
 impact: The sync keeps restarting, so the replica is unusable and the master is under extra load.
 explain: |
   Writes during a full sync accumulate in the master's output buffer for the replica. If the buffer exceeds

@@ -40,3 +40,16 @@ tests:
         - { node: "h:3", bus: 0, outcome: refused }
         - { node: "h:3", bus: 1, outcome: unanswered }
     expect: []
+  - name: clients are affected only if requests or connections to the client port failed
+    given:
+      traffic_outage:
+        - { node: "a:1", was_up: 1, requests: 0 }
+        - { node: "b:1", was_up: 1, requests: 0 }
+        - { node: "c:1", was_up: 1, requests: 2 }
+        - { node: "d:1", was_up: 0, attempts: 20, frame: 1 }
+      connect_failure: [{ server: "b:1" }, { server: "d:10001", node: "d:1", bus: 1, outcome: refused }]
+    expect:
+      - { node: "a:1", client_effect: none }
+      - { node: "b:1", client_effect: null }
+      - { node: "c:1", client_effect: null }
+      - { node: "d:1", client_effect: none }

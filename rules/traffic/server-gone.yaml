@@ -31,7 +31,8 @@ sql: |
     IIF(MIN(k.command) IS NULL, 'unknown', 'command') AS cause, IIF(COUNT(*) = 1, 'once', 'repeated') AS outages,
     CASE WHEN MAX(o.ended_at IS NULL) THEN 'still_down'
       WHEN b.last_s < MIN(o.ended_s) AND x.last_at > MAX(o.ended_at) AND x.seconds > MAX(o.seconds) + 2 THEN 'no_bus'
-      ELSE 'back' END AS afterwards
+      ELSE 'back' END AS afterwards,
+    IIF(o.node IN (SELECT u.server FROM connect_failure AS u) OR SUM(o.requests) > 0, NULL, 'none') AS client_effect
   FROM traffic_outage AS o
   LEFT JOIN bus_node AS b ON b.node = o.node
   LEFT JOIN unused AS c ON c.node = o.node AND c.since < o.began_s
@@ -46,11 +47,11 @@ sql: |
     OR MAX(c.node) IS NULL AND (SUM(o.requests) > COUNT(*) OR MAX(o.seconds) >= :seconds AND o.node IN (
       SELECT u.server FROM connect_failure AS u WHERE u.outcome = 'refused' AND u.client <> u.server_host))
 message: "{node:node} went down at {at:time}{cause}. {afterwards} ({outages})"
-impact: Clients lost their connections and could not reconnect while the node was down.
+impact: "A node that is down can't serve clients or replicas."
 words:
   afterwards:
     back: The node has since restarted
-    still_down: The node was still down at the end of the capture
+    still_down: "The capture shows no restart"
     no_bus: The node restarted without its cluster bus, so cluster-enabled is probably not set
   outages: { once: "{seconds} s of downtime", repeated: "down {times:plural(time)}, for up to {seconds} s each" }
   cause: { command: ", right after {command} from {client}", unknown: "" }
@@ -86,12 +87,13 @@ cases:
   already_down:
     sql: |
       -- Nothing listens on either port, and the node sends nothing itself.
-      SELECT o.node AS node, o.began_at AS at, o.attempts AS attempts, o.frame AS frame, o.stream AS stream
+      SELECT o.node AS node, o.began_at AS at, o.attempts AS attempts, o.frame AS frame, o.stream AS stream,
+        IIF(o.node IN (SELECT u.server FROM connect_failure AS u), NULL, 'none') AS client_effect
       FROM traffic_outage AS o
       LEFT JOIN bus_node AS b ON b.node = o.node
       WHERE o.was_up = 0 AND o.ended_at IS NULL AND o.attempts >= 20 AND COALESCE(b.last_frame, 0) <= o.frame
         AND o.node IN (SELECT c.node FROM connect_failure AS c WHERE c.bus = 1 AND c.outcome = 'refused')
-    message: "{node:node} was already down at {at:time} and stayed down until the end of the capture"
+    message: "{node:node} was already down at {at:time}, and the capture shows no restart"
     impact: "The host refused {attempts:plural(connection attempt)}."
 tests:
   - name: the others had declared it failed before it came back

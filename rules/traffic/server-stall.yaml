@@ -1,4 +1,4 @@
-title: A node stalled and delayed all of its clients
+title: "A node stalled and delayed its clients"
 severity: error
 client_effect: requests_hang
 applies: ">=3.0"
@@ -36,7 +36,7 @@ sql: |
 message: "{node:node} stalled for {ms} ms at {at:time}, delaying {connections:plural(connection)}. {outcome}"
 impact: "Requests hang during a stall. If a stall exceeds the node timeout, other nodes mark the node as failed."
 words:
-  outcome: { answered: All replies then arrived at once, unanswered: Some requests never got a reply }
+  outcome: { answered: All replies then arrived at once, unanswered: "Some requests have no reply in the capture" }
 explain: |
   Several connections waited for different requests and got their replies at almost the same time. This means that the
   node stalled, not that these commands were slow. Possible causes are a slow command from one client (reported as the
@@ -65,6 +65,7 @@ cases:
   one_client:
     title: A node stalled and delayed a normally fast command
     severity: warning
+    client_effect: slow
     sql: |
       SELECT s.node AS node, CAST(MAX(s.ms) AS INTEGER) AS ms, s.command AS command, s.began_at AS at,
         s.request_frame AS request_frame, s.reply_frame AS reply_frame, s.reply_bytes AS bytes

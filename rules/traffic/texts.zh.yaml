@@ -20,7 +20,7 @@ admin-command:
       redirect_loop: 客户端被来回重定向
       misses: 读取找不到任何数据
       disconnects: 它的客户端连接中断
-      stranded: 已迁到那里的键无法访问
+      stranded: "已迁到该节点的键很可能无法访问"
   fix:
     - 查明 {client} 为何发送该命令。检查其影响是否仍然存在；如果是，请撤销该命令。
   cases:
@@ -42,8 +42,8 @@ ask-ignored:
   fix:
     - 在 {client} 上使用支持 ASK 重定向的客户端库。在此之前，只在该客户端空闲时迁移槽。
 ask-stuck:
-  title: 槽的迁移中途停止
-  message: "槽 {slot} 从 {node:node} 到 {target:node} 的迁移中途停止：ASK 已持续 {seconds:duration}，没有键在传输"
+  title: "槽迁移似乎中途停止了"
+  message: "客户端在 {seconds:duration} 内持续收到槽 {slot} 的 ASK，抓包中未见有键从 {node:node} 迁往 {target:node}"
   impact: 客户端为已迁走的键要多两次往返，多键命令可能以 TRYAGAIN 失败。
   explain: "槽迁移期间，原来的属主对仍在自己这里的键正常应答，对已经不在的键应答 ASK。键本身通过 RESTORE-ASKING 从一个节点发往另一个节点。这里客户端长时间收到 ASK，却没有任何键在传输：\
     迁移槽的工具提前退出了。"
@@ -75,9 +75,9 @@ big-request:
   fix:
     - 让应用减小单个请求：拆分或压缩大的值，或把它们存到别处。
 bus-port-refused:
-  title: 节点的总线端口上没有程序监听
+  title: "节点的集群总线端口拒绝连接"
   message: "{node:node} 拒绝到其总线端口 {server:node} 的连接：{count:number} 个 SYN"
-  impact: 此时该节点不在集群中；它的槽会故障转移，或者下线。
+  impact: "如果该节点持续不可达，它拥有的槽会发生故障转移或变得不可用。"
   explain: "在线的节点每 100 毫秒尝试连接一次，即每个节点每秒发送十个 SYN，而主机以 RST 应答：进程已经不在，或者它\
     宣告的总线端口并没有监听（cluster-announce-bus-port）。"
   fix:
@@ -115,8 +115,9 @@ bus-versions-apart:
     - 用新版本另建一个集群，并把数据迁移过去。3.x 无法滚动升级。
 cache-refilled:
   title: 缓存中没有所请求的数据
-  message: "{client} 从 {node:node} 读取的内容有 {percent}% 不存在，随后又被重新写入：{reads:number} 次读取中的 {misses} 次"
-  impact: 缓存本该省去的工作照样要做，负载落到它后面的数据库上。
+  message: "{client} 在 {node:node} 上的读取有 {percent}% 未命中（{reads:number} 次中的 {misses} 次）。该客户端发送了\
+    数量相近的 SET"
+  impact: "如果客户端从数据库获取缺失的值，每次未命中都会增加数据库的负载。"
   explain: 键在再次被读取之前就已消失：maxmemory 对正在使用的数据来说太小，键被淘汰；键过期太快；或者键名中有每次都不同的内容。刚清空或刚启动的缓存在一段时间内也是这样。
   fix:
     - 检查键消失的原因。如果 evicted_keys 在增长，请调大 maxmemory；如果 expired_keys 在增长，请延长 TTL。
@@ -132,8 +133,8 @@ busy-polling:
     - 让 {client} 上的应用改用阻塞命令 B{command}。
 client-gives-up:
   title: 客户端在命令得到应答之前就断开，然后重新请求
-  message: "{client} 等待 {command} 的时间不够长：它在 {node:node} 应答之前就断开，然后重新请求，共 {times:number} 次"
-  impact: 客户端始终得不到应答，而节点每次仍要做完这些工作，其他客户端只能等待。
+  message: "{client} 有 {times:number} 次在 {node:node} 应答 {command} 之前断开连接，很可能是因为超时"
+  impact: "客户端得不到这些请求的应答。节点仍可能执行每一次尝试，从而拖慢其他客户端。"
   explain: 命令所需的时间超过了客户端的超时时间。服务器在执行时看不到已经没有人在等待，所以会做完每一个请求。如果客户端立即重试，服务器就忙于没有人读取的应答。
   fix:
     - 查看该命令的耗时，以及能否减少每次调用的工作量。
@@ -148,21 +149,21 @@ client-at-bus-port:
 cluster-state-down:
   title: 有节点认为集群已下线
   message: "{nodes:number} 个节点认为集群已下线，最先是 {node:node}"
-  impact: 它们以 CLUSTERDOWN 拒绝请求；如果要求所有的槽都可用，则所有的槽都如此。
+  impact: "处于此状态的节点会以 CLUSTERDOWN 拒绝对键的请求。从总线消息无法得知客户端是否发送过请求。"
   explain: 总线上的每条消息都带有发送方所认为的集群状态。当节点联系不上多数主节点，或者某个槽没有在线的主节点而 cluster-require-full-coverage 为 yes 时，状态就是下线。
   fix:
     - 扫描运行中的集群，查明缺少哪个主节点或槽。
 connect-refused:
   title: 客户端连接的端口上没有程序监听
   message: "{server:node} 拒绝连接：{clients:number} 台主机共尝试 {count:number} 次；{what}"
-  impact: 那里无法处理任何请求；它的主机还在，因为每个 SYN 都得到 RST。
+  impact: "受影响的客户端无法向该地址发送请求。"
   explain: 主机在线，但这个端口上没有程序监听：节点没有运行，监听的是别的地址（bind）或端口，或者防火墙以 RST 拒绝。如果该节点仍在集群总线上通信，就只是客户端端口不对。
   words:
     what:
-      rejected: 它同时在为其他连接提供服务，可见是防火墙拒绝了这些连接，或者它不再监听该地址
-      no_listener: 那里没有程序监听
-      wrong_port: 它的主机在另一个端口上有集群的节点，所以客户端的端口不对
-      no_member: 它不是集群的节点，所以客户端的节点列表已过时
+      rejected: "其他连接仍然正常，可能是防火墙拒绝了连接，或服务器不再监听该地址"
+      no_listener: "该端口没有进程监听，或者防火墙拒绝了连接"
+      wrong_port: "该主机上的集群节点使用另一个端口，客户端的端口可能有误"
+      no_member: "抓到的总线消息都没有提到该地址，客户端的节点列表可能已过时"
   fix:
     - 从 {client} 上应用的配置中删除 {server:address}。
     - 查看节点监听的端口，并在 {client} 上的应用中更正。
@@ -175,8 +176,8 @@ connect-unanswered:
   explain: SYN 数据包发出后，既没有应答也没有拒绝。如果主机在线而端口上没有程序，它会拒绝连接，所以是有什么吞掉了数据包：防火墙规则（DROP）、安全组、路由、已关机的主机，或者已满的 accept 队列。
   words:
     others:
-      dropped: 其他主机能到达它，所以是两者之间的某处丢弃了数据包
-      no_member: 它不是集群的节点，所以客户端的节点列表已过时
+      dropped: "其他客户端可以连接，该客户端与服务器之间的包很可能被丢弃了"
+      no_member: "抓到的总线消息都没有提到该地址，客户端的节点列表可能已过时"
       answered: 该服务器在抓包中的其他时间有过应答
       unreached: 没有看到谁能到达它
   fix:
@@ -209,7 +210,7 @@ dead-peer:
   explain: 每个带数据的数据包都会得到确认，keep-alive 探测也一样。确认由内核发出，所以即使程序僵住也会有应答；完全没有回应说明主机已经不在、网络中断，或者防火墙或 NAT 已经忘记了这条连接。
   words:
     why:
-      forgotten: ；较新的连接正常，可见是防火墙或 NAT 遗忘了这些连接
+      forgotten: "。较新的连接正常，较旧的连接很可能被防火墙或 NAT 丢弃了"
       unknown: ""
   fix:
     - 确认两台主机都在运行，且它们之间没有防火墙或 NAT 丢包。
@@ -233,13 +234,15 @@ failover:
       manual: 由 CLUSTER FAILOVER 发起
       automatic: 主节点失效后当选
       takeover: 未经投票，由 CLUSTER FAILOVER TAKEOVER 发起
+      unknown: 没有抓到选举，可能是 CLUSTER FAILOVER TAKEOVER
   fix:
     - 查看原主节点的日志，了解其故障原因。
     - 如果这不是计划内的故障转移，请查明是谁发起的。
     - 确认原主节点已作为从节点重新加入。
 forged-resets:
-  title: 路径上有设备在重置连接
-  message: "防火墙或入侵防御系统重置了 {client} 与 {node:node} 之间的连接：{count:number} 次"
+  title: "网络路径上的设备似乎在重置连接"
+  message: "{client} 与 {node:node} 之间的连接被重置了 {count:number} 次，但表面上发出重置的一方仍在使用连接。重置很\
+    可能来自防火墙或入侵防御系统"
   impact: 进行中的请求失败；如果是请求内容触发的，每次重试都会失败。
   explain: 内核重置一个连接之后，不会再在上面发送任何东西。这里表面上发出 RST 的一方却继续使用该连接，所以 RST 来自别处。
   fix:
@@ -255,24 +258,24 @@ http-client:
 idle-closed:
   title: 节点关闭空闲的连接
   message: "{server:node} 在连接空闲 {seconds:duration}后将其关闭：{count:number} 个连接"
-  impact: 空闲之后再使用连接的客户端会先遇到错误；使用连接池时会一再发生。
+  impact: "客户端复用已关闭的连接时会出错。使用连接池时可能反复发生。"
   explain: 有几条连接在空闲了同样长的时间之后被服务器关闭：可能是 timeout 设置，也可能是防火墙或负载均衡器以服务器的名义结束了空闲连接。使用连接之前会先检查的客户端不受影响。
   fix:
     - 让客户端连接池在连接空闲达到 {seconds:duration} 之前将其关闭。
     - 也可以查看并关闭服务器的 timeout。如果它已经是 0，则连接是被代理关闭的。
 lonely-suspicion:
   title: 一个节点怀疑别的节点，而没有其他节点怀疑它们
-  message: "只有 {reporter:node} 怀疑 {subject:node}（PFAIL），其他节点都没有"
-  impact: 它自己到那个节点的链路断了；投票时可能缺它一票，客户端从它那里得到的应答也与别处不同。
+  message: "抓包中只有 {reporter:node} 将 {subject:node} 标记为 PFAIL"
+  impact: "这两个节点之间的连接很可能已中断。报告方可能错过故障转移投票，并向客户端提供不同的集群视图。"
   explain: "PFAIL 是每个节点自己的判断。如果众多节点中只有一个这样认为，问题就在这两个节点之间：防火墙规则阻断了一\
     个方向，只有这个节点记着错误的地址，或者它自己不时停顿。"
   fix:
     - 查看报告节点所记录的 {subject} 的地址和总线端口。
     - 测试到该总线端口的连接。
 memory-filled:
-  title: 一个客户端写满了节点的内存
-  message: "{client} 向 {node:node} 写入了 {bytes:bytes}，直到它的内存已满，占全部写入的 {percent}%：\
-    以 OOM 拒绝 {refusals:number} 次"
+  title: "节点达到了 maxmemory，而大部分写入来自一个客户端"
+  message: "{client} 向 {node:node} 写入了 {bytes:bytes}（占抓到的写入字节的 {percent}%）。该节点以 OOM 拒绝了 \
+    {refusals:number} 个请求"
   impact: 不论是谁写满的，现在谁也不能再向这个节点写入。
   explain: "抓包期间该节点达到了 maxmemory，而写入的字节几乎都来自一台主机：批处理任务、导入，或者变大了的值。"
   fix:
@@ -299,17 +302,17 @@ node-failed:
   words:
     afterwards:
       back: 之后它回来了
-      gone: 在这次抓包中它没有回来
+      gone: "抓包中未见失效的节点恢复"
   fix:
     - 在故障节点的日志中查找 {at:time} 前后的崩溃、重启或长时间停顿。
     - 检查该节点是否仍处于宕机状态。
 old-master-address:
   title: 客户端连接的主节点已被 Sentinel 替换
   message: "{client} 仍在使用 {server:node}，而它{state}；Sentinel 已把 {master:node} 设为主节点：{count:number} 次失败"
-  impact: 这个客户端的写入失败，而其他客户端在使用新的主节点。
+  impact: "该客户端在连接到新的主节点之前无法写入。"
   words:
     state:
-      down: 已下线
+      down: "不接受连接"
       replica: 现在是从节点
   explain: 这个地址固定写在客户端的配置中，或者它只在启动时询问过一次 Sentinel。客户端每次连接时都必须向 Sentinel 询问主节点。
   fix:
@@ -359,9 +362,9 @@ proxy-header-unexpected:
     - "在负载均衡器中关闭 PROXY 协议。对应的设置在 HAProxy 中是 send-proxy 或 send-proxy-v2，\
       在 nginx 中是 proxy_protocol，在 AWS 目标组中是 proxy_protocol_v2.enabled。"
 replica-buffer-full:
-  title: 全量同步期间写入太多，从节点始终得不到完整的数据
-  message: "{master:node} 每次都在向 {replica:node} 的全量同步完成之前中断它（{count:number} 次）：期间写入了 {written:bytes}，\
-    超过 client-output-buffer-limit 对从节点的限制"
+  title: "全量同步反复失败，很可能是达到了从节点输出缓冲区上限"
+  message: "{master:node} 中止了 {replica:node} 的全量同步 {count:number} 次。每次同步期间的写入（至少 \
+    {written:bytes}）很可能超过了从节点的 client-output-buffer-limit"
   impact: 全量同步一再重新开始，永远不会结束：该分片没有从节点，主节点白白工作。
   explain: "全量同步期间的写入在主节点为从节点准备的输出缓冲区中等待。超过 client-output-buffer-limit replica（默认 256 MB，或持续一分钟 64 MB）时，主节点关闭连接；\
     从节点再次请求，下一次同步以同样的方式结束。"
@@ -387,12 +390,12 @@ replica-without-readonly:
 server-gone:
   title: 节点的进程曾经消失
   message: "{node:node} 从 {at:time} 起宕机 {outages}：{afterwards}{cause}"
-  impact: "客户端的连接中断，且在节点宕机期间无法重新连接。"
+  impact: "停止运行的节点无法为客户端或从节点提供服务。"
   words:
     outages: { once: "{seconds} 秒", repeated: "{times:number} 次，最长 {seconds} 秒" }
     afterwards:
       back: 之后它回来了
-      still_down: 在这次抓包中它没有回来
+      still_down: "抓包中未见其重启"
       no_bus: 它恢复后没有集群总线，很可能没有设置 cluster-enabled yes
     cause: { command: "；它在收到 {client} 的 {command} 之后立即退出", unknown: "" }
   explain: "节点的所有连接同时结束，主机对新的连接以 RST 应答：进程已经不在，主机还在线。原因可能是崩溃，\
@@ -404,7 +407,7 @@ server-gone:
     - 查看容器上次的退出码。
   cases:
     already_down:
-      message: "{node:node} 在 {at:time} 时已经宕机：在这次抓包中它没有回来"
+      message: "{node:node} 在 {at:time} 已经停止运行，抓包中未见其重启"
       impact: "{attempts:number} 次连接尝试被拒绝。"
 server-not-reading:
   title: 节点不读取客户端发送的内容
@@ -414,11 +417,11 @@ server-not-reading:
   fix:
     - 查找当时的慢命令或延迟事件。如果都没有，请检查主机的 CPU 负载和 swap。
 server-stall:
-  title: 节点停顿：客户端一起等待，又一起得到应答
+  title: "节点停顿，拖慢了客户端"
   message: "{node:node} 从 {at:time} 起停顿了 {ms} 毫秒：{connections:number} 个连接在等待，{outcome}"
   impact: "请求被挂起{#cluster}；如果超过 cluster-node-timeout，其他节点就认为它已失效{/cluster}。"
   words:
-    outcome: { answered: 又一起得到应答, unanswered: 并非都得到了应答 }
+    outcome: { answered: 又一起得到应答, unanswered: "部分请求在抓包中没有应答" }
   explain: "多条连接在等待不同的请求，又几乎同时得到应答：不是它们的命令慢，而是节点停顿了。原因：\
     某个客户端的慢命令（如果流量中有，会显示为原因）、CLIENT PAUSE、在透明大页下执行 fork、使用交换区、\
     appendfsync always 时磁盘已满，或者虚拟机被暂停。"
@@ -453,10 +456,10 @@ closed-without-reply:
   explain: 客户端超过某项缓冲区限制时，服务器不会返回错误，只会记录原因并关闭连接。重试同一请求的客户端会再次被断开。
   words:
     why:
-      big_request: 请求大于 client-query-buffer-limit
-      idle_closed: 它会关闭空闲连接（timeout），而客户端之后还在使用这些连接
-      idle_reset: 它们空闲之后在下一个请求时被重置：防火墙、NAT 或负载均衡器已经忘记了它们
-      reset: 连接被路径上的防火墙、代理或客户端内存限制重置
+      big_request: "请求很可能超过了 client-query-buffer-limit"
+      idle_closed: "很可能是它会关闭空闲连接（timeout），而客户端之后还在使用这些连接"
+      idle_reset: "很可能是它们空闲之后在下一个请求时被重置：防火墙、NAT 或负载均衡器已经忘记了它们"
+      reset: "可能是连接被路径上的防火墙、代理或客户端内存限制重置"
       big_reply: 应答很可能超过了 client-output-buffer-limit 或 maxmemory-clients
   fix:
     - 查看该上限。让应用发送更小的请求，或提高上限。
@@ -473,7 +476,7 @@ client-misuse:
       fix:
         - 让应用为阻塞命令使用单独的连接。
     abandons_blocking:
-      message: "{client} 不断在阻塞命令返回前断开：它的套接字超时比命令的超时短：{count:number} 次"
+      message: "{client} 有 {count:number} 次在阻塞命令期间断开连接，很可能是因为套接字超时短于命令的超时"
       impact: 它不断重连，其间弹出的元素会丢失。
       fix:
         - 把应用的套接字超时设得比阻塞命令的超时更长。
@@ -503,12 +506,12 @@ client-misuse:
       fix:
         - 让应用在所有代码路径上都先发送 EXEC 或 DISCARD，再把连接归还连接池。
     split_request:
-      message: "{client} 没有设置 TCP_NODELAY，又分段写入请求：{count:number} 次"
+      message: "{client} 把请求拆成多次 TCP 写入，很可能没有设置 TCP_NODELAY（{count:number} 次）"
       impact: 每个请求都要为延迟 ACK 等待 40 ms。
       fix:
         - 让应用设置 TCP_NODELAY，或一次写出整个请求。
     expiry_in_past:
-      message: "{client} 设置的过期时间已经过去：它的时钟、时区或单位有误：{count:number} 次"
+      message: "{client} 设置的过期时间在过去（{count:number} 次）。客户端的时钟、时区或时间单位可能有误"
       impact: 这些键会立即被删除。
       fix:
         - 检查 {client} 的时钟、时区和时间单位，或让应用改用 EXPIRE 指定时长。
@@ -518,24 +521,27 @@ client-misuse:
       fix:
         - 更正应用中的时间单位：EXPIREAT 以秒为单位，PEXPIREAT 以毫秒为单位。
 failover-harmful:
-  title: 手动故障转移丢失了写入、超时或被撤销
+  title: 手动故障转移没有顺利完成
   message: "{client} 向 {node:node} 发送了 {typed}，{how}"
   impact: 每次故障转移都会暂停并重定向该分片的客户端；FORCE 和 TAKEOVER 会丢弃尚未复制的写入。
-  explain: 普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。反复的故障转移说明有两个控制器想要不同的主节点。
+  explain: 普通的 CLUSTER FAILOVER 会等到从节点拥有全部写入。FORCE 和 TAKEOVER 不会等，所以只适用于已宕机的主节点。维护之外的反复故障转移可能来自两个冲突的控制器。
   words:
     how:
-      timed_out: 而它当时落后：主节点暂停了所有写入 5 秒，故障转移超时
-      repeated: 而且一再发送，每次角色又被夺回
-      writes_lost: 而它当时落后于主节点：已确认的写入丢失了
+      timed_out: "该节点仍是从节点。随后发往主节点的请求等待了 4 秒以上，可能是从节点落后，故障转移超时"
+      repeated: "该节点在抓包期间至少被提升了三次"
+      writes_lost: "当时该从节点落后于主节点。从节点尚未收到的写入已丢失"
   fix:
-    - 只让一个程序管理节点的角色。
+    - 如果故障转移不在计划内，只让一个程序管理节点的角色。
     - 让 {client} 上的工具等从节点完成同步后再发起故障转移。
     - 由应用重新执行丢失的写入。主节点仍在运行时，不要用 FORCE 或 TAKEOVER 进行故障转移。
+  cases:
+    repeated:
+      title: 节点应请求被多次提升
 accept-queue-full:
   title: 新连接卡住，而已建立的连接正常
   message: "到 {node:node} 的 {connections} 个新连接中有 {late} 个等待了一秒以上，而已建立的连接正常"
-  cause: "它的连接队列溢出"
-  impact: "大量客户端同时连接时会超时。"
+  cause: "节点的 TCP accept 队列很可能溢出了"
+  impact: "许多客户端同时连接时可能超时。"
   explain: "内核把新连接放在队列中，直到服务器接受它们。队列长度取 tcp-backlog 和 net.core.somaxconn 中较小者。队列满时 SYN 被丢弃，客户端一秒后重发。"
   fix:
     - 确认内核记录了队列溢出。如果没有，请检查防火墙是否限速。
@@ -546,10 +552,10 @@ keys-missing:
   impact: "应用看到已确认的写入消失，却收不到错误。"
   words:
     why:
-      slot: 它们的槽通过 CLUSTER SETSLOT NODE 交给了它，却没有执行 MIGRATE
-      failover: 它成为主节点时没有这些写入
-      replica: 它是从节点，还没有收到这些写入
-      independent: 两者是互不相关的主节点，同一个键的请求时而发往这个，时而发往那个
+      slot: "槽被 CLUSTER SETSLOT NODE 重新分配，抓包中未见其键被迁移"
+      failover: "一个从节点被提升，当时很可能尚未收到这些写入"
+      replica: "客户端读取的从节点很可能尚未收到这些写入"
+      independent: "同一个键的请求似乎被分散到了互不相关的主节点"
   explain: "一个键曾在某节点上被写入或读到，抓包中没有删除或过期，之后在这个节点上却读不到。节点的角色和此前的事件说明了原因。"
   fix:
     - 让应用在写入后从主节点读取，或在读取从节点之前调用 WAIT。
@@ -564,17 +570,18 @@ keys-missing:
       fix:
         - 不要在相互独立的主节点之间做负载均衡，并让所有客户端使用相同的分片方式。
 noisy-client:
-  title: 一个客户端压垮节点，其他客户端只能等待
-  message: "{client} 向 {node:node} 大量发送 {command}（占其请求的 {percent}%），{victim} 最多要等 {ms} ms"
+  title: "一个客户端向节点发送大量请求，其他客户端在等待"
+  message: "{client} 向 {node:node} 发送大量 {command}（占该节点被抓到的请求的 {percent}%）。客户端 {victim} 等待应答\
+    最长达 {ms} ms"
   impact: "节点轮流处理各连接的流水线，小请求要排在大批量之后。"
   explain: "一台主机发出了某节点几乎所有的请求，速度超过节点的处理能力。基准测试、导入和重试循环都会这样。"
   fix:
     - 停止 {client} 上的任务，或减少其连接数、缩短管道并加以限速。
 client-never-starts:
   title: 客户端卡在最初的几个请求上
-  message: "{client} 建立连接，却从不发送数据请求"
+  message: "{client} 建立了连接，但在抓包中没有发送任何数据命令"
   cause: "{why}"
-  impact: 这个应用完全无法工作。
+  impact: "应用很可能无法读写任何数据。"
   words:
     why:
       master_name: Sentinel 不知道它询问的主节点名称

@@ -49,7 +49,7 @@ import Testing
         arguments: [
             ("one-of-two-clients-loses-packets", "path between 10.61.0.21 and 10.61.0.11:7000 is losing packets"),
             ("out-of-memory-snap-length-128", "309 OOM errors"),
-            ("reconnects-only-during-keys", "10.61.0.21 timed out waiting for 10.61.0.11:7000"),
+            ("reconnects-only-during-keys", "to 10.61.0.11:7000 while waiting for a reply"),
             ("valkey-9.1-automatic-failover", "elected after its master had failed"),
         ]
     )

@@ -82,10 +82,12 @@ struct CaptureTimeline {
         }
     }
 
+    /// A vote is sent only to the candidate, so a capture on another host shows some of the votes or none.
     private func votes(_ election: CaptureOverview.Line) -> String {
-        let masters = election.number("masters")
-        let votes = masters > 0 ? "\(election.number("votes")) of \(masters)" : "\(election.number("votes"))"
-        return "\(votes) voted, \(election.text("outcome"))"
+        let count = election.number("votes")
+        let votes = count > 0 ? "\(count.plural("vote")) captured" : "no votes captured"
+        let outcome = election.text("outcome")
+        return "\(outcome == "open" ? "outcome unknown" : outcome), \(votes)"
     }
 
     /// The time of day of an RFC 3339 text.

@@ -27,7 +27,7 @@ package struct BusElectionFact: Fact {
     package var file: String
     /// Vote requests seen, one per recipient.
     package var requests: Int
-    /// Masters that voted for it.
+    /// Votes that were captured; others may not have passed the capture point.
     package var votes: Int
     /// Slot-owning masters seen earlier.
     package var masters: Int?
