@@ -175,6 +175,8 @@ extension TrafficSummary {
             } else if quality.tlsConnections > 0 {
                 "its connections use TLS, which can't be decoded. Scan the nodes instead "
                     + "(rcdoctor scan --tls HOST:PORT), or capture a port without TLS \(command)"
+            } else if (quality.ownConnections ?? 0) > 0 {
+                "only rcdoctor's own connections were captured. While clients are active, capture \(command)"
             } else if encrypted > 0 {
                 "the traffic is encrypted by IPsec or WireGuard. Capture inside the tunnel, \(command)"
             } else if quality.cutFrames * 2 > quality.frames || quality.cutHeaders * 2 > quality.frames {
@@ -203,7 +205,7 @@ extension TrafficSummary {
             return quality.tlsConnections > 0
                 ? "clients use TLS, which can't be decoded" : "the capture has no client connections"
         }
-        let isOneSided = !flows.contains { ["resp", "scan"].contains($0.kind) && !$0.isOneSided }
+        let isOneSided = !flows.contains { $0.kind == "resp" && !$0.isOneSided }
         return isOneSided && quality.respConnections > 0
             ? "the capture has only one direction of the client connections" : nil
     }

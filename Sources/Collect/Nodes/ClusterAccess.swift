@@ -118,6 +118,7 @@ package struct ClusterAccess: Sendable {
     {
         var options = options
         options.tls = tls
+        options.isMarkedAsOwn = true
         connectionCounter.recordConnection(to: node)
         if let containers, !routes.isRemapped(node) {
             return try await containers.connect(to: node, options: options, deadline: deadline)

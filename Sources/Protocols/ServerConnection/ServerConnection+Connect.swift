@@ -35,7 +35,7 @@ extension ServerConnection {
         // On the loop from the first step, so that nothing happens on the channel between connecting and `prepare`.
         let connected = loop.flatSubmit {
             dialer.connect { install(on: $0, address: address, options: chosen) }
-                .flatMap { prepare($0, address: address, deadline: deadline, clock: chosen.clock) }
+                .flatMap { prepare($0, address: address, deadline: deadline, options: chosen) }
                 .flatMapErrorThrowing { error in
                     // Measured here, where a busy thread pool can't skew it.
                     throw ConnectionError(
@@ -101,7 +101,7 @@ extension ServerConnection {
         _ channel: any Channel,
         address: ServerAddress,
         deadline: NIODeadline,
-        clock: any MonotonicClock
+        options: ConnectionOptions
     ) -> EventLoopFuture<ServerConnection> {
         let loop = channel.eventLoop
         do {
@@ -112,7 +112,7 @@ extension ServerConnection {
                     address: address,
                     connectMilliseconds: bound.value.connectMilliseconds,
                     certificate: certificate(of: channel),
-                    clock: clock,
+                    options: options,
                     channel: channel,
                     handler: bound
                 )

@@ -4,6 +4,7 @@ import NIOCore
 import NIOSSL
 package import Platform
 package import RESP
+import Synchronization
 
 /// One connection to one server: it follows no redirect and sends nothing that was not asked for.
 ///
@@ -19,19 +20,21 @@ package final class ServerConnection: Sendable {
     private static let logger = Logger(label: "rcdoctor")
     private let channel: any Channel
     private let handler: NIOLoopBound<ReplyHandler>
+    private let needsMark: Atomic<Bool>
 
     init(
         address: ServerAddress,
         connectMilliseconds: Double,
         certificate: NIOSSLCertificate?,
-        clock: any MonotonicClock,
+        options: ConnectionOptions,
         channel: any Channel,
         handler: NIOLoopBound<ReplyHandler>
     ) {
         self.address = address
         self.connectMilliseconds = connectMilliseconds
         self.certificate = certificate.map { ServerCertificate($0) }
-        self.clock = clock
+        clock = options.clock
+        needsMark = Atomic(options.isMarkedAsOwn)
         self.channel = channel
         self.handler = handler
     }
@@ -61,12 +64,17 @@ package final class ServerConnection: Sendable {
             throw ConnectionError(.wouldWrite(command: ReadOnlyCommands.title(command)), address: address)
         }
         guard !commands.isEmpty else { return [] }
-        let bytes = RESPEncoder.encode(commands)
+        let bytes = encode(commands)
         let started = NIODeadline.now()
         do {
-            let replies = commands.withoutSecrets(
+            var replies = commands.withoutSecrets(
                 try await replies(to: bytes, count: commands.count, deadline: deadline)
             )
+            // A server quotes an unknown command as it was spelled.
+            if let error = replies.first?.error, let name = commands.first?.name {
+                let text = error.text.replacing(OwnConnectionMark.spelling(of: name), with: name)
+                replies[0] = .error(RESPServerError(code: error.code, text: text))
+            }
             log(commands, replies: replies, since: started)
             return replies
         } catch {
@@ -88,6 +96,11 @@ package final class ServerConnection: Sendable {
         }
         guard keys.count > 0 else { return [] }
         return try await replies(to: keys.bytes, count: keys.count, deadline: deadline)
+    }
+
+    private func encode(_ commands: [RESPCommand]) -> [UInt8] {
+        let isMarked = needsMark.exchange(false, ordering: .relaxed)
+        return RESPEncoder.encode(isMarked ? OwnConnectionMark.adding(to: commands) : commands)
     }
 
     /// Logs command names only: arguments may be passwords or keys.
@@ -114,7 +127,7 @@ package final class ServerConnection: Sendable {
     ) async -> String? {
         // SUBSCRIBE itself is answered with a push message.
         let commands = [RESPCommand("HELLO", "3"), RESPCommand("SUBSCRIBE", .text(channel))]
-        guard (try? await replies(to: RESPEncoder.encode(commands), count: 1, deadline: deadline)) != nil else {
+        guard (try? await replies(to: encode(commands), count: 1, deadline: deadline)) != nil else {
             return nil
         }
         while clock.now < deadline, !Task.isCancelled {

@@ -58,10 +58,44 @@ import Testing
         ])
         let short = try text(store)
         #expect(short.contains("10.0.0.2:7000 → 10.0.0.1:7000  9 slots  1-9  20:13:01 to 20:13:09"), "\(short)")
-        #expect(short.contains("1 of 3 voted, lost"))
+        #expect(short.contains("lost, 1 vote captured"))
         #expect(short.contains("Wireshark    frame.number in {111}"))
         let long = try text(store, verbose: true)
         #expect(long.contains("resync unknown") && long.contains("vote  "))
+    }
+
+    @Test("votes that did not pass the capture point are not reported as missing votes")
+    func uncapturedVotes() throws {
+        let store = try FactStore()
+        try store.add([Self.quality(1)])
+        try store.add([event(11, kind: "election", node: "a:1", subject: "b:1")])
+        try store.add([
+            BusElectionFact(
+                node: "a:1",
+                id: "x",
+                epoch: 7,
+                isManual: false,
+                askedAt: "2026-11-25T20:13:11.000000Z",
+                askedFrame: 111,
+                file: "a.pcap",
+                requests: 1,
+                votes: 0,
+                masters: 3,
+                majority: 2,
+                outcome: "won"
+            )
+        ])
+        #expect(try text(store).contains("won, no votes captured"))
+    }
+
+    @Test("one line says how much of rcdoctor's own traffic was excluded")
+    func ownTraffic() throws {
+        let store = try FactStore()
+        var quality = Self.quality(1)
+        quality.ownConnections = 2
+        quality.ownCommands = 30
+        try store.add([quality])
+        #expect(try text(store).contains("2 connections and 30 commands of rcdoctor itself"))
     }
 
     @Test("text in an untrusted snapshot neither stops the report nor reaches the terminal unescaped")

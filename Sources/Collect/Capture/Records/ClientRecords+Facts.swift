@@ -4,11 +4,11 @@ import Facts
 extension ClientRecords {
     func addFacts(to summary: inout TrafficSummary, origin: CaptureOrigin) {
         summary.commands = (0..<Int32(statistics.count)).map { statistics[$0].pointee }
-            .filter { !isScan($0.conversation) }.map { command($0, origin: origin) }
+            .filter { !isOwn($0.conversation) }.map { command($0, origin: origin) }
         summary.totals = totals
         summary.slots = slots
         summary.keys = keys?.facts ?? []
-        summary.peers = (0..<Int32(conversations.count)).filter { !isScan($0) }.map { peer($0) }
+        summary.peers = (0..<Int32(conversations.count)).filter { !isOwn($0) }.map { peer($0) }
         // In a truncated capture, an unpaired request may have succeeded, and an unpaired error may belong to a probe.
         let isTruncated = summary.truncatedKinds.contains(.resp)
         let probes = KnownCommands.probes.union(isTruncated ? [name(CommandTable.unknown)] : [])
@@ -235,7 +235,7 @@ extension ClientRecords {
     private var totals: [TrafficTotalFact] {
         var sums: [UInt16: CommandStatistic] = [:]
         let all = (0..<Int32(statistics.count)).map { statistics[$0].pointee }
-        for statistic in all {
+        for statistic in all where !isOwn(statistic.conversation) {
             sums[statistic.command, default: .total(of: statistic.command)].add(
                 statistic
             )

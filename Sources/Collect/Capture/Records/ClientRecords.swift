@@ -5,9 +5,8 @@ import RESP
 struct Conversation {
     let client: IPAddress
     let node: Int32
-    /// Scans by rcdoctor try commands that may be refused, and are not the work of an application: they count in the
-    /// totals only.
-    let isScan: Bool
+    /// Whether these are rcdoctor's connections; only their admin commands are kept, because those explain events.
+    let isOwn: Bool
     var connections = 0
     var resets = 0
     /// Connections with at most two commands.
@@ -45,7 +44,7 @@ struct ClientRecords: ~Copyable {
     private struct ConversationKey: Hashable {
         let client: IPAddress
         let node: Int32
-        let isScan: Bool
+        let isOwn: Bool
     }
 
     struct CommandKey: Hashable {
@@ -143,11 +142,11 @@ struct ClientRecords: ~Copyable {
     // MARK: Clients and servers
 
     /// Registers a client connection; returns the indexes of its server and conversation.
-    mutating func begin(_ client: IPAddress, server: NodeKey, isScan: Bool = false) -> (
+    mutating func begin(_ client: IPAddress, server: NodeKey, isOwn: Bool = false) -> (
         node: Int32, conversation: Int32
     ) {
         let node = number(of: server)
-        let conversation = number(of: ConversationKey(client: client, node: node, isScan: isScan))
+        let conversation = number(of: ConversationKey(client: client, node: node, isOwn: isOwn))
         conversations[Int(conversation)].pointee.connections += 1
         return (node, conversation)
     }
@@ -167,7 +166,7 @@ struct ClientRecords: ~Copyable {
     private mutating func number(of key: ConversationKey) -> Int32 {
         if let number = conversationNumbers[key] { return number }
         if conversations.count < Self.conversationLimit {
-            conversations.append(Conversation(client: key.client, node: key.node, isScan: key.isScan))
+            conversations.append(Conversation(client: key.client, node: key.node, isOwn: key.isOwn))
             conversationNumbers[key] = Int32(conversations.count - 1)
         } else {
             isIncomplete = true
@@ -175,7 +174,7 @@ struct ClientRecords: ~Copyable {
         return Int32(conversations.count - 1)
     }
 
-    func isScan(_ conversation: Int32) -> Bool { conversation >= 0 && conversations[Int(conversation)].pointee.isScan }
+    func isOwn(_ conversation: Int32) -> Bool { conversation >= 0 && conversations[Int(conversation)].pointee.isOwn }
 
     // MARK: Requests
 
@@ -272,7 +271,7 @@ struct ClientRecords: ~Copyable {
     func noteMapRead(_ conversation: Int32) { conversations[Int(conversation)].pointee.mapReads += 1 }
 
     mutating func note(_ accessPattern: AccessPattern?, conversation: Int32, at moment: Moment) {
-        guard let accessPattern, conversation >= 0, !isScan(conversation) else { return }
+        guard let accessPattern, conversation >= 0, !isOwn(conversation) else { return }
         accessPatterns[
             AccessPatternKey(conversation: conversation, accessPattern: accessPattern),
             default: Occurrences()
@@ -341,7 +340,7 @@ struct ClientRecords: ~Copyable {
             let statistic = statistics[index].pointee
             guard conversations[Int(statistic.conversation)].pointee.node == node else { continue }
             let command = commands.compactTraits(statistic.command)
-            guard command.firstKeyIndex != 0, !command.writes else { continue }
+            guard command.firstKeyIndex != 0, !command.writes, !isOwn(statistic.conversation) else { continue }
             count.reads += statistic.replies
             count.misses += statistic.misses
         }
@@ -371,7 +370,7 @@ struct ClientRecords: ~Copyable {
                 reader.isArgument(1, bytes: bytes, size: size, wanted: "SETUSER")
                     && (3..<100).contains { reader.argument($0, bytes: bytes, size: size)?.first == 0x3E }
             }
-        guard isSecret, !isScan(conversation) else { return isSecret }
+        guard isSecret, !isOwn(conversation) else { return isSecret }
         if request.special == .hello || request.special == .auth, reader.skim.count > 2, !has("DEFAULT"),
             reader.user(bytes, size: size) != nil || !reader.isIncomplete
         {
@@ -420,7 +419,7 @@ struct ClientRecords: ~Copyable {
         at moment: Moment,
         isAnswered: Bool = true
     ) {
-        guard !isScan(conversation) else { return }
+        guard !isOwn(conversation) else { return }
         slow.append(
             SlowRequest(
                 conversation: conversation,
@@ -460,7 +459,6 @@ struct ClientRecords: ~Copyable {
         at moment: Moment,
         user: String?
     ) -> ClientMarks {
-        guard !isScan(conversation) else { return [] }
         let reply = UnsafeRawBufferPointer(start: bytes, count: size)
         // The text of a RESP3 bulk error follows a line with its length.
         let text = reply.drop { reply[0] == 0x21 && $0 != 0x0A }.dropFirst()
@@ -469,14 +467,15 @@ struct ClientRecords: ~Copyable {
         // A part of a code or an address would read as a different one.
         if isTruncated, !line.contains(0x20) { return [] }
         let code = ErrorReason.code(line)
+        if commands.compactTraits(command).isAction {
+            actions.noteRefusal(command, conversation: conversation, code: code)
+        }
+        guard !isOwn(conversation) else { return [] }
         if code == "MOVED" || code == "ASK" {
             if !isTruncated { noteRedirect(line, conversation: conversation, isAsk: code == "ASK", at: moment) }
             return []
         }
         let reason = ErrorReason.known(line, after: code, isTruncated: isTruncated)
-        if commands.compactTraits(command).isAction {
-            actions.noteRefusal(command, conversation: conversation, code: code)
-        }
         var key = ErrorKey(conversation: conversation, command: command, code: code, reason: reason)
         if code == "NOPERM" {
             let denial = ErrorReason.denial(line)
@@ -499,7 +498,7 @@ struct ClientRecords: ~Copyable {
 
     /// EXEC that returns null: a watched key had changed, and nothing ran.
     mutating func noteAbortedTransaction(_ command: UInt16, conversation: Int32, at moment: Moment) {
-        guard commands.traits[Int(command)].name == "EXEC" else { return }
+        guard commands.traits[Int(command)].name == "EXEC", !isOwn(conversation) else { return }
         noteError(ErrorKey(conversation: conversation, command: command, code: "(null)", reason: nil), at: moment)
     }
 
@@ -534,7 +533,7 @@ struct ClientRecords: ~Copyable {
 
     /// Called when a client connection or the capture ends.
     mutating func close(_ client: ClientSession, wasReset: Bool, endedOpen: Bool, start: Moment) {
-        guard client.hasBegun else { return }
+        guard client.hasBegun, !client.isOwn else { return }
         let conversation = conversations[Int(client.conversation)]
         conversation.pointee.commands += client.commands
         if wasReset { conversation.pointee.resets += 1 }

@@ -8,7 +8,14 @@ extension FlowRecords {
             fact.file = origin.file(Int32(file))
             return fact
         }
-        summary.attempts = failures.map { key, failure in
+        // A failed attempt has no mark. It counts as rcdoctor's if rcdoctor is the only client on its host, and reached
+        // the same server at another time.
+        let clientHosts = Set(summary.peers.map(\.client))
+        let clientFailures = failures.filter { key, _ in
+            !ownPaths.contains(Key(client: key.client, server: key.server, kind: .resp))
+                || clientHosts.contains(key.client.text)
+        }
+        summary.attempts = clientFailures.map { key, failure in
             let server = key.server.text
             let seen = failure.seen
             return ConnectFailureFact(

@@ -32,6 +32,8 @@ struct FlowRecords {
     private(set) var totals = FlowTotals()
     private(set) var failures: [Key<Failure>: (seen: Occurrences, packets: Int)] = [:]
     private(set) var unknownProtocols: [Key<UnknownProtocol>: Occurrences] = [:]
+    /// The hosts from which rcdoctor connected, with the servers that it reached.
+    private(set) var ownPaths: Set<Key<Flow.Kind>> = []
     /// A limit was reached, so some numbers are too small.
     private(set) var isIncomplete = false
 
@@ -41,6 +43,7 @@ struct FlowRecords {
     ///   - end: when that was.
     ///   - lastRefused: the command that got its last reply, if that was an error.
     mutating func add(_ flow: UnsafeMutablePointer<Flow>, at end: UInt64, lastRefused: String?) {
+        guard !flow.pointee.client.isOwn else { return noteOwn(flow) }
         totals.count(flow)
         noteUnknownProtocol(flow)
         noteFailure(flow)
@@ -54,6 +57,11 @@ struct FlowRecords {
         }
         guard flows.count < Self.limit else { return leftOut += 1 }
         flows.append((flow.fact(at: end, lastRefused: lastRefused), flow.pointee.file))
+    }
+
+    private mutating func noteOwn(_ flow: UnsafeMutablePointer<Flow>) {
+        totals.countOwn(flow)
+        if ownPaths.count < Self.limit, let path = key(flow, kind: Flow.Kind.resp) { ownPaths.insert(path) }
     }
 
     /// An attempt to connect that was refused, or got no reply.
@@ -72,7 +80,7 @@ struct FlowRecords {
         switch flow.pointee.kind {
         case .bus, .replication: return
         case .resp:
-            guard !flow.pointee.client.isScan, !flow.pointee.client.sync.isInSync || flow.pointee.client.replies == 0
+            guard !flow.pointee.client.sync.isInSync || flow.pointee.client.replies == 0
             else { return }
             kind = .resp
         case .tls: kind = .tls
@@ -112,6 +120,9 @@ struct FlowTotals {
     private(set) var commands = 0
     private(set) var replies = 0
     private(set) var unpaired = 0
+    /// The connections and commands of rcdoctor, which no other total includes.
+    private(set) var ownConnections = 0
+    private(set) var ownCommands = 0
 
     var connections: Int { kinds.reduce(0, +) }
 
@@ -122,6 +133,11 @@ struct FlowTotals {
         if flow.directions[0].cutPackets + flow.directions[1].cutPackets > 0 {
             truncatedKinds.insert(flow.pointee.kind)
         }
+    }
+
+    fileprivate mutating func countOwn(_ flow: UnsafeMutablePointer<Flow>) {
+        ownConnections += 1
+        ownCommands += flow.pointee.client.commands
     }
 
     fileprivate mutating func add(_ flow: UnsafeMutablePointer<Flow>) {
@@ -160,7 +176,7 @@ extension UnsafeMutablePointer<Flow> {
         return FlowFact(
             stream: Int(flow.stream),
             file: "",
-            kind: session.isScan ? "scan" : "\(flow.kind)",
+            kind: "\(flow.kind)",
             client: flow.address(client).text,
             clientHost: flow.address(client).address.text,
             server: flow.address(client ^ 1).text,

@@ -110,7 +110,9 @@ struct QualityCounters {
             decodedFrames: decoded,
             encryptedFrames: encrypted,
             otherFrames: other + notIP + notTCP,
-            unknownFrames: unknown + fragments + cutHeaders + unknownLinks
+            unknownFrames: unknown + fragments + cutHeaders + unknownLinks,
+            ownConnections: totals.ownConnections,
+            ownCommands: totals.ownCommands
         )
     }
 }

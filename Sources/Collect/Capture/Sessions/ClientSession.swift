@@ -12,7 +12,7 @@ struct ClientSession {
     private(set) var marks: ClientMarks = []
     private(set) var protocolVersion: UInt8 = 0
     /// Whether rcdoctor itself opened the connection; must be set before `begin`.
-    var isScan = false
+    var isOwn = false
 
     /// Requests that wait for their replies.
     private var queue = RequestQueue()
@@ -88,8 +88,7 @@ struct ClientSession {
     mutating func begin(_ client: IPAddress, server: NodeKey, into records: inout ClientRecords) {
         address = client
         self.server = server
-        (node, conversation) = records.begin(client, server: server, isScan: isScan)
-        if isScan { node = -1 }
+        (node, conversation) = records.begin(client, server: server, isOwn: isOwn)
         partialFrame = 0
     }
 
@@ -247,7 +246,7 @@ struct ClientSession {
         let fast = records.clients.commands.compactTraits(command)
         var pending = PendingRequest(moment, command: command)
         commands &+= 1
-        if fast.firstKeyIndex != 0 {
+        if fast.firstKeyIndex != 0, !isOwn {
             records.clients.noteKey(&pending, command: fast, bytes: bytes, size: size, node: node)
         }
         let statistic = statistic(command, records: &records.clients)
@@ -676,7 +675,7 @@ struct ClientSession {
         if special == .auth || special == .hello, modes.contains(.authenticated), head.errors == 0 { user = nextUser }
         switch special {
         case .slotMap where head.type == 0x2A:
-            if let bytes, hasBegun, !isScan {
+            if let bytes, hasBegun, !isOwn {
                 records.clients.slotMaps.note(
                     UnsafeRawBufferPointer(start: bytes, count: size),
                     conversation: conversation,

@@ -269,7 +269,7 @@ extension UnsafeMutablePointer<Flow> {
         guard pointee.closingDirection == client ^ 1 else { return }
         if pointee.handshake == .refused {
             outages.noteRefusal(server, attempt: pointee.start, at: pointee.closeTime)
-        } else if !pointee.client.marks.contains(.quit) {
+        } else if !pointee.client.marks.contains(.quit), !pointee.client.isOwn {
             outages.noteServerClose(server, at: pointee.closeTime, requests: pointee.client.unanswered)
         }
     }
@@ -301,7 +301,7 @@ extension UnsafeMutablePointer<Flow> {
             becomeClient(direction, clients: &records.clients)
             return receive(direction, bytes: all, count: length, at: moment, into: &records)
         }
-        if StreamStart.isScan(bytes, count: count) { pointee.client.isScan = true }
+        if StreamStart.isOwn(bytes, count: count) { pointee.client.isOwn = true }
         if directions[direction].bytes == count, pointee.proxy == nil, let header = ProxyHeader(bytes, count: count) {
             pointee.consume(header, direction: direction)
             guard count > header.length else { return }

@@ -1,3 +1,5 @@
+import RESP
+
 /// Identifies a stream's protocol from its first bytes.
 enum StreamStart {
     /// A message of the cluster bus.
@@ -21,8 +23,10 @@ enum StreamStart {
         return true
     }
 
-    /// The pipeline with which rcdoctor begins to query a node, after an optional AUTH; see `NodeQuery`.
-    static func isScan(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+    /// The first request on a connection of rcdoctor.
+    static func isOwn(_ bytes: UnsafeRawPointer, count: Int) -> Bool {
+        if OwnConnectionMark.isPresent(in: UnsafeRawBufferPointer(start: bytes, count: count)) { return true }
+        // Up to 1.2.0 there was no mark, and the first pipeline of a scan ended like this.
         let pipeline: StaticString =
             "INFO\r\n*1\r\n$4\r\nINFO\r\n*3\r\n$6\r\nCONFIG\r\n$3\r\nGET\r\n$1\r\n*\r\n*1\r\n$4\r\nTIME\r\n"
         let length = pipeline.utf8CodeUnitCount

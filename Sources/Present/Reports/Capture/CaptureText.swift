@@ -61,6 +61,11 @@ struct CaptureText {
             kinds.append("\((quality.number("tls_connections")).plural("TLS connection")), not decoded")
         }
         text += line("clients", text: kinds.joined(separator: "; "))
+        if quality.number("own_connections") > 0 {
+            let connections = quality.number("own_connections").plural("connection")
+            let commands = quality.number("own_commands").plural("command")
+            text += line("excluded", text: "\(connections) and \(commands) of rcdoctor itself")
+        }
         if !overview.bus.isEmpty {
             let types = overview.bus.map { "\($0.text("type")) \(($0.number("count")).grouped)" }
             text += line(
@@ -134,7 +139,7 @@ struct CaptureText {
         }
         if quality.number("complete") == 0, list.isEmpty { list.append("the counts are incomplete") }
         if quality.number("unknown_frames") > 0, list.isEmpty { list.append("some frames were not recognized") }
-        return list.isEmpty ? "nothing missing" : list.joined(separator: ", ")
+        return list.isEmpty ? "no gaps in the captured connections" : list.joined(separator: ", ")
     }
 
     private var peers: String {
@@ -172,7 +177,9 @@ struct CaptureText {
                     timeOfDay(request.text("began_at"), length: 12),
                     request.text("command"), latency((request.real("ms") ?? 0) * 1000), request.text("key"),
                     "\(request.text("client")) \(style.arrow) \(request.text("node"))",
-                    "frames \(request.number("request_frame")), \(request.number("reply_frame"))",
+                    request.number("unanswered") > 0
+                        ? "frame \(request.number("request_frame")), no reply seen"
+                        : "frames \(request.number("request_frame")), \(request.number("reply_frame"))",
                     "tcp.stream eq \(request.number("stream"))",
                 ]
             },
@@ -181,7 +188,7 @@ struct CaptureText {
     }
 
     private var slots: String {
-        let total = overview.commands.reduce(0) { $0 + $1.number("calls") }
+        let total = overview.quality.number("commands")
         // Too few requests to call a slot hot.
         guard total >= 1000 else { return "" }
         return table(

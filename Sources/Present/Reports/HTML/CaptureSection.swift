@@ -24,13 +24,16 @@ struct CaptureSection {
 
     private var quality: String {
         let line = overview.quality
-        let facts = [
+        var facts = [
             (language.localized("frames"), (line.number("frames")).grouped),
             (language.localized("commands"), (line.number("commands")).grouped),
             (language.localized("bus messages"), (line.number("bus_messages")).grouped),
             (language.localized("from"), line.text("first_at")), (language.localized("to"), line.text("last_at")),
             (language.localized("bytes missing"), (line.number("hole_bytes")).grouped),
         ]
+        if line.number("own_commands") > 0 {
+            facts.append((language.localized("commands of rcdoctor, excluded"), line.number("own_commands").grouped))
+        }
         let shares = overview.frameShares(language).map { ($0.kind, $0.share) }
         let list = (facts + shares).map { "<div><dt>\($0.0)</dt><dd>\(HTML.name($0.1))</dd></div>" }.joined()
         return "<dl class=\"facts\">\(list)</dl>"

@@ -36,8 +36,13 @@ extension RealClusters {
                 let scans = try await capture(cluster) {
                     _ = try await cluster.doctor("scan", cluster.names[0], "--no-host")
                     _ = try await cluster.doctor("scan", cluster.names[0], "--no-host", "--user", "app", password: "x")
+                    _ = try await cluster.doctor("status", cluster.names[0])
+                    _ = try await cluster.doctor("keys", cluster.names[0])
                 }
                 #expect(scans.findings.map(\.rule) == [])
+                let text = try await cluster.doctor("pcap", cluster.directory.file("live.pcap")).output
+                #expect(text.contains("of rcdoctor itself"), "\(text)")
+                #expect(!text.contains("INFO"), "\(text)")
 
                 try FileManager.default.removeItem(atPath: cluster.directory.file("live.pcap"))
                 let start = [["AUTH", "app", "x"], ["COMMAND", "COUNT"]]

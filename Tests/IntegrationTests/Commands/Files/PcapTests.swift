@@ -63,7 +63,7 @@ import Testing
         #expect(terminal.exit == 1, "\(terminal.errors)")
         #expect(terminal.output.contains("1 connection, 6 commands"), "\(terminal.output)")
         #expect(terminal.output.contains("MOVED"))
-        #expect(terminal.output.contains("nothing missing"))
+        #expect(terminal.output.contains("no gaps in the captured connections"))
         let snapshot = String(decoding: try #require(FileManager.default.contents(atPath: saved)), as: UTF8.self)
         for text in [terminal.text, json.text, snapshot] {
             for secret in 2...6 { #expect(!text.contains("hunter\(secret)secret")) }
@@ -196,7 +196,8 @@ import Testing
         let file = try ProjectDirectory.url().appending(path: "fixtures/captures/failover.pcap.gz").path
         let terminal = try await pcap([file], in: directory).output
         for line in [
-            "manual failover", "3 voted, won", "2 of 3 voted, won", "from 127.0.0.1:9703", "slots 10923-16383",
+            "manual failover", "won, 3 votes captured", "won, 2 votes captured", "from 127.0.0.1:9703",
+            "slots 10923-16383",
         ] {
             #expect(terminal.contains(line), "\(line) in \(terminal)")
         }

@@ -55,7 +55,9 @@ final class ScriptHandler: ChannelInboundHandler {
     private func readCommands() throws -> [[String]] {
         var commands: [[String]] = []
         while let value = try parser.nextValue() {
-            commands.append(value.array?.compactMap(\.string) ?? [])
+            let words = value.array?.compactMap(\.string) ?? []
+            // A server ignores the case of command names.
+            commands.append(words.prefix(1).map { $0.uppercased() } + words.dropFirst())
         }
         return commands
     }

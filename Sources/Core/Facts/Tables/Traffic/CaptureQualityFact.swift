@@ -86,4 +86,8 @@ package struct CaptureQualityFact: Fact {
     package var tunnels: String?
     /// 1 if frames are numbered in time order across several captures, as after mergecap.
     package var isRenumbered: Bool?
+    /// Connections of rcdoctor itself, which only the counts of frames and captured bytes include.
+    package var ownConnections: Int?
+    /// Requests on those connections.
+    package var ownCommands: Int?
 }

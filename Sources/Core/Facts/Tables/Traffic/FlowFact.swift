@@ -14,7 +14,7 @@ package struct FlowFact: Fact {
     package var stream: Int
     /// The capture that it starts in.
     package var file: String
-    /// resp, bus, replication, tls, scan (rcdoctor's own), or unknown: no identifying data was sent.
+    /// resp, bus, replication, tls, or unknown: no identifying data was sent.
     package var kind: String
     /// The end that opened it, or sends requests: host:port.
     package var client: String
