@@ -183,7 +183,12 @@ let package = Package(
 
         .target(
             name: "Derivations",
-            dependencies: ["ClusterModel", "Facts", .product(name: "GRDB", package: "GRDB.swift")],
+            dependencies: [
+                "ClusterModel", "Facts", "Nodes",
+                .product(name: "GRDB", package: "GRDB.swift"),
+                // Indirect
+                "HostAccess", "Keyspace", "Platform", "RESP", "ServerConnection",
+            ],
             path: "Sources/Diagnose/Derivations",
             swiftSettings: settings
         ),
@@ -228,10 +233,10 @@ let package = Package(
         .target(
             name: "Diagnosis",
             dependencies: [
-                "ClusterModel", "Facts", "Localization", "RuleFormat", "Rules",
+                "ClusterModel", "Derivations", "Facts", "Localization", "RuleFormat", "Rules",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "Platform",
+                "HostAccess", "Keyspace", "Nodes", "Platform", "RESP", "ServerConnection",
             ],
             path: "Sources/Diagnose/Diagnosis",
             swiftSettings: settings
@@ -242,7 +247,7 @@ let package = Package(
                 "ClusterModel", "Diagnosis", "Facts", "Localization", "RuleFormat", "Rules",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
-                "Platform",
+                "Derivations", "HostAccess", "Keyspace", "Nodes", "Platform", "RESP", "ServerConnection",
             ],
             path: "Sources/Diagnose/Symptoms",
             swiftSettings: settings
@@ -304,8 +309,8 @@ let package = Package(
         .target(
             name: "Reports",
             dependencies: [
-                "ClusterModel", "Diagnosis", "Facts", "Keyspace", "Localization", "Nodes", "Platform", "RuleFormat",
-                "Rules", "Symptoms",
+                "ClusterModel", "Derivations", "Diagnosis", "Facts", "Keyspace", "Localization", "Nodes", "Platform",
+                "RuleFormat", "Rules", "Symptoms",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
                 "HostAccess", "RESP", "ServerConnection",
@@ -358,8 +363,8 @@ let package = Package(
             dependencies: [
                 "Localization", "Platform", "Reports",
                 // Indirect
-                "ClusterModel", "Diagnosis", "Facts", "HostAccess", "Keyspace", "Nodes", "RESP", "RuleFormat", "Rules",
-                "ServerConnection", "Symptoms",
+                "ClusterModel", "Derivations", "Diagnosis", "Facts", "HostAccess", "Keyspace", "Nodes", "RESP",
+                "RuleFormat", "Rules", "ServerConnection", "Symptoms",
             ],
             path: "Sources/Present/MCP",
             swiftSettings: settings

@@ -100,7 +100,7 @@ default-user-open-and-exposed:
         - Sentinel 也需要同一个密码，否则它们会认为服务器已下线。
 known-cve-version:
   title: 服务器版本存在已知漏洞，用户可借此执行任意代码
-  message: "{nodes:number} 个节点运行 {flavour} {version}：攻击者可能使服务器崩溃或控制服务器（{cve}）"
+  message: "{flavour} {version}：{cve}，{fixed} 已修复"
   impact: "凡是能连接服务器的人，都有可能以服务器用户的身份运行程序。"
   explain: "该发现列出的是最新的漏洞。Redis 的 CVE-2026-81934 是 TLS 连接处理中的释放后使用问题；Valkey 的 \
     CVE-2026-63639 位于流的加载过程，GHSA-fq2f-crmw-q97r 位于 Lua 调试器。更旧的版本漏洞更多，例如 CVE-2026-56684、\

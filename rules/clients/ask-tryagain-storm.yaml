@@ -43,6 +43,21 @@ fix:
       - text: Unless a reshard is still running, finish the interrupted migration. Review the plan first.
         rcdoctor: fix {node}
 cases:
+  stalled:
+    severity: error
+    sql: |
+      SELECT r.node AS node, r.difference AS count, MIN(o.slot) AS slot
+      FROM rate AS r
+      JOIN open_slot AS o ON o.node = r.node
+      WHERE r.name = 'errorstat_TRYAGAIN' AND r.difference > 0
+        -- A few TRYAGAIN errors are normal while a tool is moving keys.
+        AND NOT EXISTS (
+          SELECT 1 FROM client AS c
+          WHERE c.command IN ('migrate', 'restore-asking', 'cluster|setslot') AND c.idle_seconds < 2
+        )
+      GROUP BY r.node
+    message: "{node:node} rejected {count:plural(request)} with TRYAGAIN during the scan, and slot {slot} is open"
+    impact: "Commands whose keys are split between two nodes fail until the migration finishes."
   capture:
     severity: error
     parameters:

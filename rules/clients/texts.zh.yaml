@@ -10,6 +10,9 @@ ask-tryagain-storm:
   fix:
     - 如果没有正在运行的 reshard，请完成中断的迁移。先查看修复计划。
   cases:
+    stalled:
+      message: "{node:node} 在扫描期间以 TRYAGAIN 拒绝了 {count:number} 个请求，且槽 {slot} 处于迁移状态"
+      impact: 在迁移完成之前，键分散在两个节点上的命令都会失败。
     capture:
       message: "{node:node} 的一个槽处于半迁移状态已有 {seconds:duration}，\
         因此使用多个键的 {commands} 以 TRYAGAIN 失败：{count:number} 次"
@@ -509,6 +512,26 @@ script-not-loaded:
     - 让客户端在收到 NOSCRIPT 后改用 EVAL，或改用函数（7.0 及以上），函数在重启和故障转移后仍然保留。
   cases:
     capture: { message: "{client} 调用 {node:node} 没有的脚本：{count:number} 次 NOSCRIPT" }
+shard-unavailable:
+  title: 主节点无法为客户端提供服务
+  message: "{state}"
+  impact: 写入失败或被阻塞。如果没有正在运行且有响应的主节点，读取也会失败。
+  words:
+    state:
+      unassigned: "槽 {slots} 没有主节点"
+      down: "主节点 {master:node} 已宕机或不可达"
+      unresponsive: "主节点 {master:node} 接受连接，但不应答"
+      loading: "主节点 {master:node} 正在加载数据集，因此拒绝请求"
+      busy: "主节点 {master:node} 以 BUSY 拒绝请求"
+      not_master: "Sentinel 把客户端指向 {master:node}，但它是副本"
+      paused: "主节点 {master:node} 已暂停写入"
+      save_failed: "主节点 {master:node} 以 MISCONF 拒绝写入"
+      too_few_replicas: "主节点 {master:node} 以 NOREPLICAS 拒绝写入"
+      out_of_memory: "主节点 {master:node} 以 OOM 拒绝写入"
+  explain: "rcdoctor 根据节点状态判断哪些槽和复制组可读、可写。如果其他规则都没有发现错误，此规则会报告服务中断，\
+    因此扫描不会在服务中断期间以状态 0 退出。各分片的状态见 client_impact 表。"
+  fix:
+    - 如果主节点正在启动或正在进行故障转移，请稍后再次扫描。否则请查看主节点的日志。
 slot-map-storm:
   title: 客户端不停地查询槽映射
   message: "{node:node} 被查询槽映射 {calls:number} 次，每秒 {per_second} 次"

@@ -28,7 +28,7 @@ explain: |
   takes longer than cluster-node-timeout, the other nodes mark the node FAIL and its replica is promoted, as intended.
   To check manually: loading_loaded_perc and loading_eta_seconds in INFO persistence.
 breaks: [replication]
-explains: [topology/node-slow]
+explains: [topology/node-slow, clients/shard-unavailable]
 evidence:
   - { node: node, info: loading_loaded_perc }
   - { node: node, info: loading_eta_seconds }

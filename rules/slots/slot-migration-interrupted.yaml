@@ -1,6 +1,7 @@
 title: A slot migration has stalled
 severity: warning
 fix_kind: repair
+client_effect: requests_fail
 applies: ">=3.0"
 key: [node, slot, keys_here, keys_there]
 subjects: [node, peer]

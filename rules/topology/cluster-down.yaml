@@ -11,16 +11,16 @@ sql: |
   SELECT MIN(c.node) AS node, COUNT(*) AS nodes, MAX(c.slots_assigned) AS assigned
   FROM cluster_info AS c
   JOIN node AS n ON n.node = c.node AND n.origin = 'observed'
-  -- No client is sent to a node that is alone.
-  WHERE c.state = 'fail' AND c.known_nodes > 1
+  -- No client is sent to a node that is alone and has no slots.
+  WHERE c.state = 'fail' AND (c.known_nodes > 1 OR c.slots_assigned > 0)
   HAVING COUNT(*) > 0
-message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN. The cause could not be determined"
+message: "{nodes:plural(node rejects|nodes reject)} requests with CLUSTERDOWN"
 impact: "All commands that access a key fail on the affected nodes."
 explain: |
   A node refuses every command with a key while its cluster_state is fail. This finding appears only if no other error
   explains the state, so that a cluster that is down is never reported as healthy.
   To check manually: CLUSTER INFO on each node.
-symptom_of: [slot_owners]
+symptom_of: [slot_owners, bus]
 evidence:
   - { source: "{node:node} CLUSTER INFO", text: "cluster_state:fail, cluster_slots_assigned:{assigned}" }
 falsepositives:
@@ -52,3 +52,8 @@ tests:
         - { node: "h:1", state: fail, known_nodes: 1, slots_assigned: 0 }
         - { node: "h:2", state: fail, known_nodes: 2, slots_assigned: 0 }
     expect: []
+  - name: nodes that own slots and have not met
+    given:
+      node: [{ node: "h:1", origin: observed }]
+      cluster_info: [{ node: "h:1", state: fail, known_nodes: 1, slots_assigned: 5461 }]
+    expect: [{ node: "h:1", nodes: 1 }]

@@ -15,7 +15,7 @@ cloned-node:
       message: "{node:node} 和另一个服务器以同一个节点 ID 运行：其中一个是另一个的副本"
 cluster-down:
   title: 集群拒绝客户端
-  message: "{nodes:number} 个节点的客户端得到 CLUSTERDOWN：没有规则能说明原因"
+  message: "{nodes:number} 个节点以 CLUSTERDOWN 拒绝请求"
   impact: 带键的命令在这些节点上都会失败。
   explain: "cluster_state 为 fail 时，节点拒绝所有带键的命令。只有在没有其他错误能解释这一点时才会报告本条，以免不提供服务的集群被称为健康。\
     手动查看：在每个节点上执行 CLUSTER INFO。"

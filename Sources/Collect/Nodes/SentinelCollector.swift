@@ -60,7 +60,7 @@ package struct SentinelView: Sendable {
         package var replicas: [SentinelEntry] = []
         package var sentinels: [SentinelEntry] = []
         /// Whether enough Sentinels are reachable for a failover; nil if SENTINEL CKQUORUM got no reply.
-        var hasQuorum: Bool?
+        package internal(set) var hasQuorum: Bool?
         /// The reply to SENTINEL CKQUORUM.
         var quorumReply: String?
 

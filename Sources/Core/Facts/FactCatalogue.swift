@@ -153,6 +153,7 @@ package enum FactCatalogue {
         TakeoverFact.table,
         MaintenanceFact.table,
         PastFailureFact.table,
+        ClientImpactFact.table,
         AuthenticationFact.table,
         ConfigDriftFact.table,
         OutputLimitFact.table,

@@ -36,7 +36,7 @@ package enum Derivations {
         ConfigDifferenceDerivation.self, AuthenticationDerivation.self, ACLDifferenceDerivation.self,
         PlacementDerivation.self, ConnectionAttemptDerivation.self, BrokenConnectionDerivation.self,
         AnomalyDerivation.self, UpgradeSettingDerivation.self, CopyDerivation.self, TimelineDerivation.self,
-        SequenceDerivation.self,
+        SequenceDerivation.self, ClientImpactDerivation.self,
     ]
 
     /// Fills all derived tables of a store that holds what was collected.

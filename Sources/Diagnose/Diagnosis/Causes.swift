@@ -37,6 +37,22 @@ enum Causes {
         }
     }
 
+    /// Makes each cause at least as severe as its consequences that are not muted.
+    ///
+    /// A severity that the operator has set stays, and so does that of a finding which rests on an assumption.
+    static func raiseSeverities(of findings: inout [Finding]) {
+        let places = Dictionary(findings.enumerated().map { ($1.id, $0) }) { first, _ in first }
+        for consequence in findings where !consequence.isMuted {
+            var cause = consequence.causedBy
+            while let index = cause.flatMap({ places[$0] }) {
+                if !findings[index].rule.hasFixedSeverity, !findings[index].isAssumed {
+                    findings[index].inheritedSeverity = max(findings[index].severity, consequence.ownSeverity)
+                }
+                cause = findings[index].causedBy
+            }
+        }
+    }
+
     /// What a rule, or one of its cases, declares about causes.
     private struct Kind: Hashable {
         let id: String

@@ -1,4 +1,5 @@
 import ClusterModel
+package import Derivations
 package import Facts
 import GRDB
 package import RuleFormat
@@ -11,7 +12,7 @@ package struct ClusterSummary: Sendable, Hashable {
     package var reachable = 0
     package var masters = 0
     package var replicas = 0
-    package var slotsServed = 0
+    package var impact = ClientImpact()
     package var version: String?
     /// The cloud service that manages it, if any.
     package var service: String?
@@ -19,8 +20,6 @@ package struct ClusterSummary: Sendable, Hashable {
     package var sentinels = 0
     /// Nodes that replied with an error and so are not `reachable`, counted by their state.
     package var refusals: [String: Int] = [:]
-    /// Masters that could not be examined.
-    package var unseenMasters = 0
     /// Members whose cluster_state is ok.
     package var nodesUp = 0
     /// Members whose cluster_state is fail.
@@ -29,8 +28,11 @@ package struct ClusterSummary: Sendable, Hashable {
     /// The number of nodes that replied with an error.
     package var refusing: Int { refusals.values.reduce(0, +) }
 
-    /// Slots without a running master; 0 if no node has shown a slot map.
-    package var slotsDown: Int { topology == .cluster && masters > 0 ? HashSlot.count - slotsServed : 0 }
+    /// Slots without a master that executes commands; 0 if no node has shown a slot map.
+    package var slotsDown: Int { impact.slots { $0.reason?.isMasterMissing == true }.count }
+
+    /// The other slots, even if their masters reject some requests; 0 outside a cluster.
+    package var slotsServed: Int { topology == .cluster && !impact.shards.isEmpty ? HashSlot.count - slotsDown : 0 }
 
     private init() {}
 
@@ -47,20 +49,11 @@ package struct ClusterSummary: Sendable, Hashable {
                         (SELECT count(*) FROM node WHERE state = 'answered') AS reachable,
                         (SELECT count(*) FROM member WHERE role = 'master' AND slot_count > 0) AS masters,
                         (SELECT count(*) FROM member WHERE role = 'replica') AS replicas,
-                        CASE WHEN EXISTS (SELECT 1 FROM open_slot) AND (SELECT min(slots_ok) FROM cluster_info) = 16384
-                            -- While slots move, the nodes' answers are of different moments.
-                            THEN 16384
-                            ELSE (SELECT coalesce(sum(s.slot_count), 0) FROM shard AS s
-                                WHERE s.master_alive AND s.master NOT IN (
-                                    SELECT node FROM member WHERE elsewhere AND disconnected_votes * 2 > observers))
-                            END AS served,
                         (SELECT count(*) FROM cluster_info) AS opinions,
                         (SELECT count(*) FROM cluster_info WHERE state = 'ok') AS fine,
                         -- No client is sent to a node that is alone and has no slots.
                         (SELECT count(*) FROM cluster_info
                             WHERE state = 'fail' AND (known_nodes > 1 OR slots_assigned > 0)) AS failing,
-                        (SELECT count(*) FROM shard
-                            WHERE master NOT IN (SELECT node FROM node WHERE state = 'answered')) AS unseen,
                         (SELECT max(known_nodes) FROM cluster_info) AS known,
                         (SELECT count(*) FROM node WHERE role = 'sentinel') AS sentinels,
                         (SELECT min(service) FROM node) AS service,
@@ -74,27 +67,24 @@ package struct ClusterSummary: Sendable, Hashable {
             guard let row else { throw DatabaseError(message: "no summary") }
             // Files alone don't reveal the cluster state.
             if row["at_rest"] { return ClusterSummary() }
-            var summary = ClusterSummary(row, version: try Self.versions(db))
+            var summary = ClusterSummary(row, impact: try ClientImpact(db), version: try Self.versions(db))
             summary.refusals = try Self.refusals(db)
             return summary
         }
     }
 
-    private init(_ row: Row, version: String?) {
+    private init(_ row: Row, impact: ClientImpact, version: String?) {
         let opinions: Int = row["opinions"]
-        let served: Int = row["served"]
         let known: Int? = row["known"]
         nodes = max(row["nodes"], row["members"])
         reachable = row["reachable"]
         masters = row["masters"]
         replicas = row["replicas"]
         topology = row["clustered"] as Int? == 0 ? .replication : .cluster
-        // Slots that two masters claim are served once.
-        slotsServed = topology == .cluster ? min(served, HashSlot.count) : 0
+        self.impact = impact
         self.version = version
         service = row["service"]
         sentinels = row["sentinels"]
-        unseenMasters = row["unseen"]
         nodesUp = row["fine"]
         nodesDown = row["failing"]
         state =
@@ -102,9 +92,9 @@ package struct ClusterSummary: Sendable, Hashable {
                 row["works"] ? "ok" : "fail"
             } else if opinions == 0 {
                 "unknown"
-            } else if known == 1, served == 0 {
+            } else if known == 1, slotsServed == 0 {
                 "not-formed"
-            } else if row["fine"] == opinions, served >= HashSlot.count {
+            } else if row["fine"] == opinions, slotsServed >= HashSlot.count {
                 "ok"
             } else {
                 "fail"

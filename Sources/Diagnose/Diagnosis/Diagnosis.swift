@@ -72,9 +72,10 @@ package struct Diagnosis: Sendable {
         // Of two findings with the same key, keep the more severe.
         var seen: Set<String> = []
         findings = findings.filter { seen.insert($0.id).inserted }
-        Self.drop(Unexplained.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         let mutes = policy.apply(to: &findings)
+        Self.drop(Unexplained.redundant(in: findings), findings: &findings, outcomes: &outcomes)
         Causes.link(&findings, rules: outcomes.map(\.rule), members: members)
+        Causes.raiseSeverities(of: &findings)
         Self.drop(
             findings.filter { $0.rule.isSuspect && $0.consequenceIDs.isEmpty },
             findings: &findings,
@@ -88,7 +89,7 @@ package struct Diagnosis: Sendable {
             if let reason = capture.reason(for: outcome.rule) { outcomes[index].status = .notEvaluated(reason) }
         }
         self.outcomes = outcomes
-        problems = Problem.group(findings.filter { !$0.isMuted })
+        problems = Problem.group(findings.filter { !$0.isMuted }, impact: cluster.impact)
         // All reports use one order: each cause with its consequences, then muted findings.
         self.findings = problems.flatMap { $0.findings + $0.consequences } + findings.filter(\.isMuted)
         // A container without an address is known by its name already.
@@ -103,7 +104,7 @@ package struct Diagnosis: Sendable {
         let isOffline = cluster.nodes == 0
         let isUnread = inputs.contains { $0.kind == "unknown" || isOffline && $0.skipped != nil }
         isComplete = !hasGaps && !broken && !isFromPastedText && !isUnread
-        verdict = Verdict(worst: problems.map(\.worst).max(), complete: isComplete)
+        verdict = Verdict(worst: problems.map(\.severity).max(), complete: isComplete)
     }
 
     /// Removes findings, and the rows that they were made of.
@@ -157,7 +158,7 @@ extension Finding {
         self.init(
             id: Fingerprint.of(rule, row: row),
             rule: rule,
-            severity: isAssumed && !rule.hasFixedSeverity ? min(severity, .warning) : severity,
+            ownSeverity: isAssumed && !rule.hasFixedSeverity ? min(severity, .warning) : severity,
             isLowered: severity < whole.applying(row.queryName).severity,
             isAssumed: isAssumed,
             observation: try (assumption ?? "") + filled(rule.message),

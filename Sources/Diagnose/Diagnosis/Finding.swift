@@ -10,7 +10,10 @@ package struct Finding: Sendable {
     /// Stable between runs: the same fault on the same subject has the same id.
     package let id: String
     package let rule: Rule
-    package let severity: Severity
+    /// The severity that is reported: that of the finding's worst consequence, if it exceeds `ownSeverity`.
+    package var severity: Severity { max(ownSeverity, inheritedSeverity ?? ownSeverity) }
+    /// The severity that the rule has found, which repairs use to tell a failure from a risk.
+    package let ownSeverity: Severity
     /// Whether the row or case lowered the severity; such a finding does no harm now, so it can't be a cause.
     let isLowered: Bool
     /// Whether the finding depends on something that the files do not state.
@@ -34,15 +37,19 @@ package struct Finding: Sendable {
     package var causedBy: String?
     /// Ids of the findings that this one explains.
     package var consequenceIDs: [String] = []
+    var inheritedSeverity: Severity?
 
     /// The observation and its cause, as one sentence.
     package var message: String { cause.map { observation + rule.language.localized(": ") + $0 } ?? observation }
 
     package var isMuted: Bool { muteReason != nil }
 
+    /// Whether the finding is shown as one line and left out of plans; see `Harm.advisory`.
+    package var isAdvisory: Bool { rule.harm == .advisory && severity == .notice }
+
     /// The effect on clients; always `unproved` below the severity `error`.
     package var clientEffect: ClientEffect {
-        guard severity >= .error else { return .unproved }
+        guard ownSeverity >= .error else { return .unproved }
         return row["client_effect"]?.text.flatMap(ClientEffect.init) ?? rule.clientEffect
     }
 

@@ -1,3 +1,6 @@
+import ClusterModel
+package import Derivations
+import Facts
 package import RuleFormat
 
 /// The root causes that one rule found, with all their consequences.
@@ -7,21 +10,42 @@ package struct Problem: Sendable {
     /// Everything that follows from these findings, direct or not.
     package let consequences: [Finding]
 
-    package var severity: Severity { findings.map(\.severity).max() ?? rule.severity }
-
     /// The highest severity among the findings and their consequences.
-    package var worst: Severity { max(severity, consequences.map(\.severity).max() ?? severity) }
+    package var severity: Severity { (findings + consequences).map(\.severity).max() ?? rule.severity }
 
-    /// Orders by severity, including consequences; then by harm; then by earliest start, most
-    /// consequences, and position in a capture.
-    private var rank: (Severity, Severity, Int, Int64, Int, Int64) {
-        let frame = findings.compactMap(\.frame).min() ?? 0
-        let harms = [rule.harm] + consequences.map(\.rule.harm)
-        let urgency = rule.harm == .loss ? 2 : harms.contains { $0 != .later } ? 1 : 0
-        return (worst, severity, urgency, findings.map(\.sinceSeconds).max() ?? 0, consequences.count, -frame)
+    package var isAdvisory: Bool { findings.allSatisfy(\.isAdvisory) && consequences.isEmpty }
+
+    /// How a problem bears on clients and their data, in ascending order.
+    private enum Urgency: Comparable {
+        case advisory, risk, noFailover, incident, failedWrites, failedReads, dataLoss
     }
 
-    static func group(_ findings: [Finding]) -> [Problem] {
+    private func urgency(given impaired: [ClientImpact.Shard]) -> Urgency {
+        if rule.harm == .loss { return .dataLoss }
+        let all = findings + consequences
+        let outages = impaired.filter { shard in
+            shard.service.reason != nil && all.contains { $0.describesOutage(of: shard) }
+        }
+        if outages.contains(where: { $0.service.isReadable == false }) { return .failedReads }
+        if !outages.isEmpty { return .failedWrites }
+        if isAdvisory { return .advisory }
+        if ([rule] + consequences.map(\.rule)).contains(where: { $0.harm != .later }) { return .incident }
+        let concernsFailover = (rule.breaks + rule.symptomOf).contains {
+            ["failover", "sentinel_failover"].contains($0)
+        }
+        return concernsFailover && impaired.contains(where: \.lacksFailover) ? .noFailover : .risk
+    }
+
+    /// Orders by severity and urgency; then by the severity of the cause itself, earliest start, most consequences,
+    /// and position in a capture.
+    private func rank(given impaired: [ClientImpact.Shard]) -> (Severity, Urgency, Severity, Int64, Int, Int64) {
+        let frame = findings.compactMap(\.frame).min() ?? 0
+        let ownSeverity = findings.map(\.ownSeverity).max() ?? severity
+        let age = findings.map(\.sinceSeconds).max() ?? 0
+        return (severity, urgency(given: impaired), ownSeverity, age, consequences.count, -frame)
+    }
+
+    static func group(_ findings: [Finding], impact: ClientImpact) -> [Problem] {
         let children = Dictionary(grouping: findings.filter { $0.causedBy != nil }) { $0.causedBy ?? "" }
         func descendants(_ id: String) -> [Finding] {
             (children[id] ?? []).flatMap { [$0] + descendants($0.id) }
@@ -33,11 +57,27 @@ package struct Problem: Sendable {
             roots[finding.rule.id, default: []].append(finding)
         }
         let problems = order.compactMap { id -> Problem? in
-            guard let group = roots[id], let rule = group.first?.rule else { return nil }
+            let group = roots[id, default: []].sorted { $0.severity > $1.severity }
+            guard let rule = group.first?.rule else { return nil }
             return Problem(rule: rule, findings: group, consequences: group.flatMap { descendants($0.id) })
         }
-        return problems.enumerated()
-            .sorted { $0.element.rank == $1.element.rank ? $0.offset < $1.offset : $0.element.rank > $1.element.rank }
-            .map(\.element)
+        let impaired = impact.shards.filter { $0.service.reason != nil || $0.lacksFailover }
+        let ranks = problems.map { $0.rank(given: impaired) }
+        return problems.indices.sorted { ranks[$0] == ranks[$1] ? $0 < $1 : ranks[$0] > ranks[$1] }.map { problems[$0] }
+    }
+}
+
+extension Finding {
+    /// Whether this finding reports that a failing shard does not serve its clients.
+    package func describesOutage(of shard: ClientImpact.Shard) -> Bool {
+        switch clientEffect {
+        case .clusterDown, .slotsDown:
+            shard.service.reason == .clusterDown || shard.service.isReadable == false
+        case .writesFail, .connectionsFail, .wrongAddress, .requestsHang, .requestsFail:
+            // A master reports CLUSTERDOWN because of other nodes.
+            shard.service.reason != .clusterDown && shard.master.map(nodes.contains) == true
+        case .authenticationFails, .keysMissing, .disconnected, .slow, .unproved:
+            false
+        }
     }
 }

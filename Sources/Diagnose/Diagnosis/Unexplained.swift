@@ -31,7 +31,13 @@ enum Unexplained {
             return unhealthy.contains(NodeName(node)) || quoted.contains { $0.contains(name) }
         }
         // Report an unexplained outage only if no other error describes it better.
-        let hasError = others.contains { $0.severity >= .error }
+        let hasError = others.contains { finding in
+            if finding.severity >= .error, !finding.isMuted { return true }
+            // An operator who has muted or downgraded a finding accepts only the outage that this finding describes.
+            let affectsClients = finding.rule.clientEffect != .unproved || finding.row["client_effect"]?.text != nil
+            return (finding.severity >= .error || finding.rule.hasFixedSeverity)
+                && (affectsClients || finding.rule.breaks.contains("service"))
+        }
         return findings.filter { $0.rule.isFallback && ($0.severity >= .error ? hasError : isKnown($0.row)) }
     }
 }

@@ -70,9 +70,13 @@ package struct Examiner: Sendable {
                 outcomes = try await evaluate(scan.store, from: sources)
                 diagnosis = try diagnose(Confirmation.keep(outcomes, seenIn: earlier.outcomes), in: scan.store)
                 // A node that fails mid-scan shows a different fault in each pass, which must not pass as transient.
-                guard !diagnosis.isComplete, !diagnosis.problems.contains(where: { $0.worst >= .error }) else { break }
+                let errors = diagnosis.unmutedFindings.filter { $0.ownSeverity >= .error }
+                guard !diagnosis.isComplete || !diagnosis.cluster.impact.failing.isEmpty,
+                    errors.allSatisfy(\.rule.isFallback)
+                else { break }
+                let reported = Set(diagnosis.findings.map(\.id))
                 let new = Confirmation.unconfirmed(in: try diagnose(outcomes, in: scan.store)).filter {
-                    $0.severity >= .error
+                    $0.severity >= .error && !reported.contains($0.id)
                 }
                 earlier = (outcomes, new.map(\.rule))
             }

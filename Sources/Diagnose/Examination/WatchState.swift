@@ -5,7 +5,7 @@ package import Foundation
 package import Nodes
 package import Platform
 import RuleFormat
-import Rules
+package import Rules
 import Synchronization
 
 /// The state that a watch carries from one scan to the next.
@@ -56,7 +56,7 @@ package final class WatchState: Sendable {
     package func cause(of finding: String) -> String? { state.withLock { $0.causes[finding] } }
 
     /// How the last scan showed its nodes.
-    var labels: NodeLabels { state.withLock { $0.labels } }
+    package var labels: NodeLabels { state.withLock { $0.labels } }
 
     /// The latest baseline for rates that is old enough.
     func counters(before time: Date) -> [NodeName: Counters]? {

@@ -56,6 +56,8 @@ package enum Harm: String, Sendable, CaseIterable {
     case now
     /// A risk.
     case later
+    /// A published risk of the software version, which is unrelated to the state of the deployment.
+    case advisory
 }
 
 /// The nodes that would not start or rejoin after a restart, because of a finding.

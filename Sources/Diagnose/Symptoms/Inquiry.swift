@@ -147,7 +147,7 @@ package struct Inquiry {
             (rank(of: $0.element, given: load), $0.offset) < (rank(of: $1.element, given: load), $1.offset)
         }
         var answer = Answer(complaint: complaint, language: language, causes: sorted.map(\.element))
-        if answer.causes(.confirmed).isEmpty, problems.first?.worst == .critical {
+        if answer.causes(.confirmed).isEmpty, problems.first?.severity == .critical {
             answer.urgentProblem = problems.first
         }
         answer.otherProblems = problems(notAmong: causes).filter { $0.rule.id != answer.urgentProblem?.rule.id }

@@ -18,6 +18,10 @@ package struct Event: Sendable, Codable, Hashable {
         case packets
         /// A measurement found the cause of stalls, of a busy main thread, or of fast growth.
         case measured
+        /// Slots or a replication group stopped serving reads or writes.
+        case outage
+        /// The outage ended.
+        case restored
     }
 
     package var time: Date
@@ -40,12 +44,14 @@ package struct Event: Sendable, Codable, Hashable {
     package var text: String
     /// The number of consequences, or the number of times that the problem has recurred.
     package var count: Int?
-    /// The duration of a problem that has ended.
+    /// The duration of a problem or an outage that has ended.
     package var seconds: Int?
     /// The number of similar events that were collapsed into this one.
     package var more: Int?
     /// True if the text may name keys and clients.
     package var includesUserData: Bool?
+    /// Set for the kinds `outage` and `restored`.
+    package var outage: Outage?
 
     package init(_ time: Date, kind: Kind, text: String) {
         self.time = time

@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import Diagnosis
 import Facts
 package import Localization
@@ -44,7 +45,9 @@ private struct Headline {
         let outage = self.outage
         let affecting = diagnosis.problems.lazy.compactMap { problem -> (problem: Problem, finding: Finding)? in
             let findings = (problem.findings + problem.consequences).filter { finding in
-                outage == nil ? finding.clientEffect != .unproved : finding.clientEffect.isOutage
+                guard let outage else { return finding.clientEffect != .unproved }
+                return outage.shards.isEmpty
+                    ? finding.clientEffect.isOutage : outage.shards.contains(where: finding.describesOutage)
             }
             return findings.min { $0.clientEffect.rank < $1.clientEffect.rank }.map { (problem, $0) }
         }.first
@@ -52,30 +55,59 @@ private struct Headline {
             guard let outage else { return nil }
             let breaking = diagnosis.problems.first { $0.findings.contains { $0.rule.breaks.contains("service") } }
             let reason = breaking.map { rootCause(title(of: $0)) } ?? firstProblem
-            return [sourcePrefix(for: nil) + outage, reason]
+            return [sourcePrefix(for: nil) + outage.text, reason]
         }
         let alike = (problem.findings + problem.consequences).filter { $0.clientEffect == finding.clientEffect }
         let places = distinct(alike.compactMap(\.affectedServer))
-        let effect = outage ?? describe(finding.clientEffect, at: places)
-        let named = outage == nil && finding.clientEffect.namesNodes ? places : []
+        let effect = outage?.text ?? describe(finding.clientEffect, at: places)
+        let named = outage?.named ?? (finding.clientEffect.namesNodes ? places : [])
+        let root = root(of: finding)
         let other = diagnosis.problems.prefix(1).first { $0.rule.id != problem.rule.id }
         return [
             sourcePrefix(for: outage == nil ? finding : nil) + effect,
-            rootCause(title(of: root(of: finding), in: problem, named: named)),
+            root.rule.isFallback
+                ? language.localized("The root cause is unknown")
+                : rootCause(title(of: root, in: problem, named: named)),
             other.map { language.localized("Another problem: \(title(of: $0))") },
         ]
     }
 
-    /// The outage that the nodes' own state shows, regardless of muted or ignored rules.
-    private var outage: String? {
-        guard isLive, cluster.topology == .cluster else { return nil }
-        let slots = cluster.slotsDown.grouped
+    private struct Outage {
+        let text: String
+        /// Empty if only nodes without slots reject requests.
+        let shards: [ClientImpact.Shard]
+        /// The nodes that the text names.
+        var named: [String] = []
+    }
+
+    /// The worst outage that the nodes' own state shows, regardless of muted or ignored rules.
+    private var outage: Outage? {
+        guard isLive else { return nil }
+        let failing = cluster.impact.failing
+        let unreadable = failing.filter { $0.service.isReadable == false }
+        if let text = clusterOutage { return Outage(text: text, shards: unreadable) }
+        let shards = unreadable.isEmpty ? failing : unreadable
+        guard !shards.isEmpty else { return nil }
+        let masters = distinct(shards.compactMap(\.master?.text))
+        let text =
+            if shards.allSatisfy({ [.paused, .unresponsive].contains($0.service.reason) }) {
+                describe(.requestsHang, at: masters)
+            } else if unreadable.isEmpty {
+                describe(.writesFail, at: masters)
+            } else {
+                language.localized("requests to \(names(masters)) fail")
+            }
+        return Outage(text: text, shards: shards, named: masters)
+    }
+
+    private var clusterOutage: String? {
+        guard cluster.topology == .cluster else { return nil }
         if cluster.nodesDown > 0, cluster.nodesUp == 0, cluster.slotsDown > 0 {
             return language.localized("the cluster is down")
         }
         if cluster.slotsDown > 0 {
             let verb = cluster.slotsDown == 1 ? "is" : "are"
-            return language.localized("\(slots) of 16,384 slots \(verb) not served")
+            return language.localized("\(cluster.slotsDown.grouped) of 16,384 slots \(verb) not served")
         }
         guard cluster.nodesDown > 0 else { return nil }
         return language.localized("\(cluster.nodesDown, "node returns|nodes return") CLUSTERDOWN to clients")
@@ -116,14 +148,23 @@ private struct Headline {
         let state =
             sourcePrefix(for: nil) + (served ?? language.localized("it is unknown whether clients are affected"))
         guard served != nil else { return [state, firstProblem ?? incomplete] }
-        if let problem = diagnosis.problems.first, problem.worst >= .warning { return [state, firstProblem] }
+        if let problem = diagnosis.problems.first, problem.severity >= .warning {
+            return [state, firstProblem, problem.severity >= .error ? missingFailover : nil]
+        }
         guard diagnosis.isComplete else { return [state, incomplete] }
-        return [state, diagnosis.problems.isEmpty ? nothingFound : language.localized("No errors or warnings found")]
+        return [state, nothingFound]
+    }
+
+    /// Masters that have no replica by design are not mentioned.
+    private var missingFailover: String? {
+        let count = cluster.impact.shards.count(where: \.lacksFailover)
+        guard count > 0, cluster.replicas > 0 else { return nil }
+        return language.localized("\(count, "master has|masters have") no working failover")
     }
 
     /// What is known to work; nil unless every master has responded.
     private var served: String? {
-        guard cluster.masters > 0, cluster.unseenMasters == 0 else { return nil }
+        guard cluster.impact.isFullyServed else { return nil }
         if cluster.topology == .cluster {
             return cluster.nodesUp > 0 ? language.localized("all slots are served") : nil
         }
@@ -153,7 +194,9 @@ private struct Headline {
     private var incomplete: String { language.localized("The result is incomplete, because some checks could not run") }
 
     private var nothingFound: String {
-        diagnosis.mutedCount > 0 ? language.localized("No new problems found") : language.localized("No problems found")
+        guard diagnosis.problems.isEmpty else { return language.localized("No errors or warnings found") }
+        return diagnosis.mutedCount > 0
+            ? language.localized("No new problems found") : language.localized("No problems found")
     }
 
     // MARK: - Causes
@@ -162,10 +205,14 @@ private struct Headline {
 
     /// The worst problem, without the claim that it affects clients.
     private var firstProblem: String? {
-        guard let problem = diagnosis.problems.first else { return nil }
-        return problem.findings.first?.isAssumed == true
-            ? language.localized("Possible problem: \(title(of: problem))")
-            : language.localized("Problem: \(title(of: problem))")
+        guard let problem = diagnosis.problems.first, !problem.isAdvisory else { return nil }
+        let title = title(of: problem)
+        if problem.findings.first?.isAssumed == true { return language.localized("Possible problem: \(title)") }
+        return switch problem.severity {
+        case .critical, .error: language.localized("Problem: \(title)")
+        case .warning: language.localized("Warning: \(title)")
+        case .notice: language.localized("Notice: \(title)")
+        }
     }
 
     private func title(of problem: Problem) -> String {

@@ -29,6 +29,8 @@ extension Event {
         switch kind {
         case .explained: language.localized("consequence")
         case .closed: language.localized("resolved")
+        case .outage: language.localized("OUTAGE")
+        case .restored: language.localized("restored")
         case .packets: language.localized("packets")
         case .measured: language.localized("measured")
         case .opened, .flapping, .changed:
@@ -68,7 +70,7 @@ extension Event {
             let place = (pod ?? nodes.first).map { language.localized("on \($0), ") } ?? ""
             text = place + language.localized("after \(lasted)")
             if let count, count > 1 { notes.append(language.localized("occurred \(count) times")) }
-        case .explained, .changed, .packets, .measured: break
+        case .explained, .changed, .packets, .measured, .outage, .restored: break
         }
         guard !notes.isEmpty else { return text }
         return text + language.localized(" (\(notes.joined(separator: language.localized("; "))))")
@@ -84,7 +86,7 @@ extension Event {
         let entry = TerminalText.entry(label, text: text, indent: time.count + 2, column: 12, width: style.width)
         let painted =
             switch kind {
-            case .closed: style.green(label)
+            case .closed, .restored: style.green(label)
             case .explained: style.dim(label)
             default: severity.map { style.painted(label, as: $0) } ?? style.bold(label)
             }

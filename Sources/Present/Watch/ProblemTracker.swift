@@ -17,12 +17,21 @@ package struct ProblemTracker: Sendable {
         package var consequences: Int
         /// Whether earlier scans have found it, too.
         package var isCertain: Bool
+        /// Whether its severity is that of a consequence.
+        package var isRaised: Bool
 
-        package init(_ episode: Episode, hasAnswer: Bool = true, consequences: Int = 0, isCertain: Bool = false) {
+        package init(
+            _ episode: Episode,
+            hasAnswer: Bool = true,
+            consequences: Int = 0,
+            isCertain: Bool = false,
+            isRaised: Bool = false
+        ) {
             self.episode = episode
             self.hasAnswer = hasAnswer
             self.consequences = consequences
             self.isCertain = isCertain
+            self.isRaised = isRaised
         }
     }
 
@@ -31,6 +40,7 @@ package struct ProblemTracker: Sendable {
         var isReported = false
         var hadAnswer = true
         var wasExplained = false
+        var wasRaised = false
         /// The numbers of consecutive scans that found it as a root cause, as a consequence, or not at all.
         var rootCauseScans = 0
         var consequenceScans = 0
@@ -54,6 +64,9 @@ package struct ProblemTracker: Sendable {
     package var changed: [Episode] = []
     /// Reported problems that the last scan found resolved.
     package private(set) var ended: [Episode] = []
+
+    /// The masters whose outage has not ended; their errors are not resolved before it ends.
+    package var failedMasters: Set<String> = []
 
     package init() {}
 
@@ -122,10 +135,13 @@ package struct ProblemTracker: Sendable {
         let before = known.episode
         let isNew = tracked[id] == nil
         if known.absentScans > 0, known.isFlapping { known.episode.count += 1 }
+        known.wasRaised = known.wasRaised || sighting.isRaised
         known.hadAnswer = sighting.hasAnswer
         known.absentScans = 0
         known.missingSince = nil
         known.episode.severity = max(before.severity, sighting.episode.severity)
+        // A warning that has caused an outage must stop paging when that outage ends.
+        if known.wasRaised, sighting.episode.severity < .error { known.episode.severity = sighting.episode.severity }
         known.episode.remedy = sighting.episode.remedy
         if !known.isReported {
             // The scan that confirms a problem has read more than the one that first saw it.
@@ -188,6 +204,13 @@ package struct ProblemTracker: Sendable {
         isSilent: (Episode, Bool) -> Bool
     ) -> [Event] {
         guard var known = tracked[id] else { return [] }
+        if known.isReported, known.episode.severity >= .error,
+            known.episode.nodes.first.map(failedMasters.contains) == true
+        {
+            tracked[id]?.absentScans = 0
+            tracked[id]?.missingSince = nil
+            return []
+        }
         let since = known.missingSince ?? now
         known.missingSince = since
         known.rootCauseScans = 0

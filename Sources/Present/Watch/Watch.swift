@@ -119,6 +119,7 @@ package struct Watch {
     private var tracker = ProblemTracker()
     private var changes: ClusterChanges
     private var load: LoadMonitor
+    private let outages = OutageMonitor()
     private let earlierScans = WatchState()
     private var lastEvent = Date.distantPast
     /// How the nodes were last reached, for measurements and suggested commands.
@@ -168,8 +169,11 @@ package struct Watch {
         var notes: [String] = []
         var examined: Examination?
         if time.timeIntervalSince(due) > Self.maxDelay { began = time }
+        let timer = outages.pollIfRoundIsSlow()
+        defer { timer?.cancel() }
         let poll = await poll(at: time)
         if Task.isCancelled { return nil }
+        if let poll { outages.record(poll, at: time) }
         if let poll, let round = repeatedRound(after: poll, at: time) { return finish(round, since: start) }
         // The first change after a quiet time probably has new findings, and these need new logs and files.
         if poll?.change == .state, settled?.round.isPoll == true { cachedHostData = nil }
@@ -195,6 +199,10 @@ package struct Watch {
             if Task.isCancelled { return nil }
             events += tracker.consume([noAnswerDetection("\(error)", at: time)], at: time) { _, _ in true }
         }
+        let outageEvents = outages.takeChanges().map {
+            Event($0, labels: earlierScans.labels, language: plan.style.language)
+        }
+        events = outageEvents + events
         if !events.isEmpty { lastEvent = time }
         let update = load.consume(examined, access: access)
         for (finding, measurement) in update.attachments { tracker.attach(measurement, to: finding) }
@@ -246,7 +254,8 @@ package struct Watch {
         if poll.change == .minor { schedule.recordMinorChange() }
         let sample = poll.sample
         var load = load
-        guard let last = settled?.round, poll.change <= .minor, !schedule.isDue(at: time), load.consumeIfQuiet(sample),
+        guard let last = settled?.round, poll.change <= .minor, !outages.hasChanges, !schedule.isDue(at: time),
+            load.consumeIfQuiet(sample),
             earlierScans.recordIfQuiet(poll, at: time)
         else { return nil }
         self.load = load
@@ -338,11 +347,14 @@ package struct Watch {
         sources.cachedSamples = cachedHostData
         // Later scans compute rates from the previous scan.
         sources.measuresRates = number == 1
-        let examination = try await plan.examiner.examine(sources)
+        var examination = try await plan.examiner.examine(sources)
         let others = fallbackSeeds.compactMap { Endpoint($0) }.filter { !sources.seeds.contains($0) }
-        if Self.hasAnswer(examination) || others.isEmpty { return examination }
-        sources.seeds += others
-        return try await plan.examiner.examine(sources)
+        if !Self.hasAnswer(examination), !others.isEmpty {
+            sources.seeds += others
+            examination = try await plan.examiner.examine(sources)
+        }
+        if !Task.isCancelled { outages.record(examination.sample, access: access) }
+        return examination
     }
 
     private static func findings(_ examination: Examination) -> Set<String> {
@@ -382,6 +394,7 @@ extension Watch {
             }
         )
         let silence = answered.isEmpty ? [noAnswerDetection(Self.failures(examination), at: time)] : []
+        tracker.failedMasters = outages.failedMasters
         return tracker.consume(detections(report, answered: answered, at: time) + silence, at: time) {
             episode,
             hadAnswer in
@@ -399,7 +412,8 @@ extension Watch {
 
     private func interval(_ time: Date) -> Duration {
         if needsRecheck { return min(plan.every, Self.recheckDelay) }
-        let usual = hasRecentError(time) ? min(plan.every, max(Self.recheckDelay, plan.every / 5)) : plan.every
+        let isUrgent = hasRecentError(time) || outages.isChanging
+        let usual = isUrgent ? min(plan.every, max(Self.recheckDelay, plan.every / 5)) : plan.every
         // Report the result of a measurement soon, however long the interval is.
         return load.measuredNodes.isEmpty ? usual : min(usual, NodeMeasurement.duration * 1.5)
     }
@@ -434,7 +448,8 @@ extension Watch {
                     episode,
                     hasAnswer: finding.nodes.first.map { answered.contains($0.text) } ?? true,
                     consequences: finding.causedBy == nil ? problem.consequences.count : 0,
-                    isCertain: beginning < time
+                    isCertain: beginning < time,
+                    isRaised: finding.severity > finding.ownSeverity
                 )
             }
         }

@@ -108,6 +108,28 @@ import Testing
         #expect(diagnosis.findings.map(\.severity) == [isFixed ? .warning : .error])
     }
 
+    @Test("a cause is as severe as its worst consequence, however indirect")
+    func inheritedSeverity() throws {
+        let diagnosis = try Diagnosing.diagnosis([
+            (rule("a/cause", severity: .warning, explains: ["b/effect"]), ["h:1", "h:2"]),
+            (rule("b/effect", explains: ["c/outage"]), ["h:2"]), (rule("c/outage", severity: .critical), ["h:2"]),
+        ])
+        #expect(diagnosis.problems.map(\.severity) == [.critical])
+        #expect(diagnosis.problems.first?.findings.map(\.severity) == [.critical, .warning])
+        #expect(diagnosis.findings.first?.ownSeverity == .warning)
+    }
+
+    @Test("the cause of an outage comes before another problem of the same severity")
+    func outageFirst() throws {
+        let store = try FactStore()
+        try store.add([ClientImpactFact(master: "h:1", readable: true, reason: .saveFailed, lacksFailover: false)])
+        var outage = rule("b/outage")
+        outage.clientEffect = .writesFail
+        let row = ResultRow(columns: ["node"], values: [.text("h:1")])
+        let outcomes = [rule("a/other"), outage].map { RuleOutcome(rule: $0, status: .fired([row])) }
+        #expect(try Diagnosis(outcomes: outcomes, store: store).problems.map(\.rule.id) == ["b/outage", "a/other"])
+    }
+
     @Test("an incident comes before a risk of the same severity")
     func risks() throws {
         var risk = rule("a/risk")

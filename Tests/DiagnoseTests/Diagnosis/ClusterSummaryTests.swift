@@ -1,6 +1,7 @@
 import Diagnosis
 import Facts
 import SampleCluster
+import TestSupport
 import Testing
 
 @Suite struct ClusterSummaryTests {
@@ -14,7 +15,11 @@ import Testing
                 return fact
             }
         )
-        if served > 0 { try store.add([ShardFact.sample("h:0", slots: served)]) }
+        if served > 0 {
+            try store.add([
+                ClientImpactFact(master: "h:0", slots: "0-\(served - 1)", readable: true, lacksFailover: false)
+            ])
+        }
         return try ClusterSummary(store)
     }
 
@@ -28,9 +33,10 @@ import Testing
     @Test("slots of a dead master are not served")
     func served() throws {
         let store = try FactStore()
-        var dead = ShardFact.sample("h:1", slots: 100)
-        dead.masterAlive = false
-        try store.add([dead, ShardFact.sample("h:2", slots: 7)])
+        try store.add([
+            ClientImpactFact(master: "h:1", slots: "7-16383", readable: false, reason: .down, lacksFailover: false),
+            ClientImpactFact(master: "h:2", slots: "0-6", readable: true, lacksFailover: false),
+        ])
         #expect(try ClusterSummary(store).slotsServed == 7)
     }
 

@@ -1,3 +1,4 @@
+import Derivations
 import Diagnosis
 import Examination
 import Facts
@@ -17,6 +18,21 @@ import Testing
         let recorded = try await #require(RecordedCase.all[name]).value
         if ProcessInfo.processInfo.environment["RCDOCTOR_UPDATE_GOLDEN"] != nil { return try recorded.update() }
         #expect(recorded.findings == recorded.expected, "fixtures/cases/\(name).txt; make golden updates it")
+    }
+
+    @Test("the rules and the model of the impact agree on outages", arguments: RecordedCase.names)
+    func impact(_ name: String) async throws {
+        let examination = try await #require(RecordedCase.all[name]).value.examination
+        let diagnosis = examination.diagnosis
+        let failing = examination.kind == .live ? diagnosis.cluster.impact.failing : []
+        #expect(failing.isEmpty || [.errors, .critical].contains(diagnosis.verdict))
+        let reasons: [String: OutageReason] = [
+            "memory/oom-noeviction": .outOfMemory, "replication/min-replicas-blocks-writes": .tooFewReplicas,
+            "persistence/rdb-save-failing": .saveFailed, "persistence/aof-write-failing": .saveFailed,
+        ]
+        let reported = diagnosis.findings.filter { examination.kind == .live && $0.clientEffect == .writesFail }
+        let modelled = Set(failing.compactMap(\.service.reason)).intersection(reasons.values)
+        #expect(Set(reported.compactMap { reasons[$0.rule.id] }) == modelled)
     }
 }
 

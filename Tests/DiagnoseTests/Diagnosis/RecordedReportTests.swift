@@ -46,7 +46,7 @@ import Testing
         let (headline, cluster) = (english.headline(.english), examination.diagnosis.cluster)
         let screen = text.split(separator: "\n", omittingEmptySubsequences: false).suffix(24).joined()
         #expect(screen.filter { $0 != " " }.contains(headline.filter { $0 != " " }), "\(text)")
-        #expect(screen.contains("Next step:") == !examination.diagnosis.problems.isEmpty, "\(text)")
+        #expect(screen.contains("Next step:") == !examination.diagnosis.problems.allSatisfy(\.isAdvisory), "\(text)")
         let isHarmless = headline.contains("ll slots are served") || headline.contains(" is up. ")
         if cluster.slotsDown > 0 { #expect(!isHarmless && !text.contains("state: ok"), "\(text)") }
         if examination.diagnosis.unmutedFindings.contains(where: { $0.clientEffect != .unproved }) {

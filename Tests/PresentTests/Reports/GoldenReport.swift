@@ -10,7 +10,9 @@ import TestSupport
 enum GoldenReport {
     static func broken(_ language: Language) throws -> Report {
         let store = try PictureSamples.cluster(shards: 3)
-        try store.add(["h1:1", "h2:1", "h3:1"].map { ShardFact.sample($0, slots: $0 == "h1:1" ? 5460 : 5461) })
+        let shards = ["h1:1", "h2:1", "h3:1"].map { ShardFact.sample($0, slots: $0 == "h1:1" ? 5460 : 5461) }
+        try store.add(shards)
+        try store.add(ClientImpactFact.samples(shards))
         try store.add([NodeFact.sample("h1:3"), NodeFact.sample("h4:1", state: "timed_out")])
         let answering = ["h1:1", "h1:2", "h1:3", "h2:1", "h2:2", "h3:1"]
         try store.add(

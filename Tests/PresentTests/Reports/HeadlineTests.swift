@@ -1,3 +1,4 @@
+import Derivations
 import Diagnosis
 import Facts
 import GRDB
@@ -21,6 +22,13 @@ import Testing
     private func report(_ rules: [Rule], changing sql: String = "") throws -> Report {
         let store = try SampleReport.healthyStore()
         try store.database.write { try $0.execute(sql: sql) }
+        try store.database.write {
+            try $0.execute(
+                sql: "UPDATE member SET slots = c.slots FROM client_impact AS c WHERE c.master = member.node"
+            )
+            try $0.execute(sql: "DELETE FROM client_impact")
+        }
+        try store.add(store.read(ClientImpactDerivation.derive))
         return try SampleReport.report(store, rules: rules)
     }
 
@@ -31,12 +39,26 @@ import Testing
         #expect(full.headline(.english) == "Writes to 127.0.0.1:9001 fail. Root cause: A node is full.")
         #expect(full.headline(.chinese).hasPrefix("写入 127.0.0.1:9001 失败。根本原因："))
         let mild = try report([rule(.warning, effect: .writesFail)])
-        #expect(mild.headline(.english) == "All slots are served. Problem: A node is full (127.0.0.1:9001).")
+        #expect(mild.headline(.english) == "All slots are served. Warning: A node is full (127.0.0.1:9001).")
+    }
+
+    @Test("a known vulnerability is one line, and is neither in the headline nor the next step")
+    func advisory() throws {
+        var rule = rule(.notice, effect: .unproved)
+        rule.harm = .advisory
+        rule.message = "redis 7.2.6: CVE-2026-1, fixed in 7.2.7"
+        rule.impact = "Anyone can execute code."
+        let style = TerminalStyle(color: false, unicode: true, width: 80)
+        let text = TerminalReport(try report([rule]), style: style).text
+        #expect(text.contains("\n\nNOTICE a/full  \(rule.message)\n\n"), "\(text)")
+        #expect(text.hasPrefix("All slots are served. No errors or warnings found."))
+        #expect(!text.contains("Next step"))
+        #expect(TerminalReport(try report([rule]), style: style, verbose: true).text.contains(rule.impact))
     }
 
     @Test("slots that are down count, though the nodes report ok and no rule is left to report them")
     func unnoticedOutage() throws {
-        let down = try report([], changing: "UPDATE shard SET master_alive = 0 WHERE master = '127.0.0.1:9001'")
+        let down = try report([], changing: "UPDATE node SET state = 'refused' WHERE node = '127.0.0.1:9001'")
         #expect(down.headline(.english) == "5,461 of 16,384 slots are not served.")
         #expect(down.diagnosis.cluster.state == "fail")
     }

@@ -5,6 +5,7 @@ import Rules
 import SampleCluster
 import Testing
 
+@testable import Derivations
 @testable import Reports
 
 @Suite struct NodeTableTests {
@@ -44,7 +45,10 @@ import Testing
         arguments: [
             ("used_memory:\(15 << 30)", "!15.0G/16.0G"), ("connected_clients:9500", "!9499"),
             ("uptime_in_seconds:30", "!30 s"), ("valkey_version:9.1.0", "9.1.0"), ("loading:1", "!loading"),
-            ("loading:1", "slots unavailable"), ("master_repl_offset:\(5 << 20)", "!5.0M"),
+            ("loading:1", "slots unavailable"),
+            ("rdb_last_bgsave_status:err", "!MISCONF"), ("rdb_last_bgsave_status:err", "!5,461 slots read-only"),
+            ("min_slaves_good_slaves:0", "!NOREPLICAS"), ("paused_reason:client_pause", "!writes paused"),
+            ("master_repl_offset:\(5 << 20)", "!5.0M"),
             ("used_memory:\(Int.max)", "!8.0E"), ("master_repl_offset:\(Int.max)", "!lagging"),
         ] as [(String, String)]
     )

@@ -55,9 +55,11 @@ enum SampleReport {
             ports.map { CollectionFact(node: "127.0.0.1:\($0)", collector: .connect, status: .ok, milliseconds: 0.31) }
         )
         try store.add(ports.map { MemberFact.sample("127.0.0.1:\($0)", isReplica: $0 > 9003) })
-        try store.add(
-            [(9001, 5461), (9002, 5462), (9003, 5461)].map { ShardFact.sample("127.0.0.1:\($0.0)", slots: $0.1) }
-        )
+        let shards = [(9001, 5461), (9002, 5462), (9003, 5461)].map {
+            ShardFact.sample("127.0.0.1:\($0.0)", slots: $0.1)
+        }
+        try store.add(shards)
+        try store.add(ClientImpactFact.samples(shards))
         try store.add(ports.map { ClusterInfoFact.sample("127.0.0.1:\($0)") })
         try store.add([
             CollectionFact(node: "127.0.0.1:9001", collector: .slotKeys, status: .unsupported, detail: "ERR unknown")

@@ -40,6 +40,26 @@ struct ProblemTrackerTests {
         }
     }
 
+    @Test("the error of a master is not resolved before its outage ends")
+    func outage() {
+        var tracker = ProblemTracker()
+        tracker.failedMasters = ["n:1"]
+        #expect(watch(["", "a", "a", "", "", ""], from: tracker) == ["opened a 10"])
+    }
+
+    @Test("a warning that caused an outage becomes a warning again afterwards")
+    func raised() {
+        var tracker = ProblemTracker()
+        for (second, isRaised) in [false, true, false, false, false, false].enumerated() {
+            var detection = sighting("a", at: start + Double(second))
+            detection.episode.severity = isRaised ? .critical : .warning
+            detection.isRaised = isRaised
+            _ = tracker.consume([detection], at: start + Double(second)) { _, _ in false }
+            if isRaised { #expect(tracker.open.map(\.severity) == [.critical]) }
+        }
+        #expect(tracker.open.map(\.severity) == [.warning])
+    }
+
     @Test("a problem is reported at the second scan with the time of the first, and over when two scans miss it")
     func once() {
         #expect(watch(["", "a", "a", "a", "", ""]) == ["opened a 10", "closed a 40"])

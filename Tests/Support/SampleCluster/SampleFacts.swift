@@ -27,6 +27,20 @@ extension MemberFact {
     }
 }
 
+extension ClientImpactFact {
+    /// Masters that serve consecutive slots, beginning with slot 0; the remaining slots are unassigned.
+    package static func samples(_ shards: [ShardFact]) -> [ClientImpactFact] {
+        var first = 0
+        let served = shards.map { shard in
+            defer { first += shard.slotCount }
+            let slots = "\(first)-\(first + shard.slotCount - 1)"
+            return ClientImpactFact(master: shard.master, slots: slots, readable: true, lacksFailover: false)
+        }
+        guard first < HashSlot.count else { return served }
+        return served + [ClientImpactFact(slots: "\(first)-16383", reason: .unassigned, lacksFailover: false)]
+    }
+}
+
 extension ShardFact {
     /// A live master with one replica.
     package static func sample(_ master: String, slots: Int) -> ShardFact {

@@ -15,10 +15,10 @@ extension Report {
         let plan = snapshot?.fixes == nil && examination.kind != .capture ? RepairPlanner.plan(examination) : nil
         var fixes =
             snapshot?.fixes
-            ?? (plan?.summaries(of: examination.diagnosis.findings) ?? [:]).filter {
+            ?? (plan?.summaries(of: examination.diagnosis.findings.filter { !$0.isAdvisory }) ?? [:]).filter {
                 examination.kind == .live || $1.available || !$1.advice.isEmpty
             }
-        // Findings that the original scan didn't check for get advice but no plan.
+        // Advisories, and findings that the original scan didn't check for, get advice but no plan.
         lazy var adviser = Adviser(examination)
         for finding in examination.diagnosis.findings where fixes[finding.id] == nil {
             fixes[finding.id] = FixSummary(advice: adviser.advice(for: finding))

@@ -116,14 +116,19 @@ struct NodeBaseline: Sendable {
             }
     }
 
+    /// The node's clock at a later time, as Unix time in milliseconds.
+    func clockMilliseconds(at time: ContinuousClock.Instant) -> Int64? {
+        guard let clock = sample.clockMilliseconds ?? sample.localMilliseconds, let then = sample.answeredAt else {
+            return nil
+        }
+        return clock.plus(Int64((time - then) / .milliseconds(1)))
+    }
+
     /// Whether a ping to a peer that still counts as healthy has been unanswered for a second.
     ///
     /// If a bus port drops packets, nothing else changes: the peer's own pings keep it from being marked PFAIL.
     private func hasSilentPeer(_ node: NodeSample) -> Bool {
-        guard let clock = sample.clockMilliseconds ?? sample.localMilliseconds, let then = sample.answeredAt,
-            let time = node.answeredAt
-        else { return false }
-        let now = clock.plus(Int64((time - then) / .milliseconds(1)))
+        guard let now = node.answeredAt.flatMap(clockMilliseconds(at:)) else { return false }
         return (node.nodes?.awaitingPong ?? []).contains { $0.isResponsive && now.minus($0.pingSent) >= 1000 }
     }
 

@@ -1,3 +1,4 @@
+import Derivations
 import Localization
 import RuleFormat
 import Rules

@@ -39,6 +39,7 @@ package enum JSONReport {
             ),
             "aclLine": PermissionsAdvice.line(diagnosis).map { .string($0) } ?? .null,
         ]
+        document["impact"] = diagnosis.cluster.impact.json
         document["nodes"] = report.nodeTable()?.json
         if !diagnosis.inputs.isEmpty { document["inputs"] = .array(diagnosis.inputs.map(input)) }
         if !diagnosis.missingOutputs.isEmpty { document["missing"] = .strings(diagnosis.missingOutputs) }

@@ -1,4 +1,6 @@
 import ClusterModel
+import Derivations
+import Facts
 import Localization
 import Nodes
 import Rules
@@ -122,6 +124,8 @@ struct NodeCells {
         case .linkDown: language.localized("link down")
         case .notChecked: language.localized("not checked")
         case .clusterDown: "CLUSTERDOWN"
+        case .readOnly: node.service.reason?.errorCode ?? language.localized("writes paused")
+        case .openSlot: language.localized("open slot")
         case .tilt: "TILT"
         case .unknown: reason(node.connection)
         }

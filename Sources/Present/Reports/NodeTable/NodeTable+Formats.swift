@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 package import Localization
 import Nodes
 import RuleFormat
@@ -22,15 +23,29 @@ extension NodeTable {
             style.localized("\(answered) of \(nodes.count, "node") responded"),
             style.language.servers(masters: masters, replicas: count(.replica), sentinels: count(.sentinel)),
         ]
-        if let (unassigned, unavailable, disputed) = slotCounts {
-            let problems = [
-                unassigned > 0 ? style.localized("\(unassigned, "slot") unassigned") : nil,
-                unavailable > 0 ? style.localized("\(unavailable, "slot") unavailable") : nil,
-                disputed > 0 ? style.localized("\(disputed, "slot") with two masters") : nil,
-            ].compactMap { $0.map { style.painted("!" + $0, as: .error) } }
-            parts += problems.isEmpty ? [style.localized("all slots assigned")] : problems
+        let problems = problems(in: style.language).map { style.painted("!" + TerminalText.clean($0), as: .error) }
+        parts += problems.isEmpty && slotCounts != nil ? [style.localized("all slots assigned")] : problems
+        if case let count = impact.shards.count(where: \.lacksFailover), count > 0 {
+            parts.append(style.localized("\(count, "master") without failover"))
         }
         return parts.joined(separator: "   ")
+    }
+
+    private func problems(in language: Language) -> [String] {
+        guard let (unassigned, unavailable, disputed) = slotCounts else {
+            return impact.failing.map { shard in
+                let name = shard.group ?? labels[shard.master?.text ?? ""]
+                return shard.service.isReadable == true
+                    ? language.localized("\(name) read-only") : language.localized("\(name) unavailable")
+            }
+        }
+        let readOnly = impact.slots { $0.isReadable == true && $0.isWritable == false }.count
+        return [
+            unassigned > 0 ? language.localized("\(unassigned, "slot") unassigned") : nil,
+            unavailable > 0 ? language.localized("\(unavailable, "slot") unavailable") : nil,
+            readOnly > 0 ? language.localized("\(readOnly, "slot") read-only") : nil,
+            disputed > 0 ? language.localized("\(disputed, "slot") with two masters") : nil,
+        ].compactMap(\.self)
     }
 
     /// The heading and one line for each node; columns that do not fit the width of the style are omitted.
@@ -103,7 +118,7 @@ extension NodeTable {
             ["unassigned": .integer($0), "unavailable": .integer($1), "disputed": .integer($2)]
         }
         let tool: JSONValue = ["name": "rcdoctor", "version": .string(toolVersion)]
-        return ["schema": 1, "tool": tool, "slots": slots ?? .null, "nodes": json]
+        return ["schema": 1, "tool": tool, "slots": slots ?? .null, "impact": impact.json, "nodes": json]
     }
 
     /// The array `nodes` of `fixtures/schema/report-1.schema.json`.

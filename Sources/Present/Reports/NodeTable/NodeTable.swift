@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 package import Facts
 import GRDB
 package import Nodes
@@ -29,15 +30,7 @@ package struct NodeTable: Sendable {
     ///
     /// - Throws: `DatabaseError` if the store cannot be read.
     package init(_ store: FactStore, labels: NodeLabels) throws {
-        let nodes = try store.read { db in
-            let rows = try InfoRows(db, where: NodeStatus.infoCondition)
-            return try NodeStatus.all(in: db).map { node in
-                var node = node
-                if node.connection != nil { node.info = try rows.info(of: NodeName(node.address)) }
-                return node
-            }
-        }
-        self.init(nodes: nodes, labels: labels)
+        self.init(nodes: try store.read { try NodeStatus.allWithReplies(in: $0) }, labels: labels)
     }
 
     init(nodes: [NodeStatus], labels: NodeLabels) {
@@ -103,24 +96,22 @@ package struct NodeTable: Sendable {
         return candidates.count == 1 ? candidates.first?.address : nil
     }
 
+    var impact: ClientImpact { ClientImpact(nodes: nodes) }
+
     /// The numbers of slots without a master, with a master that does not serve them, and with several masters.
     ///
     /// Nil outside a cluster.
     var slotCounts: (unassigned: Int, unavailable: Int, disputed: Int)? {
         guard nodes.contains(where: { $0.slots != nil }) else { return nil }
         var assigned = SlotSet()
-        var available = SlotSet()
         var disputed = SlotSet()
-        // A master that rejects rcdoctor's credentials still serves other clients.
-        let serving: [NodeState?] = [.answered, .noPassword, .wrongPassword, .noPermission]
-        for node in nodes where node.role == .master {
-            let slots = node.slots ?? SlotSet()
+        for slots in nodes.filter(\.ownsSlots).compactMap(\.slots) {
             disputed.formUnion(assigned.intersection(slots))
             assigned.formUnion(slots)
-            if serving.contains(node.connection), !node.hasFailed, !node.isClusterDown, node.state != .loading {
-                available.formUnion(slots)
-            }
         }
-        return (HashSlot.count - assigned.count, assigned.count - available.count, disputed.count)
+        let impact = impact
+        let unassigned = assigned.isEmpty ? .all : impact.slots { $0.reason == .unassigned }
+        let unavailable = impact.slots { $0.isReadable == false }.subtracting(unassigned)
+        return (unassigned.count, unavailable.count, disputed.count)
     }
 }

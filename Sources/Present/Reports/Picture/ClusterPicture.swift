@@ -1,3 +1,4 @@
+import Derivations
 import Facts
 import GRDB
 import Rules

@@ -1,4 +1,5 @@
 import ClusterModel
+import Derivations
 import GRDB
 
 /// Adjacent slots in the same state.

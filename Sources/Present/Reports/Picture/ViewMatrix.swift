@@ -1,3 +1,4 @@
+import Derivations
 import GRDB
 
 /// Each node's view of the other members; observers with identical views share a row.

@@ -256,7 +256,7 @@ package struct AnswerReport {
         var text =
             confirmed.isEmpty && urgent.isEmpty ? "  \(style.localized("No cause is confirmed."))\n" : ""
         if !others.isEmpty {
-            let named = others.prefix(3).map { "\($0.rule.id) (\(style.language.name(of: $0.worst)))" }
+            let named = others.prefix(3).map { "\($0.rule.id) (\(style.language.name(of: $0.severity)))" }
             let more = others.count > 3 ? ", \(style.ellipsis)" : ""
             let scan = report.command("scan")
             let note = style.localized("; \(scan) shows them")

@@ -25,6 +25,7 @@ package struct ProblemBlock {
     }
 
     package var text: String {
+        if problem.isAdvisory, !verbose { return advisory }
         var text = problem.title(style)
         // Unlike an address, the name of a container may look like any other word.
         let names = Set(
@@ -39,6 +40,16 @@ package struct ProblemBlock {
         }
         if let impact = problem.findings.first?.impact { text += entry(style.localized("impact"), text: impact) }
         return text + remedy + consequences
+    }
+
+    /// One line for each finding; the message gets a line of its own if both don't fit.
+    private var advisory: String {
+        let plainTitle = "\(style.language.name(of: problem.severity)) \(problem.rule.id)  "
+        return problem.findings.map { finding in
+            let message = TerminalText.clean(finding.message)
+            guard TextWidth.of(plainTitle + message) <= style.width else { return finding.summary(style) }
+            return problem.title(style).dropLast() + "  \(message)\n"
+        }.joined()
     }
 
     /// Formats similar findings: evidence for the first only and, if there are many, just the locations of the rest.
@@ -159,7 +170,7 @@ extension Finding {
 extension Diagnosis {
     /// The rule and the first messages of each problem that leads to an error, without evidence or advice.
     package func errorSummary(_ style: TerminalStyle) -> String {
-        problems.filter { $0.worst >= .error }.map { problem in
+        problems.filter { $0.severity >= .error }.map { problem in
             let messages = problem.findings.prefix(ProblemBlock.shownAlike).map {
                 TerminalText.paragraph($0.message, indent: 2, width: style.width)
             }

@@ -142,7 +142,7 @@ package struct TerminalHead {
     private var nodes: String {
         let diagnosis = report.diagnosis
         guard cluster.reachable > 0, cluster.nodes <= NodeTable.screenful, !diagnosis.isFromPastedText,
-            diagnosis.problems.allSatisfy({ $0.worst < .error }), let table = report.nodeTable()
+            diagnosis.problems.allSatisfy({ $0.severity < .error }), let table = report.nodeTable()
         else { return "" }
         var style = style
         style.width -= 2

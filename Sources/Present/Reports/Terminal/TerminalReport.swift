@@ -206,9 +206,9 @@ package struct TerminalReport {
 
     /// The next step if no problem has an automatic repair.
     private var adviceStep: NextStep? {
-        guard let first = report.diagnosis.problems.first else { return nil }
+        guard let first = report.diagnosis.problems.first, !first.isAdvisory else { return nil }
         let text =
-            first.worst >= .error
+            first.severity >= .error
             ? style.localized("Follow the advice for the first problem above. For background:")
             : style.localized("Nothing is urgent. For background on the first problem above:")
         return NextStep(text, command: "rcdoctor explain \(first.rule.id)")

@@ -22,13 +22,7 @@ struct TerminalTotals {
             return count == 0 ? nil : problems(count, severity: severity)
         }
         let consequences = diagnosis.unmutedFindings.filter { $0.causedBy != nil }
-        var tail = consequences.isEmpty ? "" : "   " + style.language.consequences(consequences.count)
-        // A mere warning can be the cause of an outage.
-        if let worst = consequences.map(\.severity).max(), diagnosis.problems.allSatisfy({ $0.severity < worst }) {
-            let count = consequences.count { $0.severity == worst }
-            let critical = style.localized("\(count) critical")
-            tail += " (\(worst == .critical ? style.painted(critical, as: worst) : problems(count, severity: worst)))"
-        }
+        let tail = consequences.isEmpty ? "" : "   " + style.language.consequences(consequences.count)
         return counts.joined(separator: "  ") + tail
     }
 

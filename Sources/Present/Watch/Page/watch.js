@@ -291,7 +291,7 @@
     const stamp = time => element('time', {}, moment(time));
     const rows = past.events.slice(-200).map(event => {
       const time = seconds(event.time);
-      const style = ['opened', 'flapping'].includes(event.kind) ? event.severity ?? '' : event.kind;
+      const style = ['opened', 'flapping', 'outage'].includes(event.kind) ? event.severity ?? '' : event.kind;
       const button = element('button', { type: 'button' }, stamp(time), element('span', {},
         element('span', { class: `label ${style}` }, event.label), ` ${event.text} `, element('code', { class: 'rule' }, event.rule ?? '')));
       button.addEventListener('click', () => show(time + 1));

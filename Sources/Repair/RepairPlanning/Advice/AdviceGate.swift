@@ -151,7 +151,7 @@ struct AdviceGate {
     ///
     /// Advice may remove that obstacle in prose, without a command that the gate could evaluate.
     private func warnings(_ finding: Finding?) -> [String] {
-        guard let finding, finding.rule.harm != .loss, finding.severity >= .error else { return [] }
+        guard let finding, finding.rule.harm != .loss, finding.ownSeverity >= .error else { return [] }
         let near = finding.nodes.filter(gate.copies.contains).flatMap { gate.disconnectedDatasets(near: $0) }
         return Set(near.map(\.node)).sorted().compactMap { node in
             if let warning = warning(forHung: node) { return warning }

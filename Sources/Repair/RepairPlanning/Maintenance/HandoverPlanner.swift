@@ -139,7 +139,7 @@ struct HandoverPlanner {
             return .differentUser(user, master: master.name, replica: replica)
         }
         let fault = examination.diagnosis.unmutedFindings.first {
-            $0.severity >= .error && $0.nodes.first == replica
+            $0.ownSeverity >= .error && $0.nodes.first == replica
                 && ($0.clientEffect != .unproved || !Self.neededByMasters.isDisjoint(with: $0.rule.breaks))
         }
         if let fault { return .service(fault.obstacle) }

@@ -43,7 +43,7 @@ package struct StopCheck {
             checkMasters()
         }
         let needsRepair = examination.diagnosis.unmutedFindings.contains {
-            $0.severity >= .error || hasReason($0.obstacle)
+            $0.ownSeverity >= .error || hasReason($0.obstacle)
         }
         if !isSafe, next == nil, needsRepair || hasRefusedLink { next = RepairPlanner.plan(examination).next }
         if next == nil, hasRefusedLink {

@@ -17,7 +17,7 @@ extension Examination {
         let needs = step.needs(in: self)
         let isNodeDown = step.hostOperation == nil && member(step.node) == nil
         let cause = diagnosis.problems.flatMap { $0.findings + $0.consequences }.first { finding in
-            guard finding.severity >= .error, !step.findings.contains(finding.id), !isPastExit(finding) else {
+            guard finding.ownSeverity >= .error, !step.findings.contains(finding.id), !isPastExit(finding) else {
                 return false
             }
             if isNodeDown, finding.nodes.first == step.node { return true }

@@ -27,7 +27,7 @@ struct NextStepChooser {
     /// Prefers restoring service to restoring redundancy, and safe steps to steps that may lose data.
     var step: NextStep? {
         let problems = examination.diagnosis.problems
-        let errors = problems.filter { $0.worst >= .error }.flatMap { $0.findings + $0.consequences }
+        let errors = problems.filter { $0.severity >= .error }.flatMap { $0.findings + $0.consequences }
         let requested = Set(requests.flatMap(\.step.findings))
         let causes = errors.filter { $0.causedBy == nil && !requested.contains($0.id) }
         var safe = plan.withoutDestructive(examination)
@@ -45,7 +45,7 @@ struct NextStepChooser {
             { recovery.outages.isEmpty ? nil : apply(plan) },
             { apply(safe) },
             { examination.handBack },
-            { choice(among: causes.filter { $0.severity == .critical || $0.clientEffect != .unproved }) },
+            { choice(among: causes.filter { $0.ownSeverity == .critical || $0.clientEffect != .unproved }) },
             { causes.first { $0.clientEffect == .writesFail && !hasSteps($0) }.map(manualStep) },
             { requests.first?.step },
             { plan.risk == .destructive ? apply(plan) : nil },

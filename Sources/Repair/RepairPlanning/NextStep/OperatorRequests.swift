@@ -154,7 +154,7 @@ struct OperatorRequests {
     private func cause(of member: Member) -> Finding? {
         let findings = examination.diagnosis.problems.flatMap { $0.findings + $0.consequences }
         return findings.first { finding in
-            guard !finding.isForRecovery, finding.severity >= .error, finding.isAbout(member) else { return false }
+            guard !finding.isForRecovery, finding.ownSeverity >= .error, finding.isAbout(member) else { return false }
             if member.absence == .hung { return finding.nodes.first == member.address }
             return finding.rule.breaks.contains(where: ["connections", "process", "startup"].contains)
         }

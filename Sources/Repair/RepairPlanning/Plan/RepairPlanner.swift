@@ -43,7 +43,7 @@ package struct RepairPlanner: Sendable {
         for problem in examination.diagnosis.problems {
             let causes = Set(problem.findings.map(\.id))
             for finding in problem.findings + problem.consequences where handled.insert(finding.id).inserted {
-                guard selection == nil || selection?.rule == finding.rule.id else { continue }
+                guard selection == nil && !finding.isAdvisory || selection?.rule == finding.rule.id else { continue }
                 let result = result(for: finding, in: examination)
                 let chosen = selection.flatMap { result.option(for: $0) }
                 let own = chosen?.steps ?? result.steps
@@ -222,7 +222,7 @@ package struct RepairPlanner: Sendable {
         for (step, link) in links where authentication.isRefused(link.replica.name, by: link.master.name) {
             for finding in step.findings { refused[finding] = link }
         }
-        for finding in examination.diagnosis.findings where finding.severity < .error {
+        for finding in examination.diagnosis.findings where finding.ownSeverity < .error {
             guard let link = refused[finding.id] else { continue }
             plan.steps.removeAll { $0.findings.contains(finding.id) }
             let replica = link.replica.name

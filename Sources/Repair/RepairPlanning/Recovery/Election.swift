@@ -64,7 +64,7 @@ struct Election {
         -> (replica: NodeName, delay: Duration)?
     {
         let isBlocked = examination.diagnosis.findings.contains {
-            $0.rule.breaks.contains("sentinel_failover") && $0.severity >= .error
+            $0.rule.breaks.contains("sentinel_failover") && $0.ownSeverity >= .error
         }
         let sentinels = examination.copies.sentinels.filter { $0.master == master.name }
         guard !isBlocked, let sentinel = sentinels.first(where: { examination.member($0.candidate) != nil }),

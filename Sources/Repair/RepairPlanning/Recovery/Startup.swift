@@ -33,7 +33,7 @@ enum Startup {
         let functions =
             ["startup", "process"] + (examination.hosts.stoppedServer(named: node) == nil ? ["connections"] : [])
         let obstacle = examination.diagnosis.problems.flatMap { $0.findings + $0.consequences }.first {
-            !$0.isForRecovery && $0.nodes.contains(node) && $0.severity >= .error
+            !$0.isForRecovery && $0.nodes.contains(node) && $0.ownSeverity >= .error
                 && $0.rule.breaks.contains(where: functions.contains)
         }
         if let obstacle, !ignoresFindings {

@@ -72,9 +72,9 @@ struct PersistRuntimeConfig: Procedure {
 
     /// Whether the node has an error or a suspect setting, which persisting its settings might make permanent.
     private func mayBeHarmful(_ finding: Finding, in examination: Examination) -> Bool {
-        guard finding.severity == .notice else { return false }
+        guard finding.ownSeverity == .notice else { return false }
         return examination.diagnosis.unmutedFindings.contains {
-            $0.nodes.first == finding.nodes.first && ($0.severity >= .error || $0.rule.isSuspect)
+            $0.nodes.first == finding.nodes.first && ($0.ownSeverity >= .error || $0.rule.isSuspect)
         }
     }
 

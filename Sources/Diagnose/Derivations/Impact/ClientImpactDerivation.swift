@@ -1,0 +1,44 @@
+import ClusterModel
+package import Facts
+package import GRDB
+
+/// Stores the `ClientImpact` of the examined nodes, for rules and for the diagnosis.
+package enum ClientImpactDerivation: Derivation {
+    package static func derive(from db: Database) throws -> [ClientImpactFact] {
+        // Files alone don't show how clients are served.
+        let isPredicted = try Bool.fetchOne(db, sql: "SELECT EXISTS (SELECT 1 FROM node WHERE origin = 'predicted')")
+        guard isPredicted != true else { return [] }
+        return ClientImpact(nodes: try NodeStatus.allWithReplies(in: db)).shards.map { shard in
+            ClientImpactFact(
+                master: shard.master,
+                group: shard.group,
+                slots: shard.slots?.description,
+                readable: shard.service.isReadable,
+                writable: shard.service.isWritable,
+                reason: shard.service.reason,
+                lacksFailover: shard.lacksFailover
+            )
+        }
+    }
+}
+
+extension ClientImpact {
+    /// Reads the table `client_impact`.
+    ///
+    /// - Throws: `DatabaseError`.
+    package init(_ db: Database) throws {
+        let shards = try db.rows("SELECT * FROM client_impact ORDER BY rowid").map { row in
+            let isReadable = row.number("readable") == 1
+            let reason = row.text("reason").flatMap(OutageReason.init(rawValue:))
+            let failure: Service? = reason.map { isReadable ? .readOnly($0) : .unavailable($0) }
+            return Shard(
+                master: row["master"],
+                group: row["group_name"],
+                slots: row.text("slots").map(SlotText.set),
+                service: failure ?? (isReadable ? .full : .unknown),
+                lacksFailover: row["lacks_failover"]
+            )
+        }
+        self.init(shards: shards)
+    }
+}

@@ -1,0 +1,56 @@
+title: A master does not serve its clients
+severity: critical
+client_effect: requests_fail
+applies: ">=3.0"
+key: [master]
+subjects: [master]
+confirm: 3s
+fallback: true
+sql: |
+  SELECT c.master AS master, c.slots AS slots, c.reason AS reason, c.reason AS state,
+    IIF(c.master IS NULL, 'slots_down', NULL) AS client_effect
+  FROM client_impact AS c
+  JOIN run AS r ON r.kind = 'live'
+  -- topology/cluster-down also covers the nodes without slots.
+  WHERE c.reason <> 'cluster_down'
+message: "{state}"
+impact: "Writes fail or block. Reads fail too if no master is running and responding."
+words:
+  state:
+    unassigned: "No master owns the slots {slots}"
+    down: "The master {master:node} is down or unreachable"
+    unresponsive: "The master {master:node} accepts connections, but does not reply"
+    loading: "The master {master:node} rejects requests while it loads its dataset"
+    busy: "The master {master:node} rejects requests with BUSY"
+    not_master: "The Sentinels send clients to {master:node}, which is a replica"
+    paused: "The master {master:node} has paused writes"
+    save_failed: "The master {master:node} rejects writes with MISCONF"
+    too_few_replicas: "The master {master:node} rejects writes with NOREPLICAS"
+    out_of_memory: "The master {master:node} rejects writes with OOM"
+explain: |
+  rcdoctor determines from the state of the nodes which slots and replication groups can be read and written. This rule
+  reports an outage if no other rule has found an error, so that a scan never exits with status 0 during an outage.
+  To see the state of every shard: rcdoctor query "SELECT * FROM client_impact".
+symptom_of: [responses]
+evidence:
+  - { source: "table client_impact", text: "reason: {reason}" }
+falsepositives:
+  - "The master is being restarted, and the outage is planned."
+references: ["https://redis.io/docs/latest/commands/info/"]
+fix:
+  - advice:
+      - text: If the master is starting or a failover is running, wait and scan again. Otherwise, read the master's log.
+tests:
+  - name: one master loads its dataset, one reports CLUSTERDOWN, and one works
+    given:
+      run: [{ kind: live }]
+      client_impact:
+        - { master: "h:1", reason: loading }
+        - { master: "h:2", reason: cluster_down }
+        - { master: "h:3" }
+    expect: [{ master: "h:1", reason: loading }]
+  - name: pasted text may be incomplete
+    given:
+      run: [{ kind: pasted }]
+      client_impact: [{ slots: "0-99", reason: unassigned }]
+    expect: []
