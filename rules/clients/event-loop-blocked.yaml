@@ -17,7 +17,12 @@ sql: |
   )
   SELECT s.node AS node, s.kind AS kind, s.what AS what, MAX(s.ms) AS longest_ms, n.node_timeout_ms AS node_timeout_ms,
     COUNT(*) AS times, s.age_seconds AS age_seconds, 'server' AS layer,
-    MAX(15000, (MAX(s.ms) / 1000 + 1) * 3000) AS wanted_timeout_ms
+    MAX(15000, (MAX(s.ms) / 1000 + 1) * 3000) AS wanted_timeout_ms,
+    -- A script enters the slow log when it ends, so its entry appears only after the repair.
+    IIF(SUM(s.what GLOB 'eval*' OR s.what GLOB 'fcall*') = COUNT(*) AND COUNT(*) <= (
+      SELECT TOTAL(k.calls - k.failed) FROM command_stat AS k
+      WHERE k.node = s.node AND k.command IN ('script|kill', 'function|kill')
+    ), 'warning', NULL) AS severity
   FROM stop AS s
   JOIN node AS n ON n.node = s.node
   WHERE s.age_seconds <= 3600 AND s.ms * 2 >= n.node_timeout_ms
@@ -203,3 +208,21 @@ tests:
         - { kind: pfail, node: "h:3", subject: "h:1", seconds: 9.0, frame: 9 }
         - { kind: pfail, node: "h:3", subject: "h:2", seconds: 8.5, frame: 9 }
     expect: []
+  - name: a stall is a warning if it was a script that has been killed
+    given:
+      node:
+        - { node: "h:1", node_timeout_ms: 5000 }
+        - { node: "h:2", node_timeout_ms: 5000 }
+        - { node: "h:3", node_timeout_ms: 5000 }
+      slow_entry:
+        - { node: "h:1", command: eval, duration_us: 9000000, age_seconds: 1 }
+        - { node: "h:1", command: fcall, duration_us: 8000000, age_seconds: 50 }
+        - { node: "h:2", command: eval, duration_us: 9000000, age_seconds: 1 }
+        - { node: "h:3", command: keys, duration_us: 9000000, age_seconds: 1 }
+      command_stat:
+        - { node: "h:1", command: "script|kill", calls: 1, failed: 0 }
+        - { node: "h:1", command: "function|kill", calls: 1, failed: 0 }
+        - { node: "h:2", command: "script|kill", calls: 1, failed: 1 }
+        - { node: "h:2", command: eval, calls: 1, failed: 0 }
+        - { node: "h:3", command: "script|kill", calls: 1, failed: 0 }
+    expect: [{ node: "h:1", severity: warning }, { node: "h:2", severity: null }, { node: "h:3", severity: null }]
