@@ -14,15 +14,13 @@ tests:
         - { node: "h:2", name: errorstat_WRONGPASS, difference: 9, window_ms: 2000 }
         - { node: "h:3", name: cmdrejected_replconf, difference: 4, window_ms: 2000 }
     expect: []
-  - name: other AUTH calls since the last failure are not those of this client
+  - name: a client that has paused without authenticating is a warning
     given:
       acl_log: [{ node: "h:1", reason: auth, user: app, client_host: c, count: 90, age_seconds: 40 }]
-      client:
-        - { node: "h:1", host: c, user: app, kind: normal, command: info, age_seconds: 1, own: 1 }
-        - { node: "h:1", host: c, user: app, kind: normal, command: auth, age_seconds: 39 }
-        - { node: "h:1", host: c, user: admin, kind: normal, command: get, age_seconds: 9 }
-        - { node: "h:1", host: d, user: app, kind: normal, command: get, age_seconds: 9 }
-        - { node: "h:2", host: c, user: app, kind: normal, command: get, age_seconds: 9 }
+      past_failure:
+        - { node: "h:1", name: auth, client: c }
+        - { node: "h:1", name: auth, client: d, ended_by: client }
+        - { node: "h:2", name: auth, client: c, ended_by: client }
     expect: [{ severity: null }]
   - name: replicas that connected at another time, from another host, as another user or to another master
     given:

@@ -40,4 +40,15 @@ import Testing
             """
         #expect(try failures(after: sql).map(\.endedBy) == [expected])
     }
+
+    @Test("the connections of rcdoctor, of other clients and of failed attempts prove nothing")
+    func otherConnections() throws {
+        let sql = """
+            INSERT INTO acl_log (node, reason, user, client_host, age_seconds) VALUES ('h:1', 'auth', 'app', 'c', 40);
+            INSERT INTO client (node, host, user, command, age_seconds, own)
+            VALUES ('h:1', 'c', 'app', 'info', 1, 1), ('h:1', 'c', 'app', 'auth', 9, 0), ('h:1', 'c', 'admin', 'get', 9, 0),
+                ('h:1', 'd', 'app', 'get', 9, 0), ('h:2', 'c', 'app', 'get', 9, 0)
+            """
+        #expect(try failures(after: sql).map(\.endedBy) == [nil])
+    }
 }
