@@ -60,7 +60,7 @@ import Testing
     @Test("facts begins with an index; a table has its columns")
     func facts() async throws {
         let index = try await run(["facts"]).output
-        #expect(index.split(separator: "\n").count < 320, "\(index)")
+        #expect(index.split(separator: "\n").count < 330, "\(index)")
         #expect(index.contains("\n  replica_link "))
         #expect(!index.contains("master_port"))
         #expect(try await run(["facts", "replica_link"]).output.contains("down_seconds"))

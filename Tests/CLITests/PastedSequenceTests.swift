@@ -87,7 +87,8 @@ import Testing
 
     @Test("INFO memory alone shows a full server, though not whether it is a master")
     func full() async throws {
-        #expect(try await scan([try fixture("info-memory-far-above-limit")]).serious == ["memory/maxmemory-near"])
+        let serious = try await scan([try fixture("info-memory-far-above-limit")]).serious
+        #expect(Set(serious) == ["memory/overhead-eats-budget", "memory/maxmemory-near"])
     }
 
     @Test("Sentinels that log one node ID share it, but one log given twice does not")

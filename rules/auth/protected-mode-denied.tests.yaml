@@ -32,3 +32,15 @@ tests:
         - { node: "h:3", rejected_connections: 72 }
         - { node: "h:4", rejected_connections: 2 }
     expect: []
+  - name: one server has stopped rejecting connections, and another has not
+    given:
+      node:
+        - { node: "h:1", state: answered, uptime_seconds: 60, auth_required: 0 }
+        - { node: "h:2", state: answered, uptime_seconds: 60, auth_required: 0 }
+      config:
+        - { node: "h:1", name: protected-mode, value: "yes", origin: live }
+        - { node: "h:2", name: protected-mode, value: "yes", origin: live }
+      client_load: [{ node: "h:1", connected: 1, limit_clients: 99 }, { node: "h:2", connected: 1, limit_clients: 99 }]
+      activity: [{ node: "h:1", rejected_connections: 50 }, { node: "h:2", rejected_connections: 50 }]
+      past_failure: [{ node: "h:1", name: rejected_connections }]
+    expect: [{ node: "h:2" }]

@@ -24,7 +24,8 @@ sql: |
   LEFT JOIN client_load AS l ON l.node = n.node AND l.connected * 2 < l.limit_clients
   LEFT JOIN activity AS i ON i.node = p.node AND i.node = l.node
     AND i.rejected_connections >= 5 AND i.rejected_connections * 10 > n.uptime_seconds AND n.auth_required = 0
-  WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL
+  LEFT JOIN past_failure AS q ON (q.node, q.name) = (n.node, 'rejected_connections')
+  WHERE n.state = 'protected' OR c.target IS NOT NULL OR i.node IS NOT NULL AND q.node IS NULL
   GROUP BY n.node
 message: "{node:node} runs in protected mode and refuses connections from other hosts"
 impact: Clients and replicas on other hosts cannot connect.{#cluster} The cluster bus is not affected.{/cluster}

@@ -46,7 +46,7 @@ cases:
   stalled:
     severity: error
     sql: |
-      SELECT r.node AS node, r.difference AS count, MIN(o.slot) AS slot
+      SELECT r.node AS node, CAST(r.difference AS INTEGER) AS count, MIN(o.slot) AS slot
       FROM rate AS r
       JOIN open_slot AS o ON o.node = r.node
       WHERE r.name = 'errorstat_TRYAGAIN' AND r.difference > 0

@@ -22,7 +22,7 @@ words:
     unresponsive: "The master {master:node} accepts connections, but does not reply"
     loading: "The master {master:node} rejects requests while it loads its dataset"
     busy: "The master {master:node} rejects requests with BUSY"
-    not_master: "The Sentinels send clients to {master:node}, which is a replica"
+    not_master: "{master:node} is treated as the master, but is a replica"
     paused: "The master {master:node} has paused writes"
     save_failed: "The master {master:node} rejects writes with MISCONF"
     too_few_replicas: "The master {master:node} rejects writes with NOREPLICAS"

@@ -523,7 +523,7 @@ shard-unavailable:
       unresponsive: "主节点 {master:node} 接受连接，但不应答"
       loading: "主节点 {master:node} 正在加载数据集，因此拒绝请求"
       busy: "主节点 {master:node} 以 BUSY 拒绝请求"
-      not_master: "Sentinel 把客户端指向 {master:node}，但它是副本"
+      not_master: "{master:node} 被当作主节点，但它是副本"
       paused: "主节点 {master:node} 已暂停写入"
       save_failed: "主节点 {master:node} 以 MISCONF 拒绝写入"
       too_few_replicas: "主节点 {master:node} 以 NOREPLICAS 拒绝写入"

@@ -39,3 +39,13 @@ tests:
         - { subject: "x:3", health: pfail, connected: 1 }
         - { subject: "x:4", health: ok, connected: 1 }
     expect: [{ node: "h:2" }, { node: "h:3" }, { node: "h:4" }]
+  - name: one node announces the address that the others use, and another has moved
+    given:
+      address_claim:
+        - { id: aa, node: "h:1", address: "x:1", own: 0, result: timed_out }
+        - { id: aa, node: "h:1", address: "h:1", own: 1 }
+        - { id: bb, node: "h:2", address: "x:2", own: 0, result: timed_out }
+        - { id: bb, node: "h:2", address: "h:2", own: 1 }
+      node: [{ node: "h:1", port: 1, state: answered }, { node: "h:2", port: 2, state: answered }]
+      config: [{ node: "h:1", name: cluster-announce-ip, value: x, origin: live }]
+    expect: [{ node: "h:2" }]

@@ -23,6 +23,9 @@ sql: |
     AND NOT EXISTS (SELECT 1 FROM config AS a WHERE a.node = n.node AND a.origin = 'live'
       AND a.name LIKE 'cluster-announce-client-%'
       AND (c.address LIKE a.value || ':%' OR c.address LIKE '%:' || a.value))
+    -- Nor has a node moved if it still announces that address, which its own line may not show yet.
+    AND NOT EXISTS (SELECT 1 FROM config AS a
+      WHERE (a.node, a.origin, a.name, a.value || ':' || n.port) = (n.node, 'live', 'cluster-announce-ip', c.address))
     -- Nor is that of its Service an old one.
     AND c.address NOT IN (SELECT s.address FROM pod_service AS s)
     -- Without CLIENT LIST a tunnel may go unnoticed, so the peers' working links outweigh a failed probe.

@@ -111,7 +111,8 @@ failovers-often:
   title: Sentinel 一再更换主节点
   message: "{name} 的主节点在十分钟内更换了 {times} 次"
   impact: 每次故障转移都会有几秒无法服务，并丢失尚未复制的写入。
-  explain: "如果故障转移接连发生，说明有什么让正常的服务器看起来已宕机：停顿（慢命令、fork、交换内存、虚拟机迁移）超过 down-after-milliseconds，或者网络丢包。对正常主节点手动发起的故障转移不计入。手动查看：\
+  explain: "如果故障转移接连发生，说明有什么让正常的服务器看起来已宕机：停顿（慢命令、fork、交换内存、虚拟机迁移）超过 down-after-milliseconds，或者网络丢包。\
+    对正常主节点手动发起的故障转移不计入。手动查看：\
     在 Sentinel 的日志中查找 +sdown 和 +switch-master。"
   fix:
     - 查看每次故障转移的触发原因。

@@ -155,7 +155,8 @@ failover-churn:
   title: 故障转移一再发生
   message: "{master:node} 所在分片的节点在 {seconds:duration}内发起了 {times} 次选举"
   impact: 每次都有几秒不可用，并丢失尚未复制的写入。
-  explain: "一次故障转移解决一次故障；如果接连发生，说明有什么使健康的节点看起来已经宕机。手动发起的故障转移不计入。可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，\
+  explain: "一次故障转移解决一次故障；如果接连发生，说明有什么使健康的节点看起来已经宕机。手动发起的故障转移不计入。\
+    可能是 cluster-node-timeout 短于节点最长的停顿（慢命令、fork、使用交换区），网络丢包，\
     或者虚拟机被迁移。手动查看：CLUSTER INFO 中的 cluster_stats_messages_auth-req_sent 统计请求投票的次数，每次选举向其他每个节点各发一次；\
     cluster_current_epoch 随每次选举增加；日志中有 “Starting a failover election” 和 “Failover election won”。"
   fix:

@@ -7,7 +7,7 @@ import RuleFormat
 /// Sends firing and resolved alerts to an Alertmanager (API v2); routing, grouping and silences are its job.
 ///
 /// A cause is one alert, and its consequences raise none. The labels stay the same for as long as a problem lasts, so
-/// each update is the same alert. Only a higher severity makes a new one, and the old one then expires.
+/// each update is the same alert. Only another severity makes a new one, and the old one then expires.
 package actor Alertmanager {
     private struct Alert: Encodable {
         let labels: [String: String]

@@ -119,7 +119,9 @@ package struct Watch {
     private var tracker = ProblemTracker()
     private var changes: ClusterChanges
     private var load: LoadMonitor
-    private let outages = OutageMonitor()
+    private let outages: OutageMonitor
+    /// The beginning and end of each outage as soon as they are known; the next round repeats them in its events.
+    package let outageEvents: AsyncStream<Event>
     private let earlierScans = WatchState()
     private var lastEvent = Date.distantPast
     /// How the nodes were last reached, for measurements and suggested commands.
@@ -157,6 +159,23 @@ package struct Watch {
         changes = ClusterChanges(plan.style)
         load = LoadMonitor(plan)
         schedule = ExaminationSchedule(every: plan.every)
+        let channel = AsyncStream<Event>.makeStream(bufferingPolicy: .bufferingNewest(Self.maxUnwritten))
+        outageEvents = channel.stream
+        outages = OutageMonitor { [earlierScans] in
+            channel.continuation.yield(Event($0, labels: earlierScans.labels, language: plan.style.language))
+        }
+    }
+
+    /// Saves the outages that no round has recorded yet.
+    ///
+    /// - Returns: an error message if saving failed.
+    package mutating func end() -> String? {
+        let events = takeOutageEvents()
+        return events.isEmpty ? nil : record(nil, events: events, numbers: [], at: .now)
+    }
+
+    private func takeOutageEvents() -> [Event] {
+        outages.takeChanges().map { Event($0, labels: earlierScans.labels, language: plan.style.language) }
     }
 
     /// Runs one round; returns nil if it was cancelled, because a partial scan could wrongly close problems.
@@ -188,7 +207,12 @@ package struct Watch {
             if Self.hasAnswer(examination) {
                 let picture = try ComparedCluster(examination.store)
                 notes += openHistory(picture, sample: examination.sample)
-                events = changes.consume(picture, labels: labels, at: time)
+                // A round may wait for seconds, and a change must not be dated before it happened.
+                let lastReply =
+                    examination.sample.nodes.filter { $0.info != nil }.compactMap(\.answeredAt).max()
+                    ?? access.clock.now
+                let observed = max(time, Date.now - (access.clock.now - lastReply) / .seconds(1))
+                events = changes.consume(picture, labels: labels, at: observed)
                 plan.packets?.addPorts(Set(examination.sample.nodes.flatMap(\.allPorts)))
             }
             events = evaluate(newReport, in: examination, at: time) + events
@@ -199,10 +223,7 @@ package struct Watch {
             if Task.isCancelled { return nil }
             events += tracker.consume([noAnswerDetection("\(error)", at: time)], at: time) { _, _ in true }
         }
-        let outageEvents = outages.takeChanges().map {
-            Event($0, labels: earlierScans.labels, language: plan.style.language)
-        }
-        events = outageEvents + events
+        events = takeOutageEvents() + events
         if !events.isEmpty { lastEvent = time }
         let update = load.consume(examined, access: access)
         for (finding, measurement) in update.attachments { tracker.attach(measurement, to: finding) }

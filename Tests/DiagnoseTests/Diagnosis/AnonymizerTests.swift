@@ -82,7 +82,11 @@ import Testing
         #expect(shape(hidden.diagnosis) == shape(plain.diagnosis))
         #expect(shape(result.diagnosis) == shape(plain.diagnosis))
         #expect(hidden.diagnosis.verdict == plain.diagnosis.verdict)
-        #expect(hidden.diagnosis.cluster == plain.diagnosis.cluster)
+        var cluster = hidden.diagnosis.cluster
+        #expect(cluster.slotsServed == plain.diagnosis.cluster.slotsServed)
+        // The impact names the masters.
+        cluster.impact = plain.diagnosis.cluster.impact
+        #expect(cluster == plain.diagnosis.cluster)
         let bytes = try #require(FileManager.default.contents(atPath: file.path))
         for name in ["192.168.7", "fd12:3456", "payments-prod", String(repeating: "a", count: 36), "aaaaaaaa"] {
             #expect(bytes.range(of: Data(name.utf8)) == nil, "\(name)")

@@ -57,13 +57,14 @@ import Testing
         #expect(diagnosis.problems[1].findings.count == 2)
     }
 
-    @Test("a problem is as bad as its root, and consequences are not counted")
+    @Test("a problem is as bad as its worst consequence, and consequences are not counted")
     func counts() throws {
         let diagnosis = try Diagnosing.diagnosis([
             (SampleRule.rule("a/cause", severity: .warning, explains: ["b/effect"]), ["h:1"]),
             (SampleRule.rule("b/effect", severity: .critical), ["h:1"]),
         ])
-        #expect(diagnosis.count(.warning) == 1 && diagnosis.count(.critical) == 0)
+        #expect(diagnosis.count(.warning) == 0)
+        #expect(diagnosis.count(.critical) == 1)
     }
 
     @Test("results are stored next to the facts")

@@ -24,8 +24,8 @@ struct WatchCommand: AsyncParsableCommand {
               rcdoctor watch --clusters clusters.yaml --every 30s
               rcdoctor history            show the recorded events
 
-            Prints a line when a problem begins or ends, and when a role, a slot
-            owner, a member or a setting changes. Piped output is JSON lines.
+            Prints a line when a problem or an outage begins or ends, and when a role,
+            slot owner, member or setting changes. Piped output is JSON lines.
             Scans run more often while there is a problem. If a node stalls, is busy
             or grows quickly, rcdoctor measures its load to find the cause.
 
@@ -135,12 +135,25 @@ struct WatchCommand: AsyncParsableCommand {
             var pause = delay
             // As a child task, a running hook ends with the watch.
             await withDiscardingTaskGroup { hooks in
+                hooks.addTask { [outages = watch.outageEvents] in await announce(outages, on: screen, hook: hook) }
                 while await plan.clock.wait(for: pause), let round = await watch.scan() {
-                    screen.show(round, of: name)
+                    let events = round.events.filter { $0.outage == nil }
+                    screen.show(events, of: name)
+                    screen.showStatus(after: round, of: name)
                     site?.consume(round, of: name, history: watch.history)
                     if let alerts { Task { await alerts.consume(round) } }
-                    if let hook, !round.events.isEmpty { hooks.addTask { await hook.consume(round.events) } }
+                    if let hook, !events.isEmpty { hooks.addTask { await hook.consume(events) } }
                     pause = round.pause
+                }
+            }
+            if let failure = watch.end() { WatchCommand.printWarning(failure) }
+        }
+
+        private func announce(_ outages: AsyncStream<Event>, on screen: WatchScreen, hook: ChangeHook?) async {
+            await withDiscardingTaskGroup { hooks in
+                for await event in outages {
+                    screen.show([event], of: name)
+                    if let hook { hooks.addTask { await hook.consume([event]) } }
                 }
             }
         }

@@ -14,21 +14,19 @@ struct WatchScreen {
     /// Whether only one cluster is watched.
     let isSingleCluster: Bool
 
-    func show(_ round: Watch.Round, of cluster: String) {
+    func show(_ events: [Event], of cluster: String) {
         Output.footer([])
-        for note in round.notes { Output.error("rcdoctor: \(note)") }
         if isJSON {
-            for event in round.events {
+            for event in events {
                 withWarningOnFailure("an event can't be written as JSON") {
                     Output.result(try JSONText.line(Line(cluster: cluster, event: event)))
                 }
             }
             return
         }
-        for event in Event.collapsed(round.events) {
+        for event in Event.collapsed(events) {
             Output.result(event.line(style, cluster: isSingleCluster ? nil : cluster))
         }
-        status(round, of: cluster)
     }
 
     /// A JSON line: the keys of an event, plus the name of its cluster.
@@ -49,8 +47,9 @@ struct WatchScreen {
         Output.footer([])
     }
 
-    private func status(_ round: Watch.Round, of cluster: String) {
-        guard isatty(Output.streams.errors) == 1 else { return }
+    func showStatus(after round: Watch.Round, of cluster: String) {
+        for note in round.notes { Output.error("rcdoctor: \(note)") }
+        guard !isJSON, isatty(Output.streams.errors) == 1 else { return }
         let summary = round.report?.diagnosis.cluster
         let table = isSingleCluster ? round.nodes.map(lines) ?? [] : []
         var style = style

@@ -59,6 +59,13 @@ struct NodeBaseline: Sendable {
         return statistics?[field] != commandStats?[field]
     }
 
+    /// Whether CLIENT PAUSE may have run; before 7.0, it is counted with the other subcommands of CLIENT.
+    func mayHaveNewPause(_ poll: NodePoll) -> Bool {
+        func wasCalled(_ field: String) -> Bool { poll.commandStats?[field] != commandStats?[field] }
+        return wasCalled("cmdstat_client|pause")
+            || wasCalled("cmdstat_client") && poll.sample.info?.isPositive("blocked_clients") == true
+    }
+
     /// Compares a poll with the examination, and starts the next window for rates.
     mutating func consume(_ poll: NodePoll) -> ClusterPoller.Change {
         let node = poll.sample

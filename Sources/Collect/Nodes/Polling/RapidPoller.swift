@@ -6,7 +6,7 @@ import RESP
 /// Polls the nodes several times a second during an outage; a node that hangs does not delay the others.
 package struct RapidPoller: Sendable {
     private enum Update {
-        case reply(index: Int, sample: NodeSample?)
+        case reply(index: Int, sample: NodeSample?, pauses: [ProbeFact])
         case tick
     }
 
@@ -41,7 +41,7 @@ package struct RapidPoller: Sendable {
         let baselines = examined.nodes.map { NodeBaseline($0) }
         let lines = SharedLines(keepsAllPongTimes: false)
         let pool = ConnectionPool(access)
-        let pauses = PauseMonitor()
+        let ownPauses = PauseMonitor()
         var sample = LiveSample(
             nodes: examined.nodes.map { Self.rejections.contains($0.state) ? $0 : Self.pending($0) }
         )
@@ -56,19 +56,25 @@ package struct RapidPoller: Sendable {
                     if node.state != .unresponsive { sample.nodes[index] = Self.pending(node) }
                     group.addTask {
                         await pool.acquirePermit()
-                        let paused = pauses.paused
+                        let paused = ownPauses.paused
                         let reply = await query(after: baselines[index], sharing: lines)
                         await pool.releasePermit()
+                        let pauses = await probeForPause(after: reply, baseline: baselines[index], pool: pool)
                         // A timeout says nothing about the node if rcdoctor itself was paused.
-                        return .reply(index: index, sample: pauses.paused == paused ? reply : nil)
+                        return .reply(
+                            index: index,
+                            sample: ownPauses.paused == paused ? reply.sample : nil,
+                            pauses: pauses
+                        )
                     }
                 }
                 group.addTask {
                     await access.clock.wait(until: start + duration)
                     return .tick
                 }
-                while case .reply(let index, let reply)? = await group.next() {
+                while case .reply(let index, let reply, let pauses)? = await group.next() {
                     pending.remove(index)
+                    sample.probes = sample.probes.filter { $0.node != baselines[index].sample.name } + pauses
                     sample.nodes[index] = reply ?? Self.pending(sample.nodes[index])
                 }
                 next = Task.isCancelled ? nil : consume(sample, start)
@@ -81,12 +87,24 @@ package struct RapidPoller: Sendable {
         NodeSample(endpoint: node.endpoint, seed: node.isSeed, state: .timedOut)
     }
 
-    private func query(after baseline: NodeBaseline, sharing lines: SharedLines) async -> NodeSample {
-        var node = await NodePoll(after: baseline, access: access, sharing: lines).sample
-        if node.state == .answered, let refusal = node.refusals[.info] {
-            node.state = NodeState(refusal: RESPServerError(line: refusal)) ?? .closed
+    private func query(after baseline: NodeBaseline, sharing lines: SharedLines) async -> NodePoll {
+        var poll = await NodePoll(after: baseline, access: access, sharing: lines)
+        if poll.sample.state == .answered, let refusal = poll.sample.refusals[.info] {
+            poll.sample.state = NodeState(refusal: RESPServerError(line: refusal)) ?? .closed
         }
-        node.clockMilliseconds = node.clockMilliseconds ?? node.answeredAt.flatMap(baseline.clockMilliseconds(at:))
-        return node
+        if poll.sample.clockMilliseconds == nil {
+            poll.sample.clockMilliseconds = poll.sample.answeredAt.flatMap(baseline.clockMilliseconds(at:))
+        }
+        return poll
+    }
+
+    /// Probes only a master that was paused, or may have received CLIENT PAUSE since, because the probe accesses a key.
+    private func probeForPause(after poll: NodePoll, baseline: NodeBaseline, pool: ConnectionPool) async -> [ProbeFact]
+    {
+        let wasPaused = examined.probes.contains { $0.kind == .pause && $0.node == baseline.sample.name }
+        guard poll.sample.info?.role == .master, poll.sample.clusterInfo?.state != "fail",
+            wasPaused || baseline.mayHaveNewPause(poll)
+        else { return [] }
+        return await PauseProbe(access: access, pool: pool).run([baseline.sample])
     }
 }

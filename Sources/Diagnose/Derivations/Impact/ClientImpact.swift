@@ -57,11 +57,7 @@ package struct ClientImpact: Sendable, Hashable {
         } else if nodes.contains(where: { !$0.sentinelReports.isEmpty }) {
             shards = Self.sentinelGroups(of: nodes, replicas: replicas)
         } else {
-            shards = nodes.filter { $0.role == .master }.map { master in
-                // An address that no replica has ever reached may be a mistake in replicaof, and have no clients.
-                let isUnproved = master.info == nil && replicas[master.address]?.allSatisfy(\.hasNeverSynced) == true
-                return Shard(master: master.name, service: isUnproved ? .unknown : master.service)
-            }
+            shards = Self.unmonitoredGroups(of: nodes, replicas: replicas)
         }
     }
 
@@ -105,6 +101,23 @@ package struct ClientImpact: Sendable, Hashable {
             shards.append(Shard(slots: unassigned, service: .unavailable(.unassigned)))
         }
         return shards
+    }
+
+    private static func unmonitoredGroups(of nodes: [NodeStatus], replicas: [String: [NodeStatus]]) -> [Shard] {
+        let masters = nodes.filter { $0.role == .master }
+        guard masters.isEmpty else {
+            return masters.map { master in
+                // An address that no replica has ever reached may be a mistake in replicaof, and have no clients.
+                let isUnproved = master.info == nil && replicas[master.address]?.allSatisfy(\.hasNeverSynced) == true
+                return Shard(master: master.name, service: isUnproved ? .unknown : master.service)
+            }
+        }
+        // If each replica follows another replica, the group has no master. FAILOVER passes through this state.
+        let upstream = nodes.filter { replicas[$0.address] != nil && $0.info?.role == .replica }
+        guard upstream.count == replicas.count, let first = upstream.min(by: { $0.address < $1.address }),
+            !upstream.contains(where: { $0.info?["master_failover_state"] == "failover-in-progress" })
+        else { return [] }
+        return [Shard(master: first.name, service: first.service)]
     }
 
     /// Each group has the master that most of its Sentinels name; in a tie, one that serves clients.

@@ -42,7 +42,7 @@ extension NodeStatus {
             if replicas < required { return .readOnly(.tooFewReplicas) }
         }
         let isPaused = info["paused_reason"] == "client_pause" || info["shutdown_in_milliseconds"] != nil
-        return isPaused ? .readOnly(.paused) : .full
+        return isPaused || hasBlockedProbe ? .readOnly(.paused) : .full
     }
 
     private func isOutOfMemory(_ info: InfoText) -> Bool {

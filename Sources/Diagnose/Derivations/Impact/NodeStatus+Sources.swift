@@ -23,6 +23,7 @@ extension NodeStatus {
             """
         )
         let elections = try rowsByNode("SELECT replica AS node, eligible FROM takeover")
+        let paused = try Set(db.nodeNames("SELECT node FROM probe WHERE kind = 'pause'"))
         let infoRows = try InfoRows(db, where: infoCondition)
         return try all(in: db).map { node in
             var node = node
@@ -31,6 +32,7 @@ extension NodeStatus {
             }
             guard node.connection != nil else { return node }
             node.info = try infoRows.info(of: node.name)
+            node.hasBlockedProbe = paused.contains(node.name)
             node.isEligible = elections[node.address]?.first?["eligible"]
             for row in settings[node.address, default: []] { node.settings[row["name"]] = row.text("value") }
             return node
@@ -107,8 +109,10 @@ extension NodeStatus {
         let addresses = Set(members.map(\.address))
         let others = servers(sample.nodes.filter { !addresses.contains($0.name.text) }, names: NodeNames(sample))
         let rates = Dictionary(grouping: sample.rates.filter { $0.name == Counters.commandsField }, by: \.node.text)
+        let paused = Set(sample.probes.filter { $0.kind == .pause }.map(\.node))
         return (members + others).map { node in
             var node = node
+            node.hasBlockedProbe = paused.contains(node.name)
             node.measuredRate = rates[node.address]?.first.flatMap { Int(exactly: $0.perSecond.rounded()) }
             return node
         }

@@ -54,6 +54,8 @@ package struct NodeStatus: Sendable {
     var assignedSlotCount: Int?
     /// Whether the node is importing or migrating a slot.
     var hasOpenSlot = false
+    /// Whether a probe has found writes paused; only recent servers report that in INFO.
+    var hasBlockedProbe = false
     /// The contact of cluster nodes and replicas; see `peerContact`.
     var memberContact = PeerContact.unknown
     var sentinelReports: [SentinelReport] = []

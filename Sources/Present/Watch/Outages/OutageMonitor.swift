@@ -10,6 +10,7 @@ import Synchronization
 /// While rounds are prompt and all shards are served, the monitor uses the replies of the rounds, and sends nothing.
 final class OutageMonitor: Sendable {
     private struct State {
+        let announce: @Sendable (Outage) -> Void
         var tracker = OutageTracker()
         var poller: RapidPoller?
         var clock: any MonotonicClock = ContinuousClock()
@@ -25,13 +26,17 @@ final class OutageMonitor: Sendable {
             let new = tracker.consume(ServiceReading(sample, time: time, instant: instant))
             if !new.isEmpty { lastChange = time }
             changes += new
+            for outage in new { announce(outage) }
         }
     }
 
     /// An outage that lasts longer than this is polled a third as often.
     private static let rapidPeriod: TimeInterval = 300
 
-    private let state = Mutex(State())
+    private let state: Mutex<State>
+
+    /// - Parameter announce: called at once for each beginning and end; it must not block.
+    init(announce: @escaping @Sendable (Outage) -> Void) { state = Mutex(State(announce: announce)) }
 
     deinit { state.withLock { $0.polling?.cancel() } }
 
@@ -42,7 +47,7 @@ final class OutageMonitor: Sendable {
 
     var hasChanges: Bool { state.withLock { !$0.changes.isEmpty } }
 
-    /// The masters whose outage has not ended.
+    /// The masters whose shards still can't be read.
     var failedMasters: Set<String> { state.withLock { $0.tracker.failedMasters } }
 
     /// Returns the outages that have begun or ended since the last call.

@@ -30,15 +30,15 @@ struct OutageTracker {
     /// If its peers don't report a silent master within this time, only rcdoctor can't reach that master.
     private static let maxSilence: TimeInterval = 60
     /// Memory usage fluctuates around maxmemory, so writes must succeed for this long before such an outage is over.
-    private static let memorySettlingTime: TimeInterval = 10
+    private static let memorySettlingTime: TimeInterval = 2
 
     private var known: [Known] = []
     private var ongoing: [Ongoing] = []
 
     var hasOutage: Bool { !ongoing.isEmpty }
 
-    /// The masters whose outage has not ended.
-    var failedMasters: Set<String> { Set(ongoing.compactMap(\.outage.master)) }
+    /// The masters whose shards still can't be read.
+    var failedMasters: Set<String> { Set(ongoing.filter { !$0.outage.readable }.compactMap(\.outage.master)) }
 
     /// Whether an outage is ongoing, or may have just begun.
     func needsRapidPolls(at time: Date) -> Bool {

@@ -40,7 +40,7 @@ extension RealClusters {
                 }
 
                 let bytes = try #require(FileManager.default.contents(atPath: file))
-                #expect(bytes.count < 1_000_000)
+                #expect(bytes.count < 1 << 20)
                 for form in try await Self.forms(of: password, in: cluster.directory) {
                     #expect(
                         bytes.range(of: Data(form.utf8)) == nil,

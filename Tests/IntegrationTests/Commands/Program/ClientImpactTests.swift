@@ -65,6 +65,23 @@ extension RealClusters {
             }
         }
 
+        @Test("a pause and a group without a master are outages", arguments: ["paused", "not_master"])
+        func watchedWriteOutage(reason: String) async throws {
+            try await TestCluster.withDaemons(nodes: 2) { group in
+                let watch = try group.startDoctor(["watch", group.names[0], "--every", "1s", "--no-host"])
+                let fault =
+                    reason == "paused"
+                    ? ["CLIENT", "PAUSE", "600000", "WRITE"] : ["REPLICAOF", "127.0.0.1", "\(group[1].port)"]
+                _ = try group[0].askAll([fault])
+                try await wait(for: "the outage") { watch.output.contains(#""reason":"\#(reason)""#) }
+                _ = try group[0].askAll([["CLIENT", "UNPAUSE"], ["REPLICAOF", "NO", "ONE"]])
+                try await wait(for: "the end of the outage") { watch.output.contains(#""kind":"restored""#) }
+                watch.process.signal(SIGTERM)
+                #expect(try await watch.end().exit == 0)
+                #expect(try await group.doctor("history").output.contains("the outage of"))
+            }
+        }
+
         @Test("the outage of a killed or frozen master lasts until the promotion", arguments: [false, true])
         func watchedOutage(isFrozen: Bool) async throws {
             try await TestCluster.withDaemons(nodes: 2) { group in

@@ -9,7 +9,7 @@ package enum OutageReason: String, Sendable, Codable, FactConvertible {
     case loading
     case busy
     case clusterDown = "cluster_down"
-    /// The Sentinels send clients to a replica.
+    /// The Sentinels send clients to a replica, or all servers are replicas.
     case notMaster = "not_master"
     /// Writes block, because of CLIENT PAUSE or a pending shutdown.
     case paused
