@@ -88,7 +88,7 @@ import Testing
     @Test("INFO memory alone shows a full server, though not whether it is a master")
     func full() async throws {
         let serious = try await scan([try fixture("info-memory-far-above-limit")]).serious
-        #expect(Set(serious) == ["memory/overhead-eats-budget", "memory/maxmemory-near"])
+        #expect(serious == ["memory/overhead-eats-budget", "memory/maxmemory-near"])
     }
 
     @Test("Sentinels that log one node ID share it, but one log given twice does not")

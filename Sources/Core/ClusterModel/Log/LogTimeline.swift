@@ -27,6 +27,7 @@ package struct LogTimeline: Sendable {
     private var replica: String?
     private var partialSync: LogMessage?
     private var keysLoaded: Int?
+    private var keysAtStart: Int?
     private var reason: String?
 
     /// The oldest first.
@@ -47,6 +48,7 @@ package struct LogTimeline: Sendable {
         switch record.kind {
         case .ready:
             kind = role == .sentinel ? .sentinelID : .started
+            keysAtStart = keysLoaded
             peer = message.peerName
         case .stopped: kind = .stopped
         case .signal, .outOfMemory: kind = .crashed
@@ -59,7 +61,10 @@ package struct LogTimeline: Sendable {
             // Without the master's replication ID, only an outage since the last sync suggests another replication ID.
             let hadOutage = lastLine(of: .failed) > lastLine(of: .synced)
             let hasOtherReplicationID = message.subject.map { $0 != partialSync?.subject } ?? hadOutage
-            amount = hasOtherReplicationID ? partialSync?.number : nil
+            // An empty RDB file has an offset too, from PUBLISH and the Sentinels, but no data that a sync could discard.
+            let isJustStarted = [.synced, .linkLost, .promoted].allSatisfy { lastLine(of: $0) < lastLine(of: .started) }
+            let wasEmpty = isJustStarted && keysAtStart == 0
+            amount = hasOtherReplicationID && !wasEmpty ? partialSync?.number : nil
             partialSync = nil
             keysLoaded = nil
         case .fullSyncRequested, .partialSyncRefused, .backlogTooShort:
