@@ -52,6 +52,7 @@ import Testing
             ("cluster|countkeysinslot:calls=5461,usec=900", 0), ("cluster:calls=5461,usec=900", 0),
             ("memory|usage:calls=2000,usec=900\ncmdstat_pttl:calls=2003,usec=900", 3), ("info:calls=9,usec=900", 0),
             ("ping:calls=100,usec=9", 0), ("ping:calls=5000,usec=900", 5000), ("cluster:calls=500,usec=200000", 500),
+            ("pfcount:calls=1,usec=2", 0), ("pfcount:calls=20,usec=40", 20),
         ]
     )
     func ownCommands(statistics: String, load: Int) {

@@ -126,9 +126,7 @@ struct CommandTimes {
     /// The commands of applications, with EXEC: a monitoring command counts only at a rate that no monitor reaches.
     func applicationCommands(inSeconds seconds: Double) -> [Command] {
         (commands + [exec].compactMap(\.self)).filter { command in
-            // A measurement sends 100 PINGs and 20 CLIENT LISTs a second.
-            let monitoringRate = command.name == "ping" ? 300.0 : 60
-            return !OwnCommands.isMonitoring(command.name) || Double(command.calls) > monitoringRate * max(1, seconds)
+            Double(command.calls) > OwnCommands.maxRate(of: command.name) * max(1, seconds)
         }
     }
 

@@ -18,6 +18,17 @@ enum OwnCommands {
     /// Whether the command asks about the server, and not about its data.
     static func isMonitoring(_ command: String) -> Bool { monitoring.contains(command.prefix { $0 != "|" }) }
 
+    /// The calls per second that scans, measurements and other monitors can account for, besides the bulk commands.
+    static func maxRate(of command: String) -> Double {
+        switch command {
+        // `PauseProbe` sends one in each scan.
+        case "pfcount": 2
+        // A measurement sends 100 PINGs and 20 CLIENT LISTs a second.
+        case "ping": 300
+        default: isMonitoring(command) ? 60 : 0
+        }
+    }
+
     /// Whether a measurement's connection can have this as its last command; `null` is that of a new connection.
     fileprivate static func contains(_ command: String) -> Bool {
         isMonitoring(command) || keySampling.contains(command) || command == "null"

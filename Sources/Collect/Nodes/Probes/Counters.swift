@@ -21,17 +21,24 @@ package struct Counters: Sendable {
     let time: ContinuousClock.Instant
     /// When INFO commandstats was read, which a scan does after the other sections.
     fileprivate var statsTime: ContinuousClock.Instant
-    private let runID: String?
-    private let hasCommandStats: Bool
-    private var values: [String: Double] = [:]
+    private let info: InfoText
+    private let commandStats: [InfoText.Entry]
     private let stats: CommandCounters
 
     init(_ info: InfoText, commandStats: [InfoText.Entry] = [], at time: ContinuousClock.Instant) {
         self.time = time
+        self.info = info
+        self.commandStats = commandStats
         statsTime = time
-        runID = info["run_id"]
         stats = CommandCounters(commandStats, info: info)
-        hasCommandStats = !commandStats.isEmpty
+    }
+
+    private var runID: String? { info["run_id"] }
+    private var hasCommandStats: Bool { !commandStats.isEmpty }
+
+    /// Parsed on demand, because each poll of a watch needs only the command statistics.
+    private func parseValues() -> [String: Double] {
+        var values: [String: Double] = [:]
         for field in Self.trackedFields {
             if let text = info[field], let value = Double(text), value.isFinite { values[field] = value }
         }
@@ -47,10 +54,12 @@ package struct Counters: Sendable {
                 values["cmdfailed_\(entry.command)"] = Double(calls)
             }
         }
+        return values
     }
 
     /// Whether clients have had errors since startup; only a rate shows whether they still do.
     var showsClientErrors: Bool {
+        let values = parseValues()
         func sum(_ prefix: String) -> Double { values.reduce(0) { $1.key.hasPrefix(prefix) ? $0 + $1.value : $0 } }
         let connections = sum("total_connections_received")
         // Scans and exporters cause errors, too: CLUSTER INFO on a plain server, or ACL LOG without permission.
@@ -65,28 +74,41 @@ package struct Counters: Sendable {
 
     /// The commands per second that applications have sent since `earlier`; nil after a restart or a reset.
     package func commandsPerSecond(since earlier: Counters) -> Double? {
-        rates(since: earlier, node: NodeName("")).first { $0.name == Self.commandsField }?.perSecond
+        commands(since: earlier).map { $0.count * 1000 / $0.window.milliseconds }
+    }
+
+    private func commands(since earlier: Counters) -> (count: Double, window: Duration)? {
+        let window = statsTime - earlier.statsTime
+        guard isComparable(with: earlier), hasCommandStats, earlier.hasCommandStats, window > .zero,
+            !stats.wasReset(since: earlier.stats)
+        else { return nil }
+        let commands = CommandTimes(from: earlier.stats, to: stats).applicationCommands(inSeconds: window / .seconds(1))
+        return (commands.reduce(0) { $0 + Double($1.calls) }, window)
+    }
+
+    private func isComparable(with earlier: Counters) -> Bool {
+        // This may be an extract of INFO without the run ID.
+        (runID == nil || runID == earlier.runID) && time - earlier.time >= Self.minWindow
     }
 
     /// Returns the rates since `earlier`; empty if the server has restarted, or the window is too short.
     func rates(since earlier: Counters, node: NodeName) -> [RateFact] {
-        let window = time - earlier.time
-        // This may be an extract of INFO without the run ID.
-        guard runID == nil || runID == earlier.runID, window >= Self.minWindow else { return [] }
+        guard isComparable(with: earlier) else { return [] }
+        let values = parseValues()
+        let earlierValues = earlier.parseValues()
         // After CONFIG RESETSTAT a small counter may already exceed its earlier value, so if any counter decreased, the
         // window is invalid for all resettable counters.
         func isResettable(_ name: String) -> Bool { !name.hasPrefix("used_cpu_") && !name.hasPrefix("current_save_") }
-        let isReset = values.contains { name, now in isResettable(name) && now < earlier.values[name, default: 0] }
+        let isReset = values.contains { name, now in isResettable(name) && now < earlierValues[name, default: 0] }
         return values.sorted { $0.key < $1.key }.compactMap { name, now in
             if isReset, isResettable(name) { return nil }
-            guard let before = earlier.value(of: name), now >= before else { return nil }
+            guard let before = earlierValues[name] ?? earlier.valueIfMissing(name), now >= before else { return nil }
             var rise = now - before
-            var window = window
+            var window = time - earlier.time
             if name == Self.commandsField {
-                window = statsTime - earlier.statsTime
-                guard hasCommandStats, earlier.hasCommandStats, window > .zero else { return nil }
-                let times = CommandTimes(from: earlier.stats, to: stats)
-                rise = times.applicationCommands(inSeconds: window / .seconds(1)).reduce(0) { $0 + Double($1.calls) }
+                guard let commands = commands(since: earlier) else { return nil }
+                rise = commands.count
+                window = commands.window
             }
             return RateFact(
                 node: node,
@@ -117,9 +139,9 @@ package struct Counters: Sendable {
         )
     }
 
-    /// Returns a counter; missing error counters are 0, because INFO lists them only after the first error.
-    private func value(of name: String) -> Double? {
-        values[name] ?? (name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil)
+    /// Missing error counters are 0, because INFO lists them only after the first error.
+    private func valueIfMissing(_ name: String) -> Double? {
+        name.hasPrefix("errorstat_") || hasCommandStats && name.hasPrefix("cmd") ? 0 : nil
     }
 }
 
