@@ -129,6 +129,7 @@ package struct Watch {
     private var examinesHost = false
     /// Members that responded last, as a fallback if the seeds are lost.
     private var fallbackSeeds: [String] = []
+    private var sentinels = KnownSentinels()
 
     private var members: [String: String] = [:]
     /// The scan that last read the host and the files.
@@ -358,7 +359,7 @@ package struct Watch {
         return try Self.requireResult(examination)
     }
 
-    /// Scans from the seeds; if none responds, from the last known members as well.
+    /// Scans from the seeds; if no node or no Sentinel responds, from the last known ones as well.
     private mutating func examine(reusing cachedHostData: CachedSamples?) async throws -> Examination {
         var sources = try await plan.sources()
         access = sources.access
@@ -369,8 +370,10 @@ package struct Watch {
         // Later scans compute rates from the previous scan.
         sources.measuresRates = number == 1
         var examination = try await plan.examiner.examine(sources)
-        let others = fallbackSeeds.compactMap { Endpoint($0) }.filter { !sources.seeds.contains($0) }
-        if !Self.hasAnswer(examination), !others.isEmpty {
+        let members = Self.hasAnswer(examination) ? [] : fallbackSeeds.compactMap { Endpoint($0) }
+        let others = (members + sentinels.missing(from: examination.sample)).withoutDuplicates
+            .filter { !sources.seeds.contains($0) }
+        if !others.isEmpty {
             sources.seeds += others
             examination = try await plan.examiner.examine(sources)
         }
@@ -414,7 +417,11 @@ extension Watch {
                 }
             }
         )
-        let silence = answered.isEmpty ? [noAnswerDetection(Self.failures(examination), at: time)] : []
+        sentinels.update(with: examination.sample)
+        let silence =
+            answered.isEmpty
+            ? [noAnswerDetection(Self.failures(examination), at: time)]
+            : sentinels.detections(in: examination, at: time, language: plan.style.language)
         tracker.failedMasters = outages.failedMasters
         return tracker.consume(detections(report, answered: answered, at: time) + silence, at: time) {
             episode,

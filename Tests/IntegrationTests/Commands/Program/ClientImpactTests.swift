@@ -116,5 +116,27 @@ extension RealClusters {
                 #expect(try await watch.end().exit == 0)
             }
         }
+
+        @Test("watch reports the loss of all Sentinels, and their return", arguments: [false, true])
+        func watchedSentinels(isSeedSentinel: Bool) async throws {
+            try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { group in
+                let port = try Ports.claim()
+                let seed = isSeedSentinel ? group.sentinels[0] : group[0]
+                let watch = try group.startDoctor(
+                    ["watch", seed.name, "--every", "1s", "--no-host", "--listen", "127.0.0.1:\(port)"]
+                )
+                defer { watch.process.signal(SIGKILL) }
+                func hasEvent(_ kind: String) -> Bool {
+                    watch.output.split(separator: "\n").compactMap { try? JSON(parsing: Data($0.utf8)) }
+                        .contains { $0["kind"]?.string == kind && $0["rule"]?.string == "watch/no-sentinel" }
+                }
+                try await wait(for: "the first scan") { LoopbackHTTP.get("/healthz", port: port)?.status == 200 }
+                #expect(!hasEvent("opened"))
+                for sentinel in group.sentinels { sentinel.kill() }
+                try await wait(for: "the problem") { hasEvent("opened") }
+                for sentinel in group.sentinels { try await sentinel.start() }
+                try await wait(for: "the end of the problem") { hasEvent("closed") }
+            }
+        }
     }
 }
