@@ -30,6 +30,14 @@ import Testing
         return cluster
     }
 
+    @Test("a single busy server is unavailable, and its unknown role is not counted")
+    func busyServer() {
+        let server = NodeSample(endpoint: Endpoint(host: "10.0.0.1", port: 6379), seed: true, state: .busy)
+        let text = text(NodeTable(LiveSample(nodes: [server]), labels: NodeLabels()))
+        #expect(text.contains("10.0.0.1:6379 unavailable"), "\(text)")
+        #expect(!text.contains("0 servers"), "\(text)")
+    }
+
     @Test("the table fits 80 columns and has more columns at 120", arguments: Language.allCases)
     func width(language: Language) throws {
         for width in [80, 120] {

@@ -1,5 +1,6 @@
 package import ClusterModel
 package import Facts
+import Nodes
 
 /// Which slots or replication groups can't be read, can't be written, or have no working failover.
 ///
@@ -104,7 +105,8 @@ package struct ClientImpact: Sendable, Hashable {
     }
 
     private static func unmonitoredGroups(of nodes: [NodeStatus], replicas: [String: [NodeStatus]]) -> [Shard] {
-        let masters = nodes.filter { $0.role == .master }
+        // A busy server reveals neither its role nor other servers.
+        let masters = nodes.filter { $0.role == .master || nodes.count == 1 && $0.connection == .busy }
         guard masters.isEmpty else {
             return masters.map { master in
                 // An address that no replica has ever reached may be a mistake in replicaof, and have no clients.

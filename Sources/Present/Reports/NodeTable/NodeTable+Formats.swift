@@ -19,10 +19,12 @@ extension NodeTable {
         func count(_ role: Role) -> Int { nodes.count { $0.role == role } }
         let answered = nodes.count { $0.connection == .answered || $0.state == .loading }
         let masters = nodes.count { $0.role == .master && !$0.wasReplaced }
-        var parts = [
-            style.localized("\(answered) of \(nodes.count, "node") responded"),
-            style.language.servers(masters: masters, replicas: count(.replica), sentinels: count(.sentinel)),
-        ]
+        var parts = [style.localized("\(answered) of \(nodes.count, "node") responded")]
+        if nodes.contains(where: { $0.role != nil }) {
+            parts.append(
+                style.language.servers(masters: masters, replicas: count(.replica), sentinels: count(.sentinel))
+            )
+        }
         let problems = problems(in: style.language).map { style.painted("!" + TerminalText.clean($0), as: .error) }
         parts += problems.isEmpty && slotCounts != nil ? [style.localized("all slots assigned")] : problems
         if case let count = impact.shards.count(where: \.lacksFailover), count > 0 {
