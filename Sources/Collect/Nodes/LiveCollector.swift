@@ -253,10 +253,6 @@ package struct LiveCollector: Sendable {
             } else if !isThorough, !sample.isSentinel {
                 sample.details = await details.commandStats(over: connection, until: deadline)
             }
-            // The newest entry is rcdoctor's own attempt.
-            if sample.hasRefusedPassword, let own = sample.details?.aclLog.firstIndex(where: { $0.reason == "auth" }) {
-                sample.details?.aclLog.remove(at: own)
-            }
         }
         await visit.pool.keep(connection, to: sample.endpoint)
         return .queried(sample)

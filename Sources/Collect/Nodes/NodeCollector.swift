@@ -34,7 +34,6 @@ struct NodeCollector {
                 var other = self
                 other.access.nodePasswords[endpoint] = password
                 sample = await other.ask(connection, authenticate: true, until: deadline)
-                sample.hasRefusedPassword = true
             }
             if sample.state == .noPassword || sample.state == .wrongPassword {
                 if access.sentinels[endpoint] == nil {

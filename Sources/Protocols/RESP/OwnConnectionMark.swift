@@ -1,7 +1,8 @@
-/// The spelling by which rcdoctor recognizes its own connections in a capture.
+/// The spelling by which rcdoctor recognizes its own connections in a capture, and its own entries in ACL LOG.
 ///
-/// The first command of a connection has its name in alternating case, such as `aUtH`. Servers ignore the case of
-/// command names. Unlike CLIENT SETNAME, the mark needs no permission and adds no command to a server's statistics.
+/// The first command of a connection, and every AUTH, has its name in alternating case, such as `aUtH`. Servers ignore
+/// the case of command names, but ACL LOG keeps a separate entry for each spelling of AUTH (Redis 6.2 to 8.8, Valkey
+/// 9.1). Unlike CLIENT SETNAME, the mark needs no permission and adds no command to a server's statistics.
 package enum OwnConnectionMark {
     private static let lowercaseBit: UInt8 = 0x20
 
@@ -11,10 +12,15 @@ package enum OwnConnectionMark {
             .joined()
     }
 
-    /// Returns the pipeline with the mark on its first command.
-    package static func adding(to commands: [RESPCommand]) -> [RESPCommand] {
-        guard let first = commands.first else { return [] }
+    /// Returns the pipeline with the mark on its first command, if that is AUTH or the first of the connection.
+    package static func adding(to commands: [RESPCommand], isNewConnection: Bool) -> [RESPCommand] {
+        guard let first = commands.first, isNewConnection || first.name == "AUTH" else { return commands }
         return [RESPCommand(spelling(of: first.name), arguments: Array(first.argv.dropFirst()))] + commands.dropFirst()
+    }
+
+    /// Whether an entry of ACL LOG is a failed authentication of rcdoctor.
+    package static func isPresent(inACLLogEntry entry: RESPValue) -> Bool {
+        entry["reason"]?.string == "auth" && entry["object"]?.string == spelling(of: "AUTH")
     }
 
     /// Whether the bytes begin with a request whose command name has the mark.

@@ -15,7 +15,7 @@ package struct ConnectionOptions: Sendable {
     package var limits: RESPLimits
     /// The clock to which deadlines refer; the event loop waits in real time for as long as a deadline has left.
     package var clock: any MonotonicClock = ContinuousClock()
-    /// Whether the first command gets the `OwnConnectionMark`; false for connections that simulate an application.
+    /// Whether commands get the `OwnConnectionMark`; false for connections that simulate an application.
     package var isMarkedAsOwn = false
 
     package init(tls: TLSContext? = nil, addressFamily: AddressFamily = .any, limits: RESPLimits = .diagnosis) {

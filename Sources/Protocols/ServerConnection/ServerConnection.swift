@@ -20,7 +20,8 @@ package final class ServerConnection: Sendable {
     private static let logger = Logger(label: "rcdoctor")
     private let channel: any Channel
     private let handler: NIOLoopBound<ReplyHandler>
-    private let needsMark: Atomic<Bool>
+    private let isMarkedAsOwn: Bool
+    private let isNew = Atomic(true)
 
     init(
         address: ServerAddress,
@@ -34,7 +35,7 @@ package final class ServerConnection: Sendable {
         self.connectMilliseconds = connectMilliseconds
         self.certificate = certificate.map { ServerCertificate($0) }
         clock = options.clock
-        needsMark = Atomic(options.isMarkedAsOwn)
+        isMarkedAsOwn = options.isMarkedAsOwn
         self.channel = channel
         self.handler = handler
     }
@@ -99,8 +100,9 @@ package final class ServerConnection: Sendable {
     }
 
     private func encode(_ commands: [RESPCommand]) -> [UInt8] {
-        let isMarked = needsMark.exchange(false, ordering: .relaxed)
-        return RESPEncoder.encode(isMarked ? OwnConnectionMark.adding(to: commands) : commands)
+        guard isMarkedAsOwn else { return RESPEncoder.encode(commands) }
+        let wasNew = isNew.exchange(false, ordering: .relaxed)
+        return RESPEncoder.encode(OwnConnectionMark.adding(to: commands, isNewConnection: wasNew))
     }
 
     /// Logs command names only: arguments may be passwords or keys.

@@ -49,7 +49,16 @@ import Testing
 
     @Test("only the name of the first command is marked")
     func mark() {
-        let marked = OwnConnectionMark.adding(to: [RESPCommand("CLUSTER", "NODES"), RESPCommand("INFO")])
+        let marked = OwnConnectionMark.adding(
+            to: [RESPCommand("CLUSTER", "NODES"), RESPCommand("INFO")],
+            isNewConnection: true
+        )
         #expect(marked.map(\.description) == ["cLuStEr NODES", "INFO"])
+    }
+
+    @Test("among later commands, only AUTH is marked", arguments: [("AUTH", "aUtH"), ("INFO", "INFO")])
+    func laterMark(name: String, spelling: String) {
+        let marked = OwnConnectionMark.adding(to: [RESPCommand(name)], isNewConnection: false)
+        #expect(marked.map(\.description) == [spelling])
     }
 }

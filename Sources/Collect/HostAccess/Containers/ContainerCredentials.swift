@@ -52,6 +52,6 @@ package struct ContainerCredentials: Sendable {
     package internal(set) var obstacles: [Obstacle] = []
     /// Whether the server has rejected every password that was tried.
     package internal(set) var isRefused = false
-    /// Whether the server rejected any password, which leaves an entry for rcdoctor in ACL LOG.
+    /// Whether the server rejected any password.
     package internal(set) var hasFailedAttempts = false
 }

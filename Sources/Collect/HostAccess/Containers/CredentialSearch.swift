@@ -261,6 +261,7 @@ struct CredentialSearch {
         let deadline = set.clock.now + Self.timeout
         var options = ConnectionOptions(tls: tls)
         options.clock = set.clock
+        options.isMarkedAsOwn = true
         guard let connection = try? await set.connect(to: container.endpoint, options: options, deadline: deadline)
         else { return nil }
         let replies = try? await connection.send([command], deadline: deadline)

@@ -70,11 +70,6 @@ struct DetailCollector {
             let listening = [sample.ports.plain, sample.ports.tls].compactMap(\.self)
             if !listening.isEmpty, !listening.contains(port) { details.isForwarded = true }
         }
-        if access.containers?.login(at: sample.requestedEndpoint)?.hasFailedAttempts == true {
-            // The server merges an AUTH failure into the user's recent entry, and lists only the last client.
-            let host = details.ownConnection?.client?.host
-            details.aclLog.removeAll { $0.reason == "auth" && $0.user == "default" && $0.clientHost == host }
-        }
         if access.isTunnelled(sample.requestedEndpoint) {
             // The platform vouches for addresses in its own network; other addresses cannot be verified from here.
             details.isForwarded = sample.nodes?.myself?.endpoint.map { !access.isTunnelled($0) } ?? false

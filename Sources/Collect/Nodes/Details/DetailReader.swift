@@ -35,7 +35,7 @@ struct DetailReader {
             }
             details.peerCredentials = (user, Secret(password))
         case .aclLog:
-            details.aclLog = items(reply).map(refusal)
+            details.aclLog = items(reply).filter { !OwnConnectionMark.isPresent(inACLLogEntry: $0) }.map(refusal)
             let names = items(reply).count { reply in
                 reply["reason"]?.string.map { ["key", "channel"].contains($0) } ?? false
             }

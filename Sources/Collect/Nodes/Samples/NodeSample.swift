@@ -47,8 +47,6 @@ package struct NodeSample: Sendable {
     package var sentinel: SentinelView?
     /// Its replies to the second batch; nil if not sent.
     package var details: DetailFacts?
-    /// Whether it rejected the first password of this scan, which adds an entry to its ACL LOG.
-    var hasRefusedPassword = false
     /// Whether it is a Sentinel to which rcdoctor could not authenticate; `isSentinel` is then false.
     package var isLockedSentinel = false
     /// Rejected queries, with the server's error.
