@@ -58,6 +58,36 @@ extension RealClusters {
             }
         }
 
+        @Test(
+            "only the failed authentication of an application confirms a cause, not that of rcdoctor",
+            arguments: [("NOAUTH", ["GET", "key"]), ("WRONGPASS", ["AUTH", "outdated-secret"])]
+        )
+        func ownAuthentication(message: String, request: [String]) async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                try group[0].askAll([["CONFIG", "RESETSTAT"], ["ACL", "LOG", "RESET"]])
+                let arguments = ["why", message, group[0].name]
+                _ = try await group.doctor(arguments, password: "mistyped-secret")
+                let before = try await group.doctor(arguments)
+                #expect(before.exit == 2, "\(before.text)")
+                try group[0].askAll([["RESET"], request])
+                let after = try await group.doctor(arguments)
+                #expect(after.exit == 1, "\(after.text)")
+            }
+        }
+
+        @Test("the denial of one command does not confirm NOPERM for another")
+        func otherDenial() async throws {
+            try await TestCluster.withDaemons(nodes: 1) { group in
+                try group[0].execute("ACL", "SETUSER", "app", "on", ">app-secret", "~*", "+@all", "-keys")
+                try group[0].askAll([["AUTH", "app", "app-secret"], ["KEYS", "*"]])
+                for (command, isDenied) in ["keys": true, "set": false] {
+                    let message = "NOPERM this user has no permissions to run the '\(command)' command"
+                    let run = try await group.doctor("why", message, group[0].name)
+                    #expect(run.output.contains("CONFIRMED") == isDenied, "\(run.text)")
+                }
+            }
+        }
+
         @Test("NOGOODSLAVE: s_down confirms that no replica is eligible, and the replica's fault is a candidate")
         func frozenReplica() async throws {
             try await TestCluster.withDaemons(nodes: 2, topology: .replication(sentinels: 3)) { cluster in

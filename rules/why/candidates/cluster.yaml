@@ -17,8 +17,12 @@ slots-uncovered:
         WHERE n.seed = 1 AND i.slots_assigned < 16384
       source: "{node} CLUSTER INFO"
       text: "cluster_slots_assigned:{slots}"
-  suggested_by: [topology/isolated-node]
-  ruled_out_by:
+  suggested_by:
+    - topology/isolated-node
+    - sql: SELECT node, count FROM error_stat WHERE error = 'CLUSTERDOWN' AND :symptom = 'slot-not-served'
+      source: "{node} INFO errorstats"
+      text: "errorstat_CLUSTERDOWN:count={count}; a slot may have been unassigned earlier"
+  unlikely_if:
     - sql: |
         SELECT COUNT(DISTINCT n.node) AS nodes
         FROM node AS n
@@ -26,6 +30,7 @@ slots-uncovered:
         HAVING MIN(n.state = 'answered' AND COALESCE(i.slots_assigned = 16384, 0))
       source: CLUSTER INFO
       text: "cluster_slots_assigned:16384 on {nodes:plural(node)}"
+  ruled_out_by:
     - &no_cluster
       sql: SELECT COUNT(cluster_enabled) AS nodes FROM node HAVING MAX(cluster_enabled) = 0
       source: INFO cluster

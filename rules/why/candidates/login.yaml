@@ -183,7 +183,13 @@ no-password:
     en: The server requires a password, but the application does not send one
     zh: 服务器要求密码，而应用没有发送
   confirmed_by:
-    - sql: SELECT node, count FROM error_stat WHERE error = 'NOAUTH' AND :symptom = 'no-auth' ORDER BY count DESC
+    - sql: |
+        SELECT e.node AS node, e.count AS count
+        FROM error_stat AS e
+        -- If rcdoctor lacks the password, the server rejects its first five commands, one of which is TIME.
+        LEFT JOIN command_stat AS own ON own.node = e.node AND own.command = 'time'
+        WHERE e.error = 'NOAUTH' AND :symptom = 'no-auth' AND e.count > 5 * COALESCE(own.rejected, 0)
+        ORDER BY e.count DESC
       source: "{node} INFO errorstats"
       text: "errorstat_NOAUTH:count={count}"
   suggested_by:
@@ -322,6 +328,9 @@ permission-missing:
             'sync', 'replconf') AND NOT EXISTS (SELECT 1 FROM acl_user AS u WHERE u.node = l.node AND u.user = l.user
             AND u.origin = 'live' AND l.reason = 'command' AND (u.commands = '+@all' OR ' ' || u.commands || ' ' LIKE
             '% +' || l.object || ' %'))
+            -- The denial of one command does not explain a message about another.
+            AND (:command IS NULL OR :error IS NOT 'NOPERM' OR l.reason <> 'command' OR l.object = :command
+              OR l.object LIKE :command || '|%' OR :command LIKE l.object || '|%')
         )
         SELECT r.node AS node, r.user AS user, r.reason AS reason, CAST(r.age AS INTEGER) AS ago,
           COALESCE(' (' || NULLIF(r.object, '') || ')', '') AS object,

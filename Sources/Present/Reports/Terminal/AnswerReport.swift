@@ -238,8 +238,10 @@ package struct AnswerReport {
         if cause.isImplied, let fix = cause.fix, fix.text != cause.check.text {
             parts.append((style.localized("fix"), advice(fix)))
         }
-        return parts.map { TerminalText.entry($0.label, text: $0.text, indent: 5, column: 7, width: style.width) }
-            .joined()
+        return parts.filter { !$0.text.isEmpty }.map {
+            TerminalText.entry($0.label, text: $0.text, indent: 5, column: 7, width: style.width)
+        }
+        .joined()
     }
 
     private var footer: String {
