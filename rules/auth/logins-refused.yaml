@@ -35,7 +35,8 @@ sql: |
   WHERE MAX(f.wrong - f.handshakes / 2, MIN(f.without, f.rejected) - f.others) >= 3 + f.handshakes / 4
 message: "A client cannot authenticate to {node:node}"
 cause: "{why}"
-impact: "The client's commands fail with NOAUTH. If you do not recognize the client, someone may be guessing passwords."
+impact: "The client cannot run commands that require authentication. If you do not recognize the client, someone may be
+  guessing passwords."
 words:
   why:
     wrong_masterauth: the replica's masterauth is probably wrong
@@ -148,7 +149,7 @@ cases:
             run: ACL LOG 20
     breaks: []
   wrong_password:
-    title: A client sends the wrong password
+    title: A server rejects the credentials of a client
     key: [node, client]
     subjects: { node: node, client: client }
     optional: [traffic_pattern, flow, bus_node]
@@ -180,7 +181,7 @@ cases:
         AND (l.count >= 3 OR (l.client, l.node) NOT IN (SELECT i.client, i.node FROM logged_in AS i)
           AND l.node NOT IN (SELECT r.node FROM traffic_login AS r WHERE r.is_replica = 1 AND r.outcome = l.outcome))
     message: >-
-      {client} sends the wrong password to {node:node} ({connections:plural(connection)}, first in frame
+      {node:node} rejected the user name or password of {client} ({connections:plural(connection)}, first in frame
       {first_frame}){difference}
     evidence:
       - { source: "{client} to {node:node}, {first_at}",

@@ -356,7 +356,7 @@ logins-refused:
   title: 某个客户端或未列出的从节点不断认证失败
   message: "一个客户端无法向 {node:node} 认证"
   cause: "{why}"
-  impact: 它的命令以 NOAUTH 失败；如果没有人认识这个客户端，可能是有人在猜密码。
+  impact: 该客户端无法执行需要认证的命令；如果没有人认识这个客户端，可能是有人在猜密码。
   words:
     why:
       wrong_masterauth: "它的 masterauth 很可能不对"
@@ -372,8 +372,8 @@ logins-refused:
       none: ""
       reconnected: "（重连之后；它之前认证过）"
       required_only_here: "，而它要求密码，与集群的其他节点不同"
-      accepted_elsewhere: "或用户（集群的其他节点接受两者）"
-      no_user_name: "，或者只是没有像其他客户端那样发送用户名"
+      accepted_elsewhere: "（集群的其他节点接受两者）"
+      no_user_name: "（其他客户端还发送了用户名，它可能也需要）"
   explain: "多半是应用的某个实例没有跟上密码的修改，或者它的用户只存在于部分节点，或者用 ACL SETUSER 创建后从未保存。如\
     果没有人认识这台主机，就是有人在试密码。错误计数也包括完全不发送密码的客户端。只有从节点会发送 REPLCONF，因此它被拒\
     绝就说明存在 INFO replication 未列出的从节点。ACL LOG（6.0 起）和抓包能指出是哪个客户端。手动查看：比较两次 INFO \
@@ -392,8 +392,8 @@ logins-refused:
         - 如果该用户不是被有意禁用的，启用它。
         - 通过 ACL 日志确定是哪个应用，并更正它的凭据。
     wrong_password:
-      title: 客户端使用错误的密码
-      message: "{client} 用错误的密码{difference}向 {node:node} 认证：{connections:number} 个连接，首次在第 \
+      title: 服务器拒绝了客户端的凭据
+      message: "{node:node} 拒绝了 {client} 的用户名或密码{difference}：{connections:number} 个连接，首次在第 \
         {first_frame} 帧"
       fix:
         - 比较各节点的用户和密码，使该节点与其他节点一致。

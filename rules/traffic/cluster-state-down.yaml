@@ -16,7 +16,7 @@ sql: |
     )
     AND (SELECT MAX(n.last_s) FROM bus_node AS n) - d.seconds >= :seconds
   HAVING COUNT(*) > 0
-message: "The cluster is down according to {node:node} (reported by {nodes:plural(node)} in total)"
+message: "The cluster was down according to {node:node} (reported by {nodes:plural(node)} in total)"
 impact: "A node in this state would reject requests for keys with CLUSTERDOWN. Bus messages do not show whether clients
   sent any."
 explain: |
