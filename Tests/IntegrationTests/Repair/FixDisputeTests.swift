@@ -10,7 +10,8 @@ extension RealClusters {
 
         @Test(
             "two claimants that do not know each other: the keys of both end at one owner before they meet again",
-            .tags(.long)
+            // The ban of CLUSTER FORGET ends after 60 s.
+            .tags(.exclusive)
         )
         func twoClaimants() async throws {
             try await TestCluster.with(nodes: 3, settings: ["cluster-require-full-coverage no"]) { cluster in

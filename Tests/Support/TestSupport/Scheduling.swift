@@ -13,7 +13,7 @@ package struct Scheduling: SuiteTrait, TestTrait, TestScoping {
         testCase: Test.Case?,
         performing function: @Sendable () async throws -> Void
     ) async throws {
-        await Scheduler.shared.enter(first: test.tags.contains(.long))
+        await Scheduler.shared.enter(tags: test.tags)
         let started = ContinuousClock.now
         defer {
             // The time that swift-testing prints includes the wait.
@@ -36,6 +36,8 @@ extension Trait where Self == Scheduling {
 extension Tag {
     /// It waits for half a minute or more, so it is started first.
     @Tag package static var long: Self
+    /// The test depends on a timer of the server that can't be configured, so it runs last and without other tests.
+    @Tag package static var exclusive: Self
 }
 
 /// Starts tests for as long as the host keeps up.
@@ -49,7 +51,7 @@ private actor Scheduler {
     private let limits = TestLevel.current == .quick ? 4...4 : 6...24
     private let maxLoad = 2 * Double(ProcessInfo.processInfo.activeProcessorCount) + 1
     private var running = 0
-    private var waiting: [CheckedContinuation<Void, Never>] = []
+    private var waiting: [(continuation: CheckedContinuation<Void, Never>, isExclusive: Bool)] = []
     /// Runnable threads, averaged over about a second.
     private var load = 0.0
 
@@ -62,9 +64,9 @@ private actor Scheduler {
         setrlimit(resource, &limit)
     }
 
-    func enter(first: Bool) async {
+    func enter(tags: Set<Tag>) async {
         await withCheckedContinuation { continuation in
-            waiting.insert(continuation, at: first ? 0 : waiting.count)
+            waiting.insert((continuation, tags.contains(.exclusive)), at: tags.contains(.long) ? 0 : waiting.count)
             if waiting.count == 1 { Task { await admitAll() } }
         }
     }
@@ -76,10 +78,13 @@ private actor Scheduler {
             try? await Task.sleep(for: .milliseconds(50))
             load += (Self.runnableThreads - load) / 10
             guard running < (load < maxLoad ? limits.upperBound : limits.lowerBound) else { continue }
+            guard let next = waiting.firstIndex(where: { !$0.isExclusive }) ?? (running == 0 ? 0 : nil) else {
+                continue
+            }
             running += 1
             // Its own load shows only later.
             load += 1
-            waiting.removeFirst().resume()
+            waiting.remove(at: next).continuation.resume()
         }
     }
 
