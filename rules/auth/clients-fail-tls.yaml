@@ -278,3 +278,11 @@ tests:
             text: "Error accepting a client connection: wrong version number" }
       past_failure: [{ node: "h:1", name: accept-failed }]
     expect: [{ node: "h:1", severity: null }]
+  - name: the failures have stopped only on another node
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      log_event:
+        - { node: "h:1", kind: accept-failed, recent_count: 30, age_seconds: 2,
+            text: "Error accepting a client connection: wrong version number" }
+      past_failure: [{ node: "h:2", name: accept-failed }]
+    expect: [{ node: "h:1", severity: error }]

@@ -59,3 +59,10 @@ tests:
       config: [{ node: "h:1", name: maxmemory-clients, origin: live, value: "10%" }]
       past_failure: [{ node: "h:1", name: evicted_clients }]
     expect: [{ node: "h:1", severity: warning }]
+  - name: the failures have stopped only on another node
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      info: [{ node: "h:1", field: evicted_clients, value: "50" }]
+      config: [{ node: "h:1", name: maxmemory-clients, origin: live, value: "10%" }]
+      past_failure: [{ node: "h:2", name: evicted_clients }]
+    expect: [{ node: "h:1", severity: null }]

@@ -64,3 +64,9 @@ tests:
       activity: [{ node: "h:1", query_limit_disconnections: 9 }]
       past_failure: [{ node: "h:1", name: client_query_buffer_limit_disconnections }]
     expect: [{ node: "h:1", severity: warning }]
+  - name: the failures have stopped only on another node
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      activity: [{ node: "h:1", query_limit_disconnections: 9 }]
+      past_failure: [{ node: "h:2", name: client_query_buffer_limit_disconnections }]
+    expect: [{ node: "h:1", severity: null }]

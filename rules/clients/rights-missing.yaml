@@ -224,3 +224,9 @@ tests:
       acl_log: [{ node: "h:1", reason: key, user: app, count: 90, age_seconds: 3 }]
       past_failure: [{ node: "h:1", name: key, client: app }]
     expect: [{ node: "h:1", severity: warning }]
+  - name: the failures have stopped only on another node
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      acl_log: [{ node: "h:1", reason: key, user: app, count: 90, age_seconds: 3 }]
+      past_failure: [{ node: "h:2", name: key, client: app }]
+    expect: [{ node: "h:1", severity: null }]

@@ -183,3 +183,9 @@ tests:
       log_event: [{ node: "h:1", kind: client-buffer-overflow, recent_count: 9, age_seconds: 3, text: flags=N }]
       past_failure: [{ node: "h:1", name: client-buffer-overflow }]
     expect: [{ node: "h:1", severity: warning }]
+  - name: the failures have stopped only on another node
+    given:
+      node: [{ node: "h:1", state: answered, user: default, uptime_seconds: 60 }]
+      log_event: [{ node: "h:1", kind: client-buffer-overflow, recent_count: 9, age_seconds: 3, text: flags=N }]
+      past_failure: [{ node: "h:2", name: client-buffer-overflow }]
+    expect: [{ node: "h:1", severity: null }]

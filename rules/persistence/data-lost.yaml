@@ -283,6 +283,18 @@ tests:
       memory: [{ node: "h:2", used_bytes: 1000000, peak_bytes: 9000000 }]
       persistence: [{ node: "h:1", aof_enabled: 0 }]
     expect: [{ node: "h:1" }]
+  - name: an empty replica proves nothing if its master has keys, or is a cluster node without slots
+    given:
+      node:
+        - { node: "h:1", state: answered, cluster_enabled: 0, keys: 5, uptime_seconds: 9 }
+        - { node: "h:2", state: answered, cluster_enabled: 0, keys: 0, uptime_seconds: 900 }
+        - { node: "h:3", state: answered, cluster_enabled: 1, keys: 0, uptime_seconds: 9 }
+        - { node: "h:4", state: answered, cluster_enabled: 1, keys: 0, uptime_seconds: 900 }
+      member: [{ node: "h:2", role: replica, master: "h:1" }, { node: "h:4", role: replica, master: "h:3" }]
+      memory:
+        - { node: "h:2", used_bytes: 1000000, peak_bytes: 9000000 }
+        - { node: "h:4", used_bytes: 1000000, peak_bytes: 9000000 }
+    expect: []
   - name: one hash tag for all keys
     given:
       shard:

@@ -45,6 +45,13 @@ import Testing
         #expect(run.exit == 0 && run.text.isEmpty, "\(run.text)")
     }
 
+    @Test("a known vulnerability is not part of the plan")
+    func vulnerability() async throws {
+        let recorded = try await #require(RecordedCase.all["healthy-sentinel-failover"]).value.examination
+        #expect(recorded.diagnosis.findings.map(\.rule.id).contains("auth/known-cve-version"))
+        #expect(!RepairPlanner.plan(recorded).advice.map(\.rule).contains("auth/known-cve-version"))
+    }
+
     private static func placeholders(in command: String) -> [String] {
         let usual = ["HOST", "NODE", "BYTES", "VALUE", "FILE", "DIR", "PID", "NAME", "REPLICA", "SLOT", "PASSWORD"]
         return command.split { !$0.isLetter && $0 != "_" }.map(String.init).filter {
