@@ -32,7 +32,9 @@ package struct Examination: Sendable {
     /// The snapshot that was re-evaluated instead of a live scan.
     package let snapshot: Snapshot?
     /// Whether some inputs were temporary copies, which a repair cannot edit.
-    package var hasTemporaryInputs = false
+    package var hasTemporaryInputs: Bool { !temporaryInputs.isEmpty }
+    /// The names under which reports show those inputs; no file has such a path.
+    package var temporaryInputs: Set<String> = []
     /// The index in `sample.nodes` of each node that responded, by name.
     package let nodeIndices: [NodeName: Int]
     /// Key counts by node name and slot, for the slots that were counted.
@@ -122,6 +124,6 @@ package struct Examination: Sendable {
             seconds: (sources.access.clock.now - sources.startInstant) / .seconds(1),
             snapshot: sources.snapshot
         )
-        hasTemporaryInputs = sources.inputs?.copies.isEmpty == false
+        temporaryInputs = Set(sources.inputs?.copies.map(\.value) ?? [])
     }
 }

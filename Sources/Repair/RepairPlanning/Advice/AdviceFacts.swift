@@ -21,6 +21,8 @@ struct AdviceFacts {
     private var rows: [NodeName: Row] = [:]
     /// The rows of `sentinel_monitor`, if only files were examined.
     private var monitors: [Row] = []
+    /// The nodes whose host is named after a directory or a file, because their config has no address.
+    private var namedAfterFiles: Set<String> = []
 
     init(_ examination: Examination, language: Language? = nil) {
         self.examination = examination
@@ -36,6 +38,11 @@ struct AdviceFacts {
             rows[node] = row
             if self[node, "state"] == "answered", self[node, "origin"] != "predicted" { running.append(node) }
         }
+        guard isOffline else { return }
+        namedAfterFiles =
+            withWarningOnFailure("the hosts of the config files could not be added to the advice") {
+                try examination.store.read { try String.fetchSet($0, sql: Self.namedAfterFilesQuery) }
+            } ?? []
         guard examination.kind == .files else { return }
         monitors =
             withWarningOnFailure("the Sentinels could not be added to the advice") {
@@ -69,9 +76,37 @@ struct AdviceFacts {
         }
     }
 
-    /// Nil for a placeholder, and for a name that was made up for a server in pasted text.
-    func endpoint(of node: NodeName?) -> Endpoint? {
-        node.flatMap(\.endpoint).flatMap { Endpoint.isPlaceholder($0.host) ? nil : $0 }
+    /// Whether only files or pasted text were examined.
+    var isOffline: Bool { [.files, .pasted].contains(examination.kind) && !examination.targets.isEmpty }
+
+    /// Whether the name of a node only identifies it within the report, so that no command may use it as an address.
+    func lacksAddress(_ node: NodeName) -> Bool {
+        if examination.kind == .live, rows[node] != nil { return false }
+        guard let endpoint = node.endpoint else {
+            let isVariable = node.text.hasPrefix("$")
+            return !isVariable && (isOffline || Endpoint.isPlaceholder(node.text))
+        }
+        // Servers with the same address in different deployments have a suffix such as #2.
+        return Endpoint.isPlaceholder(endpoint.host) || endpoint.host.contains("#")
+            || isOffline && Endpoint.unmaskedHost(endpoint.host) == nil
+            || !endpoint.hostIsAddress && namedAfterFiles.contains(node.text)
+    }
+
+    /// Whether a path refers to pasted text or into an archive, so that no command can open it.
+    func isTemporary(path: String) -> Bool {
+        path.hasPrefix(InputFact.standardInput)
+            || examination.temporaryInputs.contains { path == $0 || path.hasPrefix($0 + "/") }
+    }
+
+    /// The address of a node; nil if commands can't use its name.
+    func endpoint(of node: NodeName?) -> Endpoint? { node.flatMap { lacksAddress($0) ? nil : $0.endpoint } }
+
+    /// The host to which a remote shell connects for a node or a host name; nil if it is not known.
+    func shellHost(of node: NodeName?) -> Endpoint? {
+        guard let node, !lacksAddress(node) else { return nil }
+        let host = node.endpoint ?? (node.text.contains(":") ? nil : Endpoint(host: node.text, port: 0))
+        // In pasted text, a name usually is that of a pod or a container.
+        return isOffline && host?.hostIsAddress == false && host?.isOnlyLocal == false ? nil : host
     }
 
     /// `valkey` or `redis`; an unreachable node is assumed to match the others.
@@ -138,6 +173,12 @@ struct AdviceFacts {
         JOIN config_file AS f ON coalesce(f.deployment, '') = m.deployment
         LEFT JOIN member AS r ON r.node = f.node
         ORDER BY m.master = coalesce(r.master, f.node) DESC, m.node
+        """
+
+    private static let namedAfterFilesQuery = """
+        SELECT f.node FROM config_file AS f WHERE f.in_container IS NOT 1 AND NOT EXISTS (
+            SELECT 1 FROM config AS c WHERE instr(' ' || c.value || ' ', ' ' || f.host || ' ')
+                AND c.name IN ('bind', 'cluster-announce-ip', 'replicaof', 'slaveof'))
         """
 
     private static let captureQuery = "SELECT node, id FROM bus_node GROUP BY node ORDER BY max(last_frame) DESC"

@@ -17,7 +17,8 @@ struct AdviceResolver {
     func instructions(for steps: [AdviceStep]) -> [Instruction] {
         steps.indices.filter { !steps[$0].text.english.isEmpty && applies(steps[$0]) }.compactMap { index in
             let sequence = [steps[index]] + steps[(index + 1)...].prefix { $0.text.english.isEmpty }.filter(applies)
-            let actions = sequence.filter { $0.kind != nil }.map(action)
+            let actions =
+                sequence.contains(where: opensTemporaryFile) ? [] : sequence.filter { $0.kind != nil }.map(action)
             guard !actions.contains(nil), let text = text(of: steps[index]) else { return nil }
             var instruction = Instruction(text, actions: actions.compactMap(\.self))
             if steps[index].isPlainText { instruction.risk = .unchecked }
@@ -42,6 +43,13 @@ struct AdviceResolver {
             let accepted = condition.values.map { $0.lowercased() }
             return (accepted.isEmpty ? !["", "0"].contains(value) : accepted.contains(value)) != condition.isNegated
         }
+    }
+
+    private func opensTemporaryFile(_ step: AdviceStep) -> Bool {
+        guard facts.isOffline || facts.examination.hasTemporaryInputs, step.kind == .shell || step.kind == .rcdoctor
+        else { return false }
+        let columns = step.arguments.flatMap { (try? Template($0).columns) ?? [] }
+        return columns.compactMap(value).contains(where: facts.isTemporary)
     }
 
     private func text(of step: AdviceStep) -> String? {
@@ -95,13 +103,13 @@ struct AdviceResolver {
 
     /// The value of a placeholder in an action, or the variable that stands for it; nil if the step does not apply.
     private func argument(for name: String) -> String? {
-
+        let reference = AdviceReference(name)
+        let isNode = reference.properties.last.map(Self.relations.contains) ?? Self.nodeColumns.contains(name)
         if let value = value(of: name), ShellLine.accepts(value), !value.contains(NodeID.unknownDigits) {
             // Facts call a member without an address "node 8d8963ad", and commands take the ID alone.
             if let id = NodeName(value).shortID { return id }
-            return Endpoint(value).map { Endpoint.isPlaceholder($0.host) } == true ? Self.anyNode.text : value
+            return replacingUnusableNames(in: value, areNodes: isNode || Self.peerColumns.contains(name))
         }
-        let reference = AdviceReference(name)
         if finding != nil, reference.needsColumn, row[reference.column]?.isNull != false { return nil }
         let relation = reference.properties.firstIndex(where: Self.relations.contains)
         if let relation, finding != nil, facts.examination.kind == .live, !facts.running.isEmpty,
@@ -109,8 +117,16 @@ struct AdviceResolver {
         {
             return nil
         }
-        let isNode = reference.properties.last.map(Self.relations.contains) ?? Self.nodeColumns.contains(name)
         return isNode ? Self.anyNode.text : ShellLine.variable(name.uppercased().replacing(".", with: "_"))
+    }
+
+    /// Replaces the names in a value or a list that are not addresses with `HOST:PORT`.
+    private func replacingUnusableNames(in value: String, areNodes: Bool) -> String {
+        let names = Self.items(in: value).map { NodeName($0) }
+        guard areNodes || names.allSatisfy({ $0.endpoint != nil && !$0.text.contains("/") }),
+            names.contains(where: facts.lacksAddress)
+        else { return value }
+        return names.map { facts.lacksAddress($0) ? Self.anyNode : $0 }.withoutDuplicates.joined(separator: " ")
     }
 
     private func value(of name: String) -> String? {
@@ -125,6 +141,7 @@ struct AdviceResolver {
 
     static let anyNode = NodeName("HOST:PORT")
     private static let nodeColumns = ["node", "seed", "owner", "address"]
+    private static let peerColumns = ["master", "replica", "other", "peer", "sentinel", "nodes"]
     private static let relations: [AdviceReference.Property] = [
         .master, .replica, .peer, .shard, .servers, .masters, .sentinels, .seed,
     ]

@@ -237,6 +237,11 @@ struct CommandRenderer {
             }
         case .stop, .status, .restart: break
         }
+        if !hasUnit, let node, facts.isOffline, facts.shellHost(of: node) == nil, !node.text.hasPrefix("$") {
+            // Nothing shows where the server runs, or what starts it.
+            isIncomplete = isIncomplete || operation == .stop
+            return
+        }
         if !hasUnit {
             notes.append(
                 language.localized(
@@ -362,9 +367,7 @@ struct CommandRenderer {
         switch (place, facts.anyContainer) {
         case (.local, _): commands.append(line)
         case (_, nil):
-            let endpoint =
-                facts.endpoint(of: node)
-                ?? node.flatMap { $0.text.contains(":") ? nil : Endpoint(host: $0.text, port: 0) }
+            let endpoint = facts.shellHost(of: node)
             let isHere =
                 facts.examination.kind == .files
                 || node.map(hosts.localNodes.contains) == true && !connection.hostOptions.contains("--via")

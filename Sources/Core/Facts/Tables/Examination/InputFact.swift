@@ -3,7 +3,7 @@ package struct InputFact: Fact {
     /// Path as shown to the user.
     package var path: String
     /// snapshot, capture, archive, rdb, aof, config, sentinel_config, nodes_conf, acl, log, paste, compose, manifest,
-    /// script, unit, template, spare or unknown.
+    /// script, unit, template, spare, text (lines of pasted text that were not read) or unknown.
     package var kind: String
     /// A summary of its contents, or why it was not recognized.
     package var detail: String?
@@ -15,4 +15,8 @@ package struct InputFact: Fact {
 extension InputFact {
     /// The name of the text that was passed to `why`; the source of evidence from that text begins with it.
     package static let messageName = "the pasted message"
+    /// The name of the input `-`.
+    package static let standardInput = "standard input"
+    /// The kind of lines that were not read; prose has no `skipped`, because it leaves the result complete.
+    package static let textKind = "text"
 }
