@@ -35,3 +35,12 @@ tests:
       collection: [{ node: a, collector: connect, status: not_asked }]
       log_event: [{ node: a, kind: last-word, since_start: 1, text: x }]
     expect: []
+  - name: a stopped Sentinel has rejected a host name
+    given:
+      stopped_server: [{ node: "s:1" }]
+      log_event: [{ node: "s:1", kind: refused-directive, since_start: 1, text: "Can't resolve instance hostname" }]
+    expect: [{ case: host_name }]
+  - name: a Sentinel rejects a host name in a pasted log
+    given:
+      reported_fault: [{ node: "s:1", kind: exits, text: "Can't resolve instance hostname" }]
+    expect: [{ case: host_name }]

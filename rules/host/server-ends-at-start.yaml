@@ -31,6 +31,7 @@ sql: |
     CASE WHEN s.taken_for IS NOT NULL THEN 'port_used_by_connection' WHEN s.taken_by IS NOT NULL THEN 'port_used'
       WHEN e.text LIKE '%assign requested address%' THEN 'address_missing'
       WHEN e.text LIKE '%unix socket%' THEN 'unixsocket' WHEN e.text LIKE '%Background Jobs%' THEN 'no_threads'
+      WHEN e.text LIKE '%resolve instance hostname%' THEN 'host_name'
       WHEN e.kind IN ('rdb-corrupt', 'aof-corrupt') THEN 'file_permissions'
       WHEN e.ran AND e.kind IN ('nodes-conf-unwritable', 'disk-full', 'last-word') THEN 'while_running' END AS "case"
   FROM dead AS d
@@ -133,7 +134,8 @@ cases:
   reported:
     sql: |
       SELECT r.node AS node, r.source AS source, r.text AS text,
-        IIF(r.text LIKE '%Background Jobs%', 'no_threads', 'reported') AS "case"
+        CASE WHEN r.text LIKE '%Background Jobs%' THEN 'no_threads'
+          WHEN r.text LIKE '%resolve instance hostname%' THEN 'host_name' ELSE 'reported' END AS "case"
       FROM reported_fault AS r WHERE r.kind = 'exits'
     message: '{node:node} exited with the log message "{text}"'
     evidence: [{ source: "{source}", text: "{text}" }]
@@ -143,6 +145,17 @@ cases:
               older server may be unable to read a file from a newer version.
           - text: Then start the server.
             server: start
+  # Since 6.2, a Sentinel prints the same error for a name that it does not look up and for one that does not resolve.
+  host_name:
+    message: '{node:node} exited with the log message "{text}"'
+    cause: "resolve-hostnames is not enabled, or the host name does not resolve"
+    evidence: [{ source: "{node:node} log", text: "{text}" }]
+    fix:
+      - advice:
+          - text: Allow host names in the Sentinel's config file, or use an IP address.
+            config: sentinel resolve-hostnames yes
+          - text: If the file already has this line, make sure that the name resolves before the Sentinel starts. The
+              name of a container or pod usually resolves only while it runs.
   no_threads:
     message: "{node:node} exited because it could not create a thread"
     evidence: [{ source: "{node:node} log", text: "{text}" }]

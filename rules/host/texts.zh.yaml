@@ -206,6 +206,12 @@ server-ends-at-start:
       fix:
         - 排除消息中的错误。如果涉及数据文件，请先备份；读取该文件可能需要写入它的服务器版本或更高版本。
         - 然后启动服务器。
+    host_name:
+      message: "{node:node} 自行退出；最后的消息：{text}"
+      cause: 没有启用 resolve-hostnames，或者该主机名无法解析
+      fix:
+        - 在 Sentinel 的配置文件中允许使用主机名，或者改用 IP 地址。
+        - 如果文件中已有这一行，请确保 Sentinel 启动之前该名字可以解析。容器或 Pod 的名字通常只在它运行时才能解析。
     no_threads:
       message: "{node:node} 因无法创建线程而自行退出"
       fix:

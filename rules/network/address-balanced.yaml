@@ -37,6 +37,7 @@ cases:
     impact: "Keys written on one connection may be missing on the next."
   name:
     title: A host name resolves to several independent masters
+    severity: warning
     key: [name]
     optional: [sentinel_master, sentinel_replica]
     sql: |

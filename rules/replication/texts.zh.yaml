@@ -709,3 +709,15 @@ master-port-tls-mismatch:
     standalone:
       fix:
         - 让从节点连接端口 {right_port}。如有 Sentinel，它们也必须监控该端口，并设置 tls-replication {tls}。
+unrelated-masters:
+  title: 同一个工作负载的多个 Pod 是互不相关的主节点
+  message: "工作负载“{workload}”运行着 {masters:number} 个主节点，它们之间没有复制关系"
+  impact: 如果客户端通过同一个 Service 访问这些 Pod，一个连接写入的键在下一个连接上可能读不到。
+  explain: "StatefulSet 或 Deployment 的副本是 Pod 的副本，而不是主节点的从节点。没有 replicaof 或集群模式时，每台服务器都以主节点启动，\
+    各有自己的数据，而 Service 会把连接分散到所有服务器上。手动查看：不止一个 Pod 的 INFO replication 显示 role:master。"
+  fix:
+    - 如果这些 Pod 应当有相同的数据，请先备份每个主节点。服务器成为从节点时会丢失自己的数据。
+    - 然后只运行一个 Pod，或者让其余 Pod 以 replicaof 启动，并且只向主节点写入。
+  cases:
+    manifest:
+      message: "工作负载“{workload}”会启动 {masters:number} 个主节点，它们之间没有复制关系"

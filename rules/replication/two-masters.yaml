@@ -60,7 +60,7 @@ explain: |
   To check manually: in INFO replication, master_replid2 of the new master equals master_replid of the old master.
 breaks: [routing]
 explains: [sentinel/masters-differ, sentinel/no-replica-to-promote, traffic/dangerous-command, traffic/keys-missing,
-  network/address-balanced]
+  network/address-balanced, replication/unrelated-masters]
 evidence:
   - { node: master, info: role }
   - { node: other, info: role }

@@ -144,3 +144,7 @@ tests:
         - { origin: "s:1", target: "g:2", purpose: sentinel_server, variant: running,
             name: cart, result: accepted, failing: 0 }
     expect: [{ name: main, rejected: 1 }]
+  - name: the reply to SENTINEL FAILOVER
+    given:
+      reported_fault: [{ node: "s:1", kind: sentinel-failover-aborted, count: 1, text: NOGOODSLAVE }]
+    expect: [{ case: reported, why: no_replica }]

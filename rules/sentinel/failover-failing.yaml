@@ -145,7 +145,8 @@ cases:
     subjects: { node: node, master: shard }
     sql: |
       SELECT r.node AS node, r.peer AS master, r.count AS count, r.source AS source, r.text AS text,
-        CASE WHEN r.text LIKE '%no-good-slave%' THEN 'no_replica' WHEN r.text LIKE '%slave-timeout%' THEN 'not_promoted'
+        CASE WHEN replace(r.text, '-', '') LIKE '%nogoodslave%' THEN 'no_replica'
+          WHEN r.text LIKE '%slave-timeout%' THEN 'not_promoted'
           WHEN r.text LIKE '%not-elected%' THEN 'not_elected' ELSE 'unknown' END AS why
       FROM reported_fault AS r WHERE r.kind = 'sentinel-failover-aborted'
     message: "The Sentinel {node:node} aborted {count:plural(failover attempt)}: {why}"

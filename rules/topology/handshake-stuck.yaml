@@ -5,8 +5,10 @@ key: [address]
 subjects: [address]
 confirm: 2s
 sql: |
-  SELECT b.subject AS address, SUM(b.observers) AS observers
+  SELECT b.subject AS address, SUM(b.observers) AS observers, b.handshake_port AS tried,
+    MAX(n.bus_port) AS announced, IIF(n.node IS NULL, NULL, 'wrong_port') AS "case"
   FROM node_view AS b
+  LEFT JOIN node AS n ON n.node = b.subject AND n.bus_port <> b.handshake_port
   WHERE b.health = 'handshake'
   GROUP BY b.subject
 message: "{observers:plural(node)} cannot complete the cluster handshake with {address}"
@@ -43,6 +45,21 @@ fix:
       - text: If the node should not join, stop it and any script or controller that keeps sending CLUSTER MEET for it.
           The handshake expires after cluster-node-timeout.
 cases:
+  wrong_port:
+    title: A cluster handshake uses the wrong bus port
+    symptom_of: []
+    subjects: { address: about }
+    explains: [slots/slot-uncovered, topology/cluster-not-formed, topology/isolated-node]
+    message: "The handshake with {address} goes to bus port {tried}, but that node announces bus port {announced}"
+    evidence:
+      - { source: "CLUSTER NODES of {observers:plural(node)}", text: "{address}@{tried} handshake" }
+      - { source: "CLUSTER NODES of {address}", text: "{address}@{announced} myself" }
+    fix:
+      - advice:
+          - text: Repeat CLUSTER MEET with the bus port as its third argument. Set MEETING_NODE to the address of the
+              node that began the handshake.
+            on: MEETING_NODE
+            run: CLUSTER MEET {address.host} {address.port} {announced}
   capture:
     subjects: { address: node, reporter: about }
     parameters:
@@ -96,6 +113,13 @@ tests:
         - { subject: "h:9999", health: handshake, observers: 2 }
         - { subject: "h:9001", health: ok, observers: 5 }
     expect: [{ address: "h:9999", observers: 3 }]
+  - name: one handshake goes to the default bus port of a node that has another
+    given:
+      node: [{ node: "h:1", bus_port: 2 }, { node: "h:3", bus_port: 10003 }]
+      node_view:
+        - { subject: "h:1", health: handshake, observers: 1, handshake_port: 10001 }
+        - { subject: "h:3", health: handshake, observers: 1, handshake_port: 10003 }
+    expect: [{ case: wrong_port, address: "h:1", tried: 10001, announced: 2 }, { address: "h:3", case: null }]
   - name: all handshakes are complete
     given:
       node_view: [{ subject: "h:9001", health: ok, observers: 5 }]

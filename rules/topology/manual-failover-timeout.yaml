@@ -7,7 +7,7 @@ sql: |
   SELECT e.node AS node, e.count AS count, e.last_at AS last_at, e.text AS text, e.file AS log,
     (SELECT m.role FROM member AS m WHERE m.node = e.node) AS role
   FROM log_event AS e
-  WHERE e.kind = 'manual-failover-timeout' AND e.since_start = 1 AND COALESCE(e.age_seconds, 0) < 86400
+  WHERE e.kind = 'manual-failover-timeout' AND e.since_start IS NOT 0 AND COALESCE(e.age_seconds, 0) < 86400
     AND NOT EXISTS (
       SELECT 1 FROM log_event AS w
       WHERE w.file = e.file AND w.last_at > e.last_at AND w.kind IN ('election-won', 'became-replica', 'takeover')

@@ -26,3 +26,10 @@ tests:
         - { node: "a:1", collector: host, detail: Connection refused }
         - { node: "b:1", collector: host, detail: Connection refused }
     expect: [{ node: "a:1", hint: none }, { node: "b:1", hint: no_ssh }]
+  - name: a cluster check misses a node and some slots, and another check only a node
+    given:
+      reported_fault:
+        - { node: "h:1", kind: slots-uncovered, source: a }
+        - { node: "h:2", kind: node-unreachable, source: a }
+        - { node: "h:3", kind: node-unreachable, source: b }
+    expect: [{ case: missed_by_check, node: "h:2", reporter: "h:1" }, { case: suspected, node: "h:3" }]

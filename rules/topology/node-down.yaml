@@ -127,8 +127,12 @@ cases:
     severity: warning
     subjects: [node]
     sql: |
-      SELECT r.node AS node, r.source AS source, r.text AS text
-      FROM reported_fault AS r WHERE r.kind IN ('node-suspected', 'node-unreachable')
+      SELECT r.node AS node, r.source AS source, r.text AS text, u.node AS reporter,
+        IIF(u.node IS NULL, 'suspected', 'missed_by_check') AS "case"
+      FROM reported_fault AS r
+      -- redis-cli --cluster counts only the slots of the nodes that it reaches.
+      LEFT JOIN reported_fault AS u ON u.kind = 'slots-uncovered' AND u.source = r.source
+      WHERE r.kind IN ('node-suspected', 'node-unreachable')
     message: "{node:node} is reported as unreachable by one node or client. The input does not show whether other nodes
       can reach it"
     impact: "The node will be marked as failed if a majority of the masters cannot reach it."
@@ -137,6 +141,22 @@ cases:
       - advice:
           - text: Scan the node to see whether it is stopped, frozen or unreachable at this address.
             rcdoctor: scan {node}
+  missed_by_check:
+    client_effect: none
+    title: A cluster check can't reach a node
+    severity: error
+    subjects: { node: about }
+    breaks: []
+    symptom_of: []
+    explains: [slots/slot-uncovered]
+    message: "{node:node} is unreachable for redis-cli --cluster, and the reachable nodes do not own all slots"
+    impact: "Clients that can't reach the node can't use any slots that it owns."
+    evidence: [{ source: "{source}", text: "{text}" }]
+    fix:
+      - advice:
+          - text: Scan the cluster to see whether the node is stopped or has a new address. Don't assign the missing
+              slots to other masters, because that would hide their keys.
+            rcdoctor: scan {reporter}
 tests:
   - name: killed, the failover has not happened yet
     given:

@@ -259,6 +259,11 @@ handshake-stuck:
   cases:
     capture:
       message: "{reporter:node} 说 {address} 处于握手状态已有 {seconds:duration}：首次在第 {first_frame} 帧"
+    wrong_port:
+      title: 集群握手使用了错误的总线端口
+      message: "与 {address} 的握手连接的是总线端口 {tried}，但该节点通告的是 {announced}"
+      fix:
+        - 在发起握手的节点上重新执行 CLUSTER MEET，并把总线端口作为第三个参数。MEETING_NODE 是该节点的地址。
     meet:
       title: CLUSTER MEET 的地址上没有节点
       message: "CLUSTER MEET 之后，{node:node} 无法连接集群总线端口 {server:node}（尝试了 {count:number} 次，\
@@ -534,6 +539,12 @@ node-down:
         - 扫描该节点，确认它是已停止、已卡住，还是无法通过此地址访问。
         - "如果该节点已停止且有从节点，请等故障转移完成后再启动它，因为从节点会复制它加载的任何数据。启动时使用原来的 \
           nodes.conf 和数据文件。"
+    missed_by_check:
+      title: 集群检查无法连接某个节点
+      message: "redis-cli --cluster 无法连接 {node:node}，而可以连接的节点没有持有全部的槽"
+      impact: 无法连接该节点的客户端不能使用它持有的槽。
+      fix:
+        - 扫描集群，确认该节点是已停止还是换了地址。不要把缺少的槽分配给其他主节点，否则其中的键将无法访问。
     suspected:
       title: 节点疑似下线
       message: "有一处无法连接 {node:node}；其他节点能否连接它尚不清楚"

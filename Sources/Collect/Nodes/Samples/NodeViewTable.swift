@@ -14,6 +14,7 @@ struct NodeViewTable {
         var configEpoch: Int64
         var slots: SlotSet
         var own: Bool
+        var handshakePort: Int?
     }
 
     /// A node view and the observers that share it.
@@ -71,7 +72,8 @@ struct NodeViewTable {
             masterID: line.masterID,
             configEpoch: line.configEpoch,
             slots: line.slots,
-            own: line.isMyself
+            own: line.isMyself,
+            handshakePort: line.flags.contains(.handshake) ? line.busPort : nil
         )
         if let place = places[nodeView] { return place }
         places[nodeView] = entries.count
@@ -127,7 +129,8 @@ struct NodeViewTable {
             slots: nodeView.slots.description,
             observers: observers,
             isConsensus: isConsensus,
-            own: nodeView.own
+            own: nodeView.own,
+            handshakePort: nodeView.handshakePort
         )
     }
 }

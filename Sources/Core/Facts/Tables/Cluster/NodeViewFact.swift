@@ -28,4 +28,6 @@ package struct NodeViewFact: Fact {
     package var isConsensus: Bool
     /// 1 if it is the node's own view of itself.
     package var own: Bool
+    /// For a handshake, the cluster bus port to which the observers connect.
+    package var handshakePort: Int?
 }

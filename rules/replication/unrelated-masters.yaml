@@ -1,0 +1,88 @@
+title: The pods of one workload are independent masters
+severity: warning
+applies: ">=3.0"
+for: replication
+key: [workload, node]
+subjects: [node]
+confirm: 2s
+optional: [pod]
+sql: |
+  SELECT p.workload AS workload, MIN(p.node) AS node, COUNT(*) AS masters, GROUP_CONCAT(p.pod, ', ') AS pods
+  FROM replication AS r
+  JOIN node AS n ON n.node = r.node
+  JOIN pod AS p ON p.node = r.node
+  -- Pasted text may not show the cluster mode. Masters with replicas are then probably the shards of a cluster.
+  WHERE r.role = 'master' AND p.workload IS NOT NULL AND COALESCE(n.cluster_enabled, r.replicas, 0) = 0
+  GROUP BY p.namespace, p.workload, p.container
+  HAVING COUNT(DISTINCT p.pod) > 1
+message: 'The workload "{workload}" runs {masters:number} masters that do not replicate from each other'
+impact: "If clients reach these pods through one Service, keys written on one connection may be missing on the next."
+explain: |
+  The replicas of a StatefulSet or a Deployment are copies of a pod, not replicas of a master. Without replicaof or
+  cluster mode, each server starts as a master with its own dataset, and a Service spreads connections over all of them.
+  To check manually: INFO replication shows role:master in more than one pod.
+breaks: [routing]
+evidence:
+  - { source: "INFO replication", text: "role:master on {pods}" }
+falsepositives:
+  - "Clients address each pod by its own name, and shard the keys themselves."
+  - "The pods are the masters of a cluster, and the pasted text does not show the cluster mode."
+references: ["https://redis.io/docs/latest/operate/oss_and_stack/management/replication/"]
+fix:
+  - advice:
+      - text: If the pods should have the same data, back up each master first. A server loses its dataset when it
+          becomes a replica.
+      - text: Then run a single pod, or start all pods but one with replicaof and send writes only to the master.
+cases:
+  manifest:
+    sql: |
+      SELECT c.workload AS workload, MIN(c.node) AS node, COUNT(*) AS masters, c.source AS source
+      FROM container AS c
+      WHERE c.platform = 'kubernetes' AND c.cluster_enabled = 0 AND c.replicated = 0
+      GROUP BY c.source, c.workload, c.port
+      HAVING COUNT(*) > 1
+    message: 'The workload "{workload}" starts {masters:number} masters that do not replicate from each other'
+    evidence: [{ source: "{source}", text: "{masters} pods without replicaof or cluster-enabled" }]
+tests:
+  - name: two masters and a replica in one StatefulSet, and a master in another
+    given:
+      node:
+        - { node: "a:1", cluster_enabled: 0 }
+        - { node: "b:1" }
+        - { node: "c:1", cluster_enabled: 0 }
+        - { node: "d:1", cluster_enabled: 0 }
+      replication:
+        - { node: "a:1", role: master, replicas: 1 }
+        - { node: "b:1", role: master }
+        - { node: "c:1", role: replica }
+        - { node: "d:1", role: master }
+      pod:
+        - { node: "a:1", pod: kv-0, workload: kv }
+        - { node: "b:1", pod: kv-1, workload: kv }
+        - { node: "c:1", pod: kv-2, workload: kv }
+        - { node: "d:1", pod: queue-0, workload: queue }
+    expect: [{ workload: kv, node: "a:1", masters: 2 }]
+  - name: pods without a workload, and masters that may be shards
+    given:
+      node: [{ node: "a:1" }, { node: "b:1" }, { node: "c:1" }, { node: "d:1" }]
+      replication:
+        - { node: "a:1", role: master }
+        - { node: "b:1", role: master }
+        - { node: "c:1", role: master, replicas: 1 }
+        - { node: "d:1", role: master, replicas: 1 }
+      pod:
+        - { node: "a:1", pod: cache }
+        - { node: "b:1", pod: queue }
+        - { node: "c:1", pod: kv-0, workload: kv }
+        - { node: "d:1", pod: kv-1, workload: kv }
+    expect: []
+  - name: of the pods in manifests, only the standalone servers count
+    given:
+      container:
+        - { node: "a:1", workload: kv, platform: kubernetes, cluster_enabled: 0, replicated: 0 }
+        - { node: "b:1", workload: kv, platform: kubernetes, cluster_enabled: 0, replicated: 0 }
+        - { node: "c:1", workload: kv, platform: kubernetes, cluster_enabled: 0, replicated: 1 }
+        - { node: "d:1", workload: kv, platform: kubernetes, replicated: 0 }
+        - { node: "e:1", workload: kv, platform: docker, cluster_enabled: 0, replicated: 0 }
+        - { node: "f:1", workload: queue, platform: kubernetes, cluster_enabled: 0, replicated: 0 }
+    expect: [{ case: manifest, workload: kv, masters: 2 }]
