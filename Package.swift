@@ -554,12 +554,13 @@ let package = Package(
             name: "IntegrationTests",
             dependencies: [
                 "ClusterModel", "CommandSupport", "Diagnosis", "Examination", "Facts", "HTTP", "History", "Hosts",
-                "Lab", "Localization", "Nodes", "Platform", "RESP", "Reports", "RuleFormat", "RuleLoading",
+                "Lab", "Localization", "Nodes", "PastedText", "Platform", "RESP", "Reports", "RuleFormat",
+                "RuleLoading",
                 "SampleCluster", "ServerConnection", "TestSupport", "Watch",
                 .product(name: "GRDB", package: "GRDB.swift"),
                 // Indirect
                 "Capture", "ClusterBus", "Commands", "ConfigFiles", "Deployments", "Derivations", "HostAccess",
-                "Keyspace", "MCP", "PastedText", "RepairExecution", "RepairPlanning", "Replication", "RuleCompiler",
+                "Keyspace", "MCP", "RepairExecution", "RepairPlanning", "Replication", "RuleCompiler",
                 "Rules", "StockRules", "Symptoms",
                 // Only linked
                 .target(name: "CTestSetup"),

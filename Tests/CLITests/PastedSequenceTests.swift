@@ -36,10 +36,17 @@ import Testing
             ("log-sentinel-name-gone-no-good-replica", "network/hostname-unresolvable", "kv-0.kv"),
             ("log-replica-accepted-then-closed", "replication/replication-link-down", "5 attempts"),
             ("log-replica-of-itself", "replication/masters-follow-each-other", "of itself"),
-            ("log-nodes-conf-lost-keys-kept", "topology/node-identity-lost", "0.txt:7101"),
+            ("log-nodes-conf-lost-keys-kept", "topology/node-identity-lost", "unnamed-server:7101"),
             ("log-config-file-missing", "host/server-ends-at-start", "config file '/settings/store.conf'"),
             ("nodes-master-noaddr-not-failed", "network/address-lost", "5461-10922"),
             ("operator-json-node-not-empty", "slots/slot-already-busy", "kv-1.kv:6379"),
+            ("log-sentinel-refuses-host-name", "host/server-ends-at-start", "resolve-hostnames"),
+            ("nodes-handshake-at-default-bus-port", "topology/handshake-stuck", "4102"),
+            ("log-one-line-manual-timeout", "topology/manual-failover-timeout", "timed out"),
+            ("sentinel-monitor-lines-differ", "sentinel/masters-differ", "orders"),
+            ("info-healthy-then-sentinel-error", "sentinel/failover-failing", "10.61.0.13:26379"),
+            ("info-every-pod-its-own-master", "replication/unrelated-masters", "3 masters"),
+            ("rebalance-six-hosts-unreachable", "topology/node-down", "10.61.0.14:6379"),
         ]
     )
     func cause(_ name: String, rule: String, expectedText: String) async throws {

@@ -71,7 +71,7 @@ import Testing
         let old = try ProjectDirectory.text("fixtures/pastes/log-replica-accepted-then-closed.txt")
         let new = "1:S 03 Mar 2026 09:00:06.000 * PRIMARY <-> REPLICA sync: Finished with success"
         #expect(try await findings(in: ["kv.log.1": old, "kv.log": new]).isEmpty)
-        #expect(try await findings(in: ["other.log": old, "kv.log": new]).map(\.nodes.first) == ["other.log"])
+        #expect(try await findings(in: ["other.log": old, "kv.log": new]).map(\.nodes.first) == ["server-of-other"])
     }
 
     @Test(

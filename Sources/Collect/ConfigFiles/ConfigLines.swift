@@ -37,6 +37,8 @@ package struct ConfigLines: Sendable {
     private(set) var isReadable = false
     /// Whether a source outside the examined files may add or change settings.
     package var isPartial = false
+    /// Whether the file is pasted text from which lines or values may have been left out.
+    private(set) var isExcerpt = false
     /// Which part of the files could not be examined, and why.
     private(set) var skipped: String?
     /// Settings whose values are known only when the server starts.
@@ -77,6 +79,12 @@ package struct ConfigLines: Sendable {
         read(start.defaults, above: [])
         if let path = start.config { read(path, from: nil, above: []) } else { isReadable = true }
         read(start.options, above: [])
+    }
+
+    mutating func markAsExcerpt() {
+        isExcerpt = true
+        isPartial = true
+        skipped = "appears to be an excerpt, so the settings that it does not show are unknown"
     }
 
     /// Lines that a script or a manifest provides, with values that may be unknown.

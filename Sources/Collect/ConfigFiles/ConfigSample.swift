@@ -1,6 +1,7 @@
 package import ClusterModel
 import Deployments
 import Facts
+import PastedText
 package import Platform
 
 /// The node that a config file describes.
@@ -64,6 +65,15 @@ package struct ConfigSample: Sendable {
         isForeign = true
     }
 
+    /// Applies what pasted text shows about the file: its host, and whether lines or values were left out.
+    mutating func setOrigin(_ block: PastedFile) {
+        assignedHost = block.speaker.label
+        guard block.isExcerpt || block.hasMasks && lines.isPartial else { return }
+        lines.markAsExcerpt()
+        // The default port is only a part of the name, and must not conflict with that of another excerpt.
+        if assignedHost == nil, last("port") == nil { assignedHost = FilePath.name(of: directory) }
+    }
+
     package var isReadable: Bool { lines.isReadable }
     var isComplete: Bool { lines.failure == nil && !lines.isPartial }
     var directory: String { start?.directory ?? FilePath.directory(of: file) }
@@ -124,7 +134,7 @@ package struct ConfigSample: Sendable {
         return isComplete ? false : nil
     }
 
-    var plainPort: Int? { number("port") ?? (isComplete ? defaultPort : nil) }
+    var plainPort: Int? { number("port") ?? (isComplete || lines.isExcerpt ? defaultPort : nil) }
     private var defaultPort: Int { isSentinel ? 26379 : 6379 }
     var tlsPort: Int? { number("tls-port").flatMap { $0 == 0 ? nil : $0 } }
 

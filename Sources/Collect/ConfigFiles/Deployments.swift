@@ -1,6 +1,7 @@
 import ClusterModel
 import Deployments
 import Facts
+import PastedText
 import Platform
 
 /// Finds out which servers the examined files describe, and what each file is.
@@ -17,14 +18,24 @@ struct Deployments {
     private var rows: [String: InputFact] = [:]
     private let disk: FileTree
     private let foreign: Set<String>
+    /// The files that were copied from pasted text, by path.
+    private let pasted: [String: PastedFile]
     private let release: ServerRelease?
 
     var inputs: [InputFact] { rows.keys.sorted().compactMap { rows[$0] } }
 
     /// - Parameter foreign: files and directories that come from another host.
-    init(files: [String], directories: [String], foreign: Set<String>, release: ServerRelease?, disk: FileTree) {
+    init(
+        files: [String],
+        directories: [String],
+        foreign: Set<String>,
+        pasted: [String: PastedFile] = [:],
+        release: ServerRelease?,
+        disk: FileTree
+    ) {
         self.disk = disk
         self.foreign = foreign
+        self.pasted = pasted
         self.release = release
         for directory in directories {
             let (paths, isComplete) = ConfigFinder.paths(below: directory, in: disk)
@@ -293,6 +304,7 @@ struct Deployments {
             config = ConfigSample(path, files: disk)
         }
         config.isForeign = isForeign(path)
+        if let block = pasted[path] { config.setOrigin(block) }
         config.release = release
         return config
     }

@@ -1,6 +1,7 @@
 package import ClusterModel
 package import Deployments
 package import Facts
+package import PastedText
 import Platform
 
 /// Reads the config files and related files of nodes, running or not, and what starts them.
@@ -26,12 +27,19 @@ package struct FileCollector: Sendable {
     ///
     /// - Parameters:
     ///   - foreign: files and directories copied from another host; local paths and binaries do not apply to them.
+    ///   - pasted: the files that were copied from pasted text, by path.
     ///   - server: the version that will read the files, unless an image specifies one.
-    package init(files: [String], directories: [String], foreign: Set<String> = [], server: ServerRelease? = nil)
+    package init(
+        files: [String],
+        directories: [String],
+        foreign: Set<String> = [],
+        pasted: [String: PastedFile] = [:],
+        server: ServerRelease? = nil
+    )
         throws(FileExaminationError)
     {
         targets = directories + files
-        read(files: files, directories: directories, foreign: foreign, server: server)
+        read(files: files, directories: directories, foreign: foreign, pasted: pasted, server: server)
         guard !configs.contains(where: \.isReadable), inputs.allSatisfy({ $0.kind == "unknown" }) else { return }
         let reasons = inputs.prefix(5).map { input in
             let detail = input.detail ?? "unrecognized format"
@@ -47,13 +55,20 @@ package struct FileCollector: Sendable {
         )
     }
 
-    private mutating func read(files: [String], directories: [String], foreign: Set<String>, server: ServerRelease?) {
+    private mutating func read(
+        files: [String],
+        directories: [String],
+        foreign: Set<String>,
+        pasted: [String: PastedFile],
+        server: ServerRelease?
+    ) {
         let hosts = directories.map(HostDirectory.all)
         let plain = zip(directories, hosts).filter { $1.isEmpty }.map(\.0)
         let found = Deployments(
             files: files,
             directories: plain,
             foreign: foreign,
+            pasted: pasted,
             release: server,
             disk: FileTree(at: .current)
         )

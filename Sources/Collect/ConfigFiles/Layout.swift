@@ -117,7 +117,7 @@ struct Layout {
         let masters = configs.flatMap(\.masterAddresses)
         let namesHosts = masters.contains { !$0.isOnlyLocal }
         return zip(configs, directories).map { config, path in
-            guard config.isReadable, config.boundHost == nil else { return config }
+            guard config.isReadable, config.boundHost == nil, config.assignedHost == nil else { return config }
             var config = config
             let own = NodesConfSample(config)?.members.first(where: \.isSelf)?.address.flatMap { Endpoint($0) }
             let peers = config.isSentinel ? sentinels : configs.count - sentinels

@@ -6,14 +6,20 @@ package import ClusterModel
 package struct ClusterCheck: Sendable {
     /// The nodes in the order of the text; the first is the one that was asked.
     package private(set) var nodes: [ClusterNode] = []
+    /// The address of the node that the tool was given.
+    package private(set) var seed: String?
     private var coverage: Bool?
     /// Whether this is the output of `create`, when the roles have not propagated yet.
     private var isCreation = false
-    private var isChecking = false
+    private(set) var isChecking = false
     private var migrating: [(node: String, slots: SlotSet, text: String)] = []
     private var importing: [(node: String, slots: SlotSet, text: String)] = []
     private var stated: [StatedFault] = []
     private var unreachable: [StatedFault] = []
+
+    private static let connectErrors = [
+        "Connection refused", "No route to host", "Connection timed out", "Name or service not known",
+    ]
 
     /// Whether the text contains any line of the check's output.
     package var isFound: Bool { !nodes.isEmpty || !faults.isEmpty || coverage != nil }
@@ -62,16 +68,18 @@ package struct ClusterCheck: Sendable {
         } else if text.hasPrefix("Performing Cluster Check") {
             // Only the last check counts, as `fix` prints one before it repairs.
             self = ClusterCheck(isCreation: isCreation, unreachable: coverage == nil ? unreachable : [])
+            seed = Self.address(in: tokens.map { $0.prefix { $0 != ")" } })
         } else if text.hasPrefix("Performing hash slots allocation") {
             isCreation = true
         } else if text.hasPrefix("Waiting for the cluster to join") {
             stated.append(StatedFault(.joinHangs, node: nodes.first?.name, text: "Waiting for the cluster to join"))
         } else if text.hasPrefix("Could not connect to") || text.contains("can't connect to node") {
             guard let node = Self.address(in: tokens) else { return false }
-            let reason = text.hasSuffix("refused") ? ": Connection refused" : ""
+            let reason = Self.connectErrors.first(where: text.hasSuffix).map { ": " + $0 } ?? ""
             unreachable.append(StatedFault(.nodeUnreachable, node: node, text: "Could not connect to \(node)\(reason)"))
         } else {
-            return first.hasPrefix("[") && consumeVerdict(line)
+            let isProgress = text.hasPrefix("Check ") || text.hasSuffix("replica(s)") || text.hasPrefix("*** ")
+            return isChecking && isProgress || first.hasPrefix("[") && consumeVerdict(line)
         }
         return true
     }

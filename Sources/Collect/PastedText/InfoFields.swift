@@ -69,8 +69,8 @@ struct InfoFields {
         return title.map { InfoText.Entry(section: $0, field: name, value: String(value.prefix(1000))) }
     }
 
-    /// Whether the field was already seen, which means that a new reply has begun.
-    func repeats(_ entry: InfoText.Entry) -> Bool { names.contains(entry.field) }
+    /// Whether the field was already seen or is the first of INFO, which means that a new reply has begun.
+    func repeats(_ entry: InfoText.Entry) -> Bool { names.contains(entry.field) || entry.field == "redis_version" }
 
     /// Removes a limit or slot count on an unterminated last line: with digits missing, it would look like a fault.
     mutating func removeCutLimit(atEndOf text: String) {

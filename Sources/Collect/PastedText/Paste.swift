@@ -1,10 +1,11 @@
 package import ClusterModel
 import RESP
 
-/// The replies and logs in a text that somebody copied from terminals, tickets or log viewers.
+/// The replies, logs and files in a text that somebody copied from terminals, tickets or log viewers.
 ///
 /// Each line is recognized by its own shape, wherever it begins, so prose, prompts and prefixes may stand between and
-/// before them. Parsing never fails: what is not recognized is skipped. The formats are listed in `docs/pastes.md`.
+/// before them. Parsing never fails: what is not recognized is listed in `skipped`. The formats are in
+/// `docs/pastes.md`.
 package struct Paste: Sendable {
     package private(set) var replies: [PastedReply] = []
     package private(set) var logs: [PastedLog] = []
@@ -12,7 +13,25 @@ package struct Paste: Sendable {
     package private(set) var pods = PodDescription()
     /// Faults reported in single lines, each with the reporting server.
     package private(set) var faults: [(speaker: Speaker, fault: StatedFault)] = []
+    /// Faults that error replies prove; without other content, such a text is a question for `why`.
+    package private(set) var errors: [(speaker: Speaker, fault: StatedFault)] = []
+    package private(set) var files: [PastedFile] = []
+    package private(set) var skipped = SkippedLines()
+    /// The labels of speakers that are Kubernetes pods.
+    package private(set) var podNames: Set<String> = []
+    /// Whether the text has a prompt, an error, a heading or an introduction, and so is not just one file.
+    package private(set) var hasCommentary = false
 
+    private var finder: PastedFileFinder
+    /// The number of the current line, from 1.
+    private var lineNumber = 0
+    /// The number of the last line before the current one that is not blank.
+    private var previousLineNumber = 0
+    private var isFenced = false
+    /// The numbers of the lines in `list`.
+    private var listLines: ClosedRange<Int>?
+    /// The numbers of the lines in which redis-cli fails to connect; only a cluster check gives them a meaning.
+    private var connectErrorLines: [Int] = []
     private var prompt: Prompt?
     /// Whether the last prompt has been answered; prose after that ends its scope.
     private var isAnswered = false
@@ -31,23 +50,41 @@ package struct Paste: Sendable {
 
     /// More replies or logs than this are skipped.
     private static let maxCount = 2000
+    private static let maxFiles = 50
 
     /// Titles that only a crash report has; people often paste its middle.
     private static let crashTitles: Set<Substring> = [
         "------ STACK TRACE ------", "------ CLIENT LIST OUTPUT ------", "------ FAST MEMORY TEST ------",
     ]
 
+    /// What kubectl and redis-cli print before the output of a command.
+    private static let toolNotices = [
+        "Defaulted container ", "Defaulting container ", "Use 'kubectl describe ", "Warning: Using a password ",
+    ]
+
     package init(_ text: String) {
-        for line in text.utf8.split(omittingEmptySubsequences: false, whereSeparator: { $0 == 0x0A }) {
-            let inner = PastedLine.jsonTexts(in: Substring(line))?.flatMap { $0.split(whereSeparator: \.isNewline) }
-            for line in inner ?? [Substring(line)] { consume(line) }
+        let lines = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map(Substring.init)
+        finder = PastedFileFinder(lines)
+        while lineNumber < lines.count {
+            let line = lines[lineNumber]
+            lineNumber += 1
+            if PastedFileFinder.isFence(line) {
+                consumeFence(line)
+            } else {
+                let inner = PastedLine.jsonTexts(in: line)?.flatMap { $0.split(whereSeparator: \.isNewline) }
+                for line in inner ?? [line] { consume(line) }
+            }
+            if line.utf8.contains(where: { $0 > 0x20 }) { previousLineNumber = lineNumber }
+        }
+        for number in connectErrorLines where !check.isChecking {
+            skipped.add(number...number, after: number - 1, reason: .errorMessage)
         }
         if !nodeStart.isEmpty { nodes.isTruncated = true }
         info.removeCutLimit(atEndOf: text)
         endReply()
     }
 
-    /// Whether nothing was recognized.
+    /// Whether no reply, log or output of a tool was recognized.
     package var isEmpty: Bool {
         replies.isEmpty && logs.isEmpty && !check.isFound && faults.isEmpty && pods.containers.isEmpty
     }
@@ -56,6 +93,62 @@ package struct Paste: Sendable {
         var speaker = prompt?.speaker ?? Speaker()
         speaker.label = label ?? speaker.label
         return speaker
+    }
+
+    private mutating func consumeFence(_ line: Substring) {
+        isFenced.toggle()
+        // Output may begin on the line of the fence, where the name of a language belongs.
+        if PastedLine(line).tokens.count > 1 { return consume(line) }
+        if !list.isEmpty { endReply() }
+        if isFenced, let file = finder.fencedFile(at: lineNumber) { add(file) }
+    }
+
+    /// Reads the file that begins at the current line; false if there is none.
+    private mutating func consumeFile(_ line: PastedLine) -> Bool {
+        let start = lineNumber - 1
+        let file =
+            PastedFileFinder.isDirective(line)
+            ? finder.configFile(at: start, after: isAnswered ? nil : prompt, isFenced: isFenced)
+            : finder.yamlFile(at: start)
+        if let file { add(file) }
+        return file != nil
+    }
+
+    private mutating func add(_ found: PastedFile) {
+        endReply()
+        if isAnswered { prompt = nil }
+        var file = found
+        file.speaker = speaker
+        lineNumber = file.range.upperBound
+        isAnswered = true
+        currentLog = nil
+        guard files.count < Self.maxFiles else {
+            return skipped.add(file.range.lowerBound + 1...lineNumber, after: previousLineNumber, reason: .tooManyFiles)
+        }
+        files.append(file)
+    }
+
+    private var isInCrashReport: Bool { logIndex(for: label).map { logs[$0].isInCrashReport } ?? false }
+
+    /// Records a line that was not recognized, unless it is a part of something that was read.
+    private mutating func skip(_ line: PastedLine) {
+        let isPodField = !pods.containers.isEmpty && line.tokens.prefix(3).contains { $0.hasSuffix(":") }
+        let isComment = line.text.hasPrefix("#") && !ErrorReply.occurs(in: line)
+        guard !isInCrashReport, !isPodField, !isComment, line.text.contains(where: \.isLetter), line.text != "OK" else {
+            return
+        }
+        let isOutput = isFenced || prompt != nil && !isAnswered
+        let isError = ErrorReply.occurs(in: line)
+        let isIntroduction = previousLineNumber == 0 && line.tokens.count > 3 && line.text.first?.isLowercase == false
+        if isError || isIntroduction || line.text.hasSuffix(":") { hasCommentary = true }
+        let reason: SkippedLines.Reason = isError ? .errorMessage : isOutput ? .unknownOutput : .prose
+        skipped.add(lineNumber...lineNumber, after: previousLineNumber, reason: reason)
+    }
+
+    private mutating func addToList(_ values: [String], isRaw: Bool) {
+        if list.isEmpty { endReply() }
+        list.add(values, isRaw: isRaw)
+        listLines = (listLines?.lowerBound ?? lineNumber)...lineNumber
     }
 
     private mutating func consume(_ raw: Substring) {
@@ -69,33 +162,40 @@ package struct Paste: Sendable {
             if list.acceptsRaw(line, after: prompt?.command ?? "") { list.add([""], isRaw: true) }
             return
         }
+        if Self.toolNotices.contains(where: line.text.hasPrefix) { return }
         if let log = logIndex(for: line.label), logs[log].appendContinuation(line) { return }
         if let found = PastedLog.lines(in: line) { return addLog(found.lines, label: found.label) }
         if line.label != label {
             endReply()
             label = line.label
         }
+        // A crash report lists some settings.
+        if !isInCrashReport, consumeFile(line) { return }
         let typed = Prompt(line, after: prompt)
         if let typed {
             endReply()
             prompt = typed
+            if !line.text.hasPrefix("#") { hasCommentary = true }
+            if typed.isInPod, let pod = typed.speaker.label { podNames.insert(pod) }
             isAnswered = false
             currentLog = nil
         }
         if consumeReply(line) || typed != nil { return }
         if !InfoFields.skips(line.tokens) || info.entries.isEmpty, list.acceptsRaw(line, after: prompt?.command ?? "") {
-            if list.isEmpty { endReply() }
-            return list.add([String(line.text)], isRaw: true)
+            return addToList([String(line.text)], isRaw: true)
         }
         if line.isEllipsis || nodes.isFragment(line.tokens) {
             nodes.isTruncated = true
             list.isTruncated = true
         } else if info.entries.isEmpty || !InfoFields.skips(line.tokens), !Self.isBanner(line) {
             endReply()
+            skip(line)
             if isAnswered { prompt = nil }
             if let log = currentLog, !logs[log].isInCrashReport, line.tokens.count > 2 || line.text.hasSuffix(":") {
                 currentLog = nil
             }
+        } else if ErrorReply.occurs(in: line) || info.entries.isEmpty && logIndex(for: label) == nil {
+            skip(line)
         }
     }
 
@@ -116,7 +216,17 @@ package struct Paste: Sendable {
             nodes.add(tokens)
         }
         if !found.isEmpty || !nodeStart.isEmpty || nodes.appendContinuation(line.tokens) { return true }
-        if check.consume(line) || pods.consume(line) { return true }
+        if check.consume(line) {
+            if line.text.contains("t connect to") { connectErrorLines.append(lineNumber) }
+            return true
+        }
+        if pods.consume(line) { return true }
+        if let fault = ErrorReply.fault(in: line), errors.count < Self.maxCount {
+            errors.append((speaker, fault))
+            hasCommentary = true
+            isAnswered = true
+            return true
+        }
         if ["id=", "addr="].contains(where: line.text.hasPrefix), line.text.contains(" flags="),
             line.text.contains(" fd=")
         {
@@ -125,8 +235,7 @@ package struct Paste: Sendable {
             return true
         }
         if let values = ListedValues.numbered(line) ?? ListedValues.quoted(line) {
-            if list.isEmpty { endReply() }
-            list.add(values)
+            addToList(values, isRaw: false)
             return true
         }
         if line.tokens.prefix(2).contains(where: { $0.hasSuffix("NOQUORUM") }), faults.count < Self.maxCount {
@@ -176,11 +285,17 @@ package struct Paste: Sendable {
         let server = info.entries.filter { !isCluster($0) }
         if !cluster.isEmpty { add("CLUSTER INFO", content: .clusterInfo(cluster)) }
         if !server.isEmpty { add("INFO", content: .info(server)) }
-        if let reply = list.reply() { add(reply.command, content: reply.content) }
+        if let reply = list.reply() {
+            add(reply.command, content: reply.content)
+        } else if let listLines {
+            let reason: SkippedLines.Reason = listLines.count > 1 || prompt != nil ? .unknownOutput : .prose
+            skipped.add(listLines, after: listLines.lowerBound - 1, reason: reason)
+        }
         if !clients.isEmpty { add("CLIENT LIST", content: .detail(.bulk(Array(clients.joined(separator: "\n").utf8)))) }
         nodes = NodeLines()
         info = InfoFields()
         list = ListedValues()
+        listLines = nil
         clients = []
     }
 

@@ -26,6 +26,14 @@ struct Prompt {
     private(set) var command = ""
     /// The output went through `grep` or the like.
     private(set) var isFiltered = false
+    /// Whether the command prints a file, or some of its lines.
+    private(set) var printsFile = false
+    /// Whether the command prints only some settings of a file; `grep -v` is assumed to remove comments.
+    private(set) var selectsLines = false
+    /// Whether the label of the speaker is the name of a Kubernetes pod.
+    private(set) var isInPod = false
+
+    private static let kubernetesTools = ["kubectl", "k", "oc"]
 
     private static let commands: Set<String> = [
         "cluster", "config", "sentinel", "role", "info", "slowlog", "memory", "latency", "acl", "module",
@@ -35,7 +43,9 @@ struct Prompt {
     ///
     /// - Parameter previous: the preceding prompt, which identifies where an interactive redis-cli runs.
     init?(_ line: PastedLine, after previous: Prompt?) {
-        let tokens = line.tokens.prefix(40).map { $0.filter { !"\"'".contains($0) } }
+        // The prompt of bash in a container whose user has no passwd entry is `I have no name!@POD:/$`.
+        let start = line.text.hasPrefix("I have no name!@") ? 3 : 0
+        let tokens = line.tokens.dropFirst(start).prefix(40).map { $0.filter { !"\"'".contains($0) } }
         guard let first = tokens.first else { return nil }
         if let end = first.firstIndex(of: ">"), let address = Self.address(first[..<end]) {
             (speaker.host, speaker.port) = address
@@ -51,6 +61,11 @@ struct Prompt {
         isFiltered =
             zip(tokens, tokens.dropFirst()).contains { $0.hasSuffix("|") && $1 != "sort" }
             || tokens.contains { $0.contains("|grep") }
+        isInPod = start > 0 || container != nil && tokens.prefix(5).contains(where: Self.kubernetesTools.contains)
+        let searches = tokens.count { $0.hasSuffix("grep") }
+        let exclusions = tokens.count { $0.hasPrefix("-") && $0.count <= 4 && $0.contains("v") || $0.hasPrefix("^[^#") }
+        selectsLines = searches > exclusions || tokens.contains(where: ["head", "tail", "sed", "awk"].contains)
+        printsFile = client == nil && (selectsLines || searches > 0 || tokens.contains("cat"))
         if let client { readClient(tokens[client...].dropFirst()) }
     }
 
@@ -90,7 +105,7 @@ struct Prompt {
 
     /// The pod or container in `kubectl exec -it NAME` or `docker logs NAME`.
     private static func container(_ tokens: ArraySlice<String>) -> String? {
-        let tools = ["kubectl", "k", "oc", "docker", "podman", "docker-compose"]
+        let tools = kubernetesTools + ["docker", "podman", "docker-compose"]
         guard let tool = tokens.prefix(5).firstIndex(where: tools.contains),
             let verb = tokens[tool...].firstIndex(where: { $0 == "exec" || $0 == "logs" })
         else { return nil }

@@ -298,8 +298,7 @@ package struct Sources: Sendable {
 
     private var kind: Examination.Kind {
         if !seeds.isEmpty { return .live }
-        // Actual replies take precedence over what config files predict.
-        if let inputs, files == nil ? inputs.hasPastes : inputs.hasReplies { return .pasted }
+        if let inputs, files == nil ? inputs.hasPastes : inputs.supersedesFiles { return .pasted }
         return files == nil ? .capture : .files
     }
 

@@ -22,7 +22,7 @@ struct InputList {
 
     /// `nodes.txt: pasted text (CLUSTER NODES of 10.0.0.1:7000)`, or `6 config files` for many.
     func read(all: Bool = false) -> [String] {
-        let inputs = inputs.filter { $0.skipped == nil || $0.skipped != $0.detail }
+        let inputs = inputs.filter { $0.kind != InputFact.textKind && ($0.skipped == nil || $0.skipped != $0.detail) }
         var kinds: [String] = []
         for input in inputs where input.kind != "unknown" && !kinds.contains(input.kind) { kinds.append(input.kind) }
         return kinds.flatMap { kind -> [String] in
@@ -39,7 +39,9 @@ struct InputList {
 
     /// One line for each reason why inputs were not examined, or only partly examined.
     var unknown: [String] {
-        let groups = Dictionary(grouping: inputs) { $0.kind == "unknown" ? $0.detail ?? "" : $0.skipped }
+        let groups = Dictionary(grouping: inputs) {
+            ["unknown", InputFact.textKind].contains($0.kind) ? $0.detail ?? "" : $0.skipped
+        }
         return groups.compactMap { reason, files in
             let rest = files.count > 6 ? ", ... (" + language.localized("\(files.count, "file")") + ")" : ""
             return reason.map { files.prefix(6).map(\.path).joined(separator: ", ") + rest + ": " + $0 }

@@ -128,6 +128,7 @@ extension SourceFlags {
                 files: inputs.files,
                 directories: inputs.directories,
                 foreign: copies,
+                pasted: inputs.pastedFiles,
                 server: local.server
             )
             let hasServers = files.inputs.contains { !["unknown", "log"].contains($0.kind) }

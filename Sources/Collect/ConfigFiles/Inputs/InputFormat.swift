@@ -1,5 +1,5 @@
-import ClusterModel
 import Foundation
+import PastedText
 
 /// What a file is, by its first bytes.
 enum InputFormat: Equatable {
@@ -34,8 +34,19 @@ enum InputFormat: Equatable {
         } else if !Self.isUTF16(head), head.prefix(4096).count(where: { $0 < 0x07 }) * 50 > min(head.count, 4096) {
             self = .binary
         } else {
-            self = Self.serverFile(Self.text(head)).map { .serverFile($0) } ?? .text
+            self = PastedFile.conventionalName(of: Self.text(head)).map { .serverFile($0) } ?? .text
         }
+    }
+
+    /// Detects the format of an input whose name says nothing, and which may be a file amid other pasted text.
+    init(pastedHead head: [UInt8]) {
+        self.init(head: head)
+        guard case .serverFile(let name) = self, name != "nodes.conf",
+            [".conf", ".acl", ".yaml"].contains(where: name.hasSuffix)
+        else { return }
+        let paste = Paste(Self.text(head))
+        guard !paste.files.isEmpty else { return }
+        if !paste.isEmpty || paste.hasCommentary || paste.files.contains(where: \.hasMasks) { self = .text }
     }
 
     /// PowerShell writes redirected output like this.
@@ -45,46 +56,5 @@ enum InputFormat: Equatable {
         guard isUTF16(bytes) else { return String(decoding: bytes, as: UTF8.self) }
         let units = stride(from: 2, to: bytes.count - 1, by: 2).map { UInt16(bytes[$0]) | UInt16(bytes[$0 + 1]) << 8 }
         return String(decoding: units, as: UTF16.self)
-    }
-
-    /// Returns the conventional file name for this content; nil unless the text as a whole is such a file.
-    static func serverFile(_ text: String) -> String? {
-        if text.hasPrefix("#!") { return "start.sh" }
-        let lines = text.utf8.split { $0 == 0x0A || $0 == 0x0D }.map(Substring.init)
-            .filter { $0.first { !$0.isWhitespace }.map { $0 != "#" } == true }
-        func has(_ start: String) -> Bool { lines.contains { $0.hasPrefix(start) } }
-        guard !has("```"), !has("~~~") else { return nil }
-        if has("apiVersion:"), has("kind:") { return "manifest.yaml" }
-        if has("services:") { return "compose.yaml" }
-        if has("[Service]") { return "redis.service" }
-        if has("FROM "), has("CMD ") || has("ENTRYPOINT ") || has("COPY ") { return "Dockerfile" }
-        let tokens = lines.prefix(2000).map { $0.split(maxSplits: 2, whereSeparator: \.isWhitespace) }.filter {
-            $0.count > 1
-        }
-        func most(_ condition: (String) -> Bool) -> Bool {
-            tokens.count { condition(String($0[0])) } * 10 > min(lines.count, 2000) * 7
-        }
-        if has("vars currentEpoch"), tokens.count == min(lines.count, 2000), most({ NodeID($0) != nil || $0 == "vars" })
-        {
-            return "nodes.conf"
-        }
-        if most({ $0 == "user" }) { return "users.acl" }
-        if most({ $0 == "file" }) { return "appendonly.aof.manifest" }
-        guard most({ $0 == "sentinel" || KnownDirectives.contains($0) }) else { return nil }
-        return tokens.contains { $0[0].lowercased() == "sentinel" } ? "sentinel.conf" : "redis.conf"
-    }
-
-    /// The blocks between Markdown fences that are such files, with empty lines before them to keep line numbers.
-    static func fencedFiles(in text: String) -> [(name: String, text: String)] {
-        guard text.utf8.count < headSize else { return [] }
-        let lines = text.utf8.split(separator: 0x0A, omittingEmptySubsequences: false).map(Substring.init)
-        let fences = lines.indices.filter { lines[$0].hasPrefix("```") || lines[$0].hasPrefix("~~~") }
-        return stride(from: 0, to: min(fences.count - 1, 100), by: 2).compactMap { place in
-            let block = lines[(fences[place] + 1)..<fences[place + 1]]
-            let body = block.joined(separator: "\n") + "\n"
-            // A line or two are a quotation, not a file.
-            guard block.count >= 3, let name = serverFile(body) else { return nil }
-            return (name, String(repeating: "\n", count: block.startIndex) + body)
-        }
     }
 }

@@ -2,7 +2,7 @@ package import ClusterModel
 package import Facts
 import Foundation
 package import Nodes
-import PastedText
+package import PastedText
 import Platform
 
 /// The user's inputs: files, directories, archives and standard input, each recognized by its content.
@@ -19,13 +19,14 @@ package struct Inputs: Sendable {
     package private(set) var targets: [String] = []
     /// The names of the inputs of which temporary copies were made, by the path of the copy.
     package private(set) var copies: [String: String] = [:]
-    /// The last text in which nothing was recognized; it may be an error message, and may hold passwords.
+    /// The files that were found within pasted text, by the path of their copy.
+    package private(set) var pastedFiles: [String: PastedFile] = [:]
+    /// The last text with nothing to examine but a few settings; it may be an error message, and may hold passwords.
     package private(set) var unrecognizedText: Secret?
     private var pastes: [(name: String, paste: Paste)] = []
     private var facts: [InputFact] = []
     private var scratch: [ScratchDirectory] = []
 
-    static let standardInput = "standard input"
     private static let maxTextBytes = 4 << 20
     /// A pipe that never ends is read up to here.
     private static let maxStreamBytes = 4 << 30
@@ -47,7 +48,7 @@ package struct Inputs: Sendable {
                 // The snapshot reader gives the best error for a damaged file.
                 snapshots.append(target)
             } else {
-                add(path, as: target == "-" ? Self.standardInput : target)
+                add(path, as: target == "-" ? InputFact.standardInput : target)
             }
         }
     }
@@ -58,14 +59,19 @@ package struct Inputs: Sendable {
     /// Whether replies or logs were found.
     package var hasPastes: Bool { !pastes.isEmpty }
 
-    /// Whether the inputs contain server replies that can substitute for a live scan.
-    package var hasReplies: Bool { pastes.contains { !$0.paste.replies.isEmpty || $0.paste.check.isComplete } }
+    /// Whether pasted text describes the servers better than the config files do.
+    ///
+    /// Replies always do. A log does if the config is an excerpt, which may not even show the cluster mode.
+    package var supersedesFiles: Bool {
+        pastes.contains { !$0.paste.replies.isEmpty || $0.paste.check.isComplete }
+            || hasPastes && pastedFiles.values.contains { $0.isExcerpt && $0.name == "redis.conf" }
+    }
 
     /// Adds the log lines, replies and config files that came with an error message, if there are any.
     ///
     /// - Throws: if a temporary copy of a config file can't be written.
     package mutating func add(pastedWithMessage text: String) throws {
-        if try addText(text, name: InputFact.messageName), !targets.contains("-") { targets.append("-") }
+        if try add(Paste(text), name: InputFact.messageName), !targets.contains("-") { targets.append("-") }
     }
 
     /// Records why `files` and `directories` gave no server.
@@ -108,7 +114,12 @@ package struct Inputs: Sendable {
             for path in found.prefix(Self.maxLooseFiles) {
                 var single = Inputs([])
                 single.add(path, as: copies[directory].map { $0 + path.dropFirst(directory.count) } ?? path, depth: 1)
-                guard single.files.isEmpty, single.directories.isEmpty, single.unknown.isEmpty else { continue }
+                guard single.files.isEmpty || single.hasPastes, single.directories.isEmpty, single.unknown.isEmpty
+                else { continue }
+                for name in single.files.compactMap({ single.copies[$0] }) {
+                    let reason = "settings mixed with other text; to check them, scan the file alone"
+                    facts.append(InputFact(path: name, kind: InputFact.textKind, detail: reason, skipped: reason))
+                }
                 pastes += single.pastes
                 captures += single.captures
                 facts += single.facts
@@ -129,7 +140,8 @@ package struct Inputs: Sendable {
         numbers: inout SampleOrdinals
     ) throws {
         try store.add(facts)
-        try PasteSample(pastes, beside: live, nodesWithLogs: nodesWithLogs).write(to: store, numbers: &numbers)
+        try PasteSample(pastes, beside: live, nodesWithLogs: nodesWithLogs)
+            .write(to: store, hasConfig: !files.isEmpty, numbers: &numbers)
         for (path, name) in copies { try store.replace(path: path, with: name) }
     }
 
@@ -157,11 +169,10 @@ package struct Inputs: Sendable {
         {
             head += more
         }
-        let format = InputFormat(head: head)
+        let hasFileName = [".conf", ".rdb", ".aof", ".acl", ".yml", ".yaml", ".sh"].contains(where: name.hasSuffix)
+        let format = hasFileName ? InputFormat(head: head) : InputFormat(pastedHead: head)
         // A file that is too damaged to be recognized is still classified by its name.
-        let isNamed =
-            path != nil && depth == 0
-            && [".conf", ".rdb", ".aof", ".acl", ".yml", ".yaml", ".sh"].contains(where: name.hasSuffix)
+        let isNamed = path != nil && depth == 0 && hasFileName
         let pipe = path == nil && format != .text && format != .binary ? try directory(inMemory: true) : nil
         let file = { (usual: String) in try path ?? pipe?.write(head, then: handle, as: usual) ?? name }
         switch format {
@@ -189,8 +200,18 @@ package struct Inputs: Sendable {
             )
         case .text, .binary:
             let text = format == .text ? InputFormat.text(try Self.tail(handle, head: head, isFile: path != nil)) : ""
-            if try addText(text, name: name) { return }
-            if isNamed, let path { return addFile(path, name: name, isCopy: false) }
+            let paste = Paste(text)
+            if isNamed, paste.isEmpty, !text.contains("```"), let path {
+                return addFile(path, name: name, isCopy: false)
+            }
+            if try add(paste, name: name) {
+                if paste.isEmpty, paste.files.allSatisfy(\.isExcerpt),
+                    paste.skipped.description(for: .errorMessage) != nil
+                {
+                    unrecognizedText = Secret(text)
+                }
+                return
+            }
             unrecognizedText = Secret(text)
             let what =
                 head.isEmpty
@@ -229,20 +250,38 @@ package struct Inputs: Sendable {
         if isCopy { copies[path] = name }
     }
 
-    /// False if nothing in it was recognized.
-    private mutating func addText(_ text: String, name: String) throws -> Bool {
-        let blocks = InputFormat.fencedFiles(in: text).filter { $0.name != "nodes.conf" }
-        let directory = blocks.isEmpty ? nil : try self.directory(inMemory: true)
-        for (place, block) in blocks.enumerated() {
-            guard let directory else { break }
-            // Servers that have nothing else to tell them apart are named after their directories.
-            mkdir("\(directory.path)/block-\(place + 1)", 0o700)
-            let file = try directory.write(Array(block.text.utf8), as: "block-\(place + 1)/\(block.name)")
-            addFile(file, name: blocks.count == 1 ? name : "\(name) (block \(place + 1))", isCopy: true)
+    /// Adds the contents of a text, and lists its skipped lines; false if nothing in it was recognized.
+    private mutating func add(_ paste: Paste, name: String) throws -> Bool {
+        guard !paste.isEmpty || !paste.files.isEmpty else { return false }
+        try addCopies(of: paste.files, name: name)
+        // `why` reads the errors and the rest of its message itself.
+        let isMessage = name == InputFact.messageName
+        if !paste.isEmpty || !paste.errors.isEmpty && !isMessage { pastes.append((name, paste)) }
+        for reason in SkippedLines.Reason.allCases where !isMessage {
+            guard let lines = paste.skipped.description(for: reason) else { continue }
+            facts.append(
+                InputFact(
+                    path: "\(name) (\(lines))",
+                    kind: InputFact.textKind,
+                    detail: reason.rawValue,
+                    skipped: reason == .prose ? nil : reason.rawValue
+                )
+            )
         }
-        let paste = Paste(text)
-        if !paste.isEmpty { pastes.append((name, paste)) }
-        return !paste.isEmpty || !blocks.isEmpty
+        return true
+    }
+
+    private mutating func addCopies(of blocks: [PastedFile], name: String) throws {
+        guard !blocks.isEmpty else { return }
+        let directory = try directory(inMemory: true)
+        for block in blocks {
+            // Servers that have nothing else to tell them apart are named after their directories.
+            let number = pastedFiles.count + 1
+            mkdir("\(directory.path)/block-\(number)", 0o700)
+            let file = try directory.write(Array(block.contents.utf8), as: "block-\(number)/\(block.name)")
+            addFile(file, name: blocks.count == 1 ? name : "\(name) (block \(number))", isCopy: true)
+            pastedFiles[file] = block
+        }
     }
 
     /// Reads the last `maxTextBytes` of a text, given the head that was already read.

@@ -110,19 +110,23 @@ struct LoggedServers: Sendable {
 
     private func ownName(of log: Log) -> Endpoint {
         let identity = log.summary.identity
-        let host = log.label ?? (identity.port == nil ? nil : identity.host) ?? fileName(of: log)
+        let host = log.label ?? (identity.port == nil ? nil : identity.host) ?? placeholder(for: log)
         return Endpoint(host: host, port: identity.port ?? 0)
     }
 
-    /// The log's file name, with its directory if another log has the same name.
-    private func fileName(of log: Log) -> String {
+    /// A name that tells the servers of several logs apart: `server-of-a` for `a.log`.
+    ///
+    /// The name includes the directory if another log has the same file name.
+    private func placeholder(for log: Log) -> String {
         let path = log.source.split(separator: "/")
-        guard ![Inputs.standardInput, InputFact.messageName].contains(log.source), !log.source.hasPrefix("/dev/") else {
+        guard logs.contains(where: { $0.source != log.source }),
+            ![InputFact.standardInput, InputFact.messageName].contains(log.source), !log.source.hasPrefix("/dev/")
+        else {
             return PastedServer.unnamed
         }
         let isShared = logs.contains { $0.source != log.source && $0.source.split(separator: "/").last == path.last }
         let name = path.suffix(isShared ? 2 : 1).joined(separator: "-").replacing(/[^A-Za-z0-9._-]+/, with: "_")
-        return Endpoint.plainHost(Endpoint.isPlaceholder(name) ? name : name + ".log") ?? PastedServer.unnamed
+        return Endpoint.plainHost("server-of-" + name.replacing(/\.(log|txt)$/, with: "")) ?? PastedServer.unnamed
     }
 
     /// The faults at the end of a log, with names in place of node IDs.

@@ -46,11 +46,11 @@ struct PasteSample: Sendable {
         entries = logs.flatMap(\.entries).map(logged.named)
         for (name, paste) in pastes {
             let names = zip(logged.logs, nodes).filter { $0.0.sources.contains(name) }.map(\.1)
-            let checked = paste.check.nodes.first?.name ?? PastedServer.unnamed
+            let checked = paste.check.nodes.first?.name ?? paste.check.seed ?? PastedServer.unnamed
             faults += paste.check.faults.map {
                 ReportedFaultFact($0, of: checked, source: "\(name), redis-cli --cluster")
             }
-            for (speaker, fault) in paste.faults {
+            for (speaker, fault) in paste.faults + (name == InputFact.messageName ? [] : newErrors(in: paste)) {
                 let known = servers.first { $0.speaker == speaker }?.name ?? speaker.endpoint
                 let node = known?.description ?? speaker.label ?? PastedServer.unnamed
                 faults.append(ReportedFaultFact(fault, of: node, source: name))
@@ -72,10 +72,22 @@ struct PasteSample: Sendable {
             }
             inputs.append(input(name, paste: paste, logs: names))
         }
+        let podNames = Set(pastes.flatMap(\.paste.podNames))
+        let described = Set(pods.map(\.node))
+        if hasNodes { pods += servers.compactMap { $0.pod(among: podNames) }.filter { !described.contains($0.node) } }
         let answered = Set(live.nodes.filter { $0.state == .answered }.map(\.name))
         // Running nodes are a better source for cluster-wide faults.
         let speakers = answered.isEmpty ? [] : servers.map { NodeName($0.name) }
         faults.removeAll { answered.contains($0.node) || speakers.contains($0.node) }
+    }
+
+    /// The error replies that state a fault about which the other text has nothing more exact.
+    private func newErrors(in paste: Paste) -> [(speaker: Speaker, fault: StatedFault)] {
+        let hasClusterState = servers.contains { $0.view != nil || !$0.clusterInfo.entries.isEmpty }
+        let kinds = Set(faults.map(\.kind))
+        return paste.errors.filter { _, fault in
+            !kinds.contains(fault.kind) && !(hasClusterState && fault.text.hasPrefix("CLUSTERDOWN"))
+        }
     }
 
     private mutating func addReplies(of paste: Paste, source: String) {
@@ -144,7 +156,7 @@ struct PasteSample: Sendable {
         }
         if paste.check.isFound { parts.append("output of redis-cli --cluster") }
         if !paste.pods.containers.isEmpty { parts.append("output of kubectl describe pod") }
-        if parts.isEmpty, !paste.faults.isEmpty { parts.append("an error message") }
+        if !paste.faults.isEmpty || !paste.errors.isEmpty { parts.append("an error message") }
         if !parts.isEmpty, !live.nodes.isEmpty { parts.append("used only for nodes that did not respond") }
         let lines = paste.logs.reduce(0) { $0 + $1.count }
         let ofLogs = logs.isEmpty ? [] : ["\(lines) log line\(lines == 1 ? "" : "s") of \(list(logs))"]
@@ -156,7 +168,7 @@ struct PasteSample: Sendable {
     }
 
     /// Up to two commands whose output would help the diagnosis, the most useful first.
-    private var suggestedCommands: [String] {
+    private func suggestedCommands(hasConfig: Bool) -> [String] {
         let kinds = Set(faults.compactMap { StatedFault.Kind(rawValue: $0.kind) })
         let lines = servers.flatMap { $0.lists.values.flatMap(\.nodes) }
         let first = servers.first.map { NodeName($0.name) } ?? logs.first?.node
@@ -168,12 +180,15 @@ struct PasteSample: Sendable {
                 .joinHangs,
             ])
         var commands: [String] = []
-        if kinds.contains(.exits) { return ["grep -v '^#' CONFIGFILE"] }
-        if let replica, logs.isEmpty { commands.append("tail -n 100 LOGFILE   # on \(replica.name)") }
+        if kinds.contains(.exits) { return hasConfig ? [] : [RequestedOutput.config.command()] }
+        if let replica, logs.isEmpty {
+            let place = Endpoint.isPlaceholder(replica.name.host) ? "the replica" : replica.name.description
+            commands.append(RequestedOutput.log.command() + "   # on \(place)")
+        }
         if let link = replica.flatMap({ ReplicationInfo($0.info) }), let host = link.masterHost,
             let port = link.masterPort
         {
-            commands.append(client(NodeName(Endpoint(host: host, port: port)), command: "info replication"))
+            commands.append(RequestedOutput.replication.command(on: Endpoint(host: host, port: port)))
         } else if isCluster {
             // The peer involved in an open slot or a failure is the most useful node to query.
             let heard = Set(servers.map(\.name.description))
@@ -182,28 +197,21 @@ struct PasteSample: Sendable {
             let other = open ?? (unheard.first { !$0.isResponsive } ?? unheard.first)?.name
             let hasView = servers.contains { $0.view != nil }
             if !hasView || other != nil {
-                commands.append(client(hasView ? other.map(NodeName.init) : first, command: "cluster nodes"))
+                commands.append(
+                    RequestedOutput.nodes.command(on: hasView ? other.flatMap { Endpoint($0) } : first?.endpoint)
+                )
             }
         } else if !servers.contains(where: { $0.info["used_memory"] != nil && $0.info.role != nil }) {
-            commands.append(client(first, command: "info"))
+            commands.append(RequestedOutput.info.command(on: first?.endpoint))
         }
-        if logs.isEmpty, replica == nil { commands.append("tail -n 100 LOGFILE") }
+        if logs.isEmpty, replica == nil { commands.append(RequestedOutput.log.command()) }
         return Array(commands.prefix(2))
-    }
-
-    private func client(_ node: NodeName?, command: String) -> String {
-        let known = node.flatMap(\.endpoint).flatMap { isAddress($0) ? $0 : nil }
-        return "redis-cli \(known.map { "-h \($0.host) -p \($0.port)" } ?? "-h HOST -p PORT") \(command)"
-    }
-
-    private func isAddress(_ endpoint: Endpoint) -> Bool {
-        Endpoint.plainHost(endpoint.host) != nil && !Endpoint.isPlaceholder(endpoint.host)
     }
 
     /// Whether replies of servers were found, and no running node takes their place.
     var hasNodes: Bool { live.nodes.isEmpty && !servers.isEmpty }
 
-    func write(to store: FactStore, numbers: inout SampleOrdinals) throws {
+    func write(to store: FactStore, hasConfig: Bool, numbers: inout SampleOrdinals) throws {
         if hasNodes { try LiveSample(nodes: servers.map(\.sample)).writeNodes(to: store, numbers: &numbers) }
         try store.add { writer in
             try writer.add(inputs)
@@ -215,7 +223,7 @@ struct PasteSample: Sendable {
             try writer.add(faults)
             try writer.add(pods)
             guard live.nodes.isEmpty, !inputs.isEmpty else { return }
-            try writer.add(suggestedCommands.map { MissingOutputFact(command: $0) })
+            try writer.add(suggestedCommands(hasConfig: hasConfig).map { MissingOutputFact(command: $0) })
             guard servers.isEmpty else { return }
             let node = logs.first?.node ?? NodeName(PastedServer.unnamed)
             try writer.add(CollectorName.live.map { CollectionFact(node: node, collector: $0, status: .notAsked) })

@@ -41,6 +41,12 @@ struct PastedServer: Sendable {
     func isSource(of reply: PastedServer) -> Bool {
         if let ownEntry, let other = reply.ownEntry { return ownEntry.id == other.id }
         if let id = info["run_id"], let other = reply.info["run_id"] { return id == other && NodeID(id) != nil }
+        // A promoted replica gets a new replication ID, so no two masters have the same one.
+        if info.role == .master, reply.info.role == .master, let id = info["master_replid"].flatMap({ NodeID($0) }),
+            id.text == reply.info["master_replid"], speaker == Speaker() || reply.speaker == Speaker()
+        {
+            return true
+        }
         let ownEndpoint = speaker.endpoint ?? ownEntry?.endpoint
         return reply.speaker.endpoint != nil && reply.speaker.endpoint == ownEndpoint
     }
@@ -141,6 +147,30 @@ struct PastedServer: Sendable {
         let stem = wanted.hostIsAddress ? unnamed : wanted.host
         let numbered = (2...taken.count + 2).lazy.map { Endpoint(host: "\(stem)-\($0)", port: wanted.port) }
         return taken.contains(wanted) ? numbered.first { !taken.contains($0) } ?? wanted : wanted
+    }
+
+    /// Returns the server's pod, if a prompt names a pod of a StatefulSet or a Deployment.
+    ///
+    /// - Parameter podNames: the pods in which commands were run.
+    func pod(among podNames: Set<String>) -> PodFact? {
+        var pod = speaker.label.flatMap { podNames.contains($0) ? $0 : nil }
+        if let host = speaker.endpoint?.host {
+            // A headless Service gives each pod the name POD.SERVICE.NAMESPACE.svc.
+            let domain = host.split(separator: ".").dropFirst()
+            let isOfPod = domain.dropFirst(2).first == "svc" || domain.first?.hasSuffix("headless") == true
+            pod = isOfPod ? String(host.prefix { $0 != "." }) : nil
+        }
+        guard let pod, let workload = pod.wholeMatch(of: /(.+?)-(?:\d+|[0-9a-f]{8,10}-[0-9a-z]{5})/)?.1 else {
+            return nil
+        }
+        return PodFact(
+            node: NodeName(name),
+            pod: pod,
+            namespace: "",
+            container: "",
+            restarts: 0,
+            workload: String(workload)
+        )
     }
 
     /// Its replies in the form of a live scan's sample.

@@ -1,0 +1,79 @@
+import CommandSupport
+import Foundation
+import TestSupport
+import Testing
+
+/// Each block of a pasted text is read, or listed as skipped.
+@Suite struct PastedBlockTests {
+    private static let info = "# Replication\nrole:master\nconnected_slaves:0\n"
+
+    private func scan(_ text: String) async throws -> ScanReport {
+        let directory = try TemporaryDirectory("pastes")
+        defer { directory.remove() }
+        try directory.write(text, to: "post.txt")
+        return try ScanReport(try await directory.run(["scan", directory.file("post.txt"), "--format", "json"]))
+    }
+
+    @Test(
+        "a file is checked before and after a reply, with or without fences",
+        arguments: [
+            "port 6379\nmaxmemory lots\n" + String(repeating: "save 60 1\n", count: 20),
+            "> port 6379\n> apendonly yes\n> dir /data\n",
+            "services:\n  kv:\n    image: redis:7\n    command: redis-server --maxmemory lots\n",
+        ],
+        ["", "```\n"]
+    )
+    func fileBesideReply(file: String, fence: String) async throws {
+        let block = fence + file + fence
+        for text in [Self.info + block, block + Self.info] {
+            let report = try await scan(text)
+            #expect(report.findings(of: "config/refused-by-server").count == 1)
+            #expect(report.inputs?.contains { $0.detail == "INFO of unnamed-server" } == true)
+        }
+    }
+
+    @Test("skipped lines are listed with their numbers and the reason")
+    func skippedLines() async throws {
+        let rest = """
+            maxmemory is not set, and
+            port 6379 is open.
+            10.0.0.1:6379> lrange jobs 0 1
+            1) "first"
+            2) "second"
+            10.0.0.1:6379> set a b
+            (error) NOAUTH Authentication required.
+            """
+        let skipped = try #require(try await scan(Self.info + rest).inputs).filter { $0.kind == "text" }
+        #expect(skipped.map { $0.path.drop { $0 != "(" } } == ["(lines 4-5)", "(lines 7-8)", "(line 10)"])
+        #expect(skipped.map { $0.skipped != nil } == [false, true, true])
+        #expect(skipped.last?.skipped?.contains("rcdoctor why") == true)
+    }
+
+    @Test("a masked hash is unknown, but a short one is wrong")
+    func maskedHash() async throws {
+        let text = try ProjectDirectory.text("fixtures/pastes/acl-file-hashes-masked.txt")
+        for mask in ["#...", "#<the hash>", "#5e88***", "[REDACTED]"] {
+            #expect(try await scan(text.replacing("#...", with: mask)).serious == [])
+        }
+        #expect(try await scan(text.replacing("#...", with: "#5e88")).serious == ["config/bad-acl-file"])
+    }
+
+    @Test("an excerpt or a masked address proves nothing about resolve-hostnames")
+    func excerpt() async throws {
+        let file = "port 26379\ndir /tmp\nsentinel monitor main kv-0 6379 2\n"
+        let rule = "config/refused-by-server"
+        #expect(try await scan("$ cat s.conf\n" + file).findings(of: rule).count == 1)
+        for text in ["$ head s.conf\n" + file, "Mine:\n" + file + "...\n", file.replacing("kv-0", with: "10.0.x.x")] {
+            #expect(try await scan(text).findings(of: rule).isEmpty, "\(text)")
+        }
+    }
+
+    @Test("masters are unrelated only within one set of pods")
+    func independentMasters() async throws {
+        let text = try ProjectDirectory.text("fixtures/pastes/info-every-pod-its-own-master.txt")
+        #expect(try await scan(text).findings.map(\.severity) == ["warning"])
+        #expect(try await scan(text.replacing("kubectl", with: "docker")).findings.isEmpty)
+        let separate = text.replacing("store-1", with: "queue-0").replacing("store-2", with: "cache-0")
+        #expect(try await scan(separate).findings.isEmpty)
+    }
+}
