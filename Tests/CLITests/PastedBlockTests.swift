@@ -68,6 +68,60 @@ import Testing
         }
     }
 
+    @Test("two Sentinels may disagree about a master, but one Sentinel may report a failover")
+    func masterAddresses() async throws {
+        func reply(pod: Int, host: String) -> String {
+            "I have no name!@kv-\(pod):/$ redis-cli -p 26379 sentinel get-master-addr-by-name main\n\(host)\n6379\n"
+        }
+        let first = reply(pod: 0, host: "10.0.0.1")
+        #expect(try await scan(first + reply(pod: 1, host: "10.0.0.2")).serious == ["sentinel/masters-differ"])
+        #expect(try await scan(first + reply(pod: 0, host: "10.0.0.2")).serious == [])
+        #expect(try await scan(first + reply(pod: 1, host: "kv-0.kv")).serious == [])
+    }
+
+    @Test("config files under headings are separate files")
+    func headings() async throws {
+        let files = [26379, 26380].map {
+            "Sentinel on \($0):\nport \($0)\ndir /tmp\nsentinel monitor main 10.0.0.1 6379 2\n"
+        }
+        #expect(try await scan(files.joined()).inputs?.count { $0.kind == "sentinel_config" } == 2)
+    }
+
+    @Test(
+        "a file that can't be opened at startup ends the server",
+        arguments: [
+            "# Sentinel config file /etc/s.conf is not writable: Permission denied. Exiting...",
+            """
+            [kv] | 1:C 04 Mar 2025 08:00:00.000 # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo
+            [kv] | 1:M 04 Mar 2025 08:00:00.001 # Can't open the append-only file: Permission denied
+            """,
+        ]
+    )
+    func unopenedFile(log: String) async throws {
+        #expect(try await scan(log).serious == ["host/server-ends-at-start"])
+    }
+
+    @Test(
+        "a manifest starts unrelated masters only if its pods are certainly standalone",
+        arguments: [
+            ("[]", 1), ("[--cluster-enabled, 'yes']", 0), ("[--replicaof, main, '6379']", 0), ("[/etc/kv.conf]", 0),
+        ]
+    )
+    func manifest(arguments: String, count: Int) async throws {
+        let manifest = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: { name: kv }
+            spec:
+              replicas: 3
+              template:
+                spec:
+                  containers: [{ name: kv, image: "redis:7", args: \(arguments) }]
+
+            """
+        #expect(try await scan(manifest + Self.info).findings(of: "replication/unrelated-masters").count == count)
+    }
+
     @Test("masters are unrelated only within one set of pods")
     func independentMasters() async throws {
         let text = try ProjectDirectory.text("fixtures/pastes/info-every-pod-its-own-master.txt")

@@ -42,7 +42,28 @@ fix:
         run: SENTINEL REMOVE {name}
       - on: WRONG_SENTINEL
         run: SENTINEL MONITOR {name} {MASTER_HOST} {MASTER_PORT} {quorum}
+cases:
+  reported:
+    # A failover may have happened between the pasted replies.
+    severity: error
+    sql: |
+      SELECT r.peer AS name, MIN(r.text) AS one, MAX(r.text) AS other, MIN(r.node) AS node,
+        GROUP_CONCAT(r.node || ' → ' || r.text, ', ') AS views
+      FROM reported_fault AS r WHERE r.kind = 'masters-differ'
+      GROUP BY r.peer
+    evidence: [{ source: "SENTINEL", text: "{views}" }]
+    fix:
+      - advice:
+          - text: Scan the running Sentinels to find out which server is the real master.
+            rcdoctor: scan {node}
 tests:
+  - name: pasted replies give only the addresses
+    given:
+      reported_fault:
+        - { node: "s:1", kind: masters-differ, peer: main, text: "a:1" }
+        - { node: "s:2", kind: masters-differ, peer: main, text: "b:1" }
+        - { node: "s:2", kind: tilt }
+    expect: [{ case: reported, name: main, one: "a:1", other: "b:1" }]
   - name: two names for two masters
     given:
       sentinel_master: [{ node: "h:26379", name: main, master: "h:1" }, { node: "h:26379", name: cache, master: "h:9" }]

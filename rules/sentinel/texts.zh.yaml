@@ -187,6 +187,10 @@ masters-differ:
     - "确定真正的主节点，即带有从节点的那个。如果这是两套独立的部署，则应保留两个主节点，给其中一个改名，并重置所有 \
       Sentinel。"
     - "让每个记错主节点的 Sentinel（WRONG_SENTINEL）改为监控 MASTER_HOST 和 MASTER_PORT。"
+  cases:
+    reported:
+      fix:
+        - 扫描正在运行的 Sentinel，确定哪台服务器才是真正的主节点。
 no-replica-to-promote:
   title: 没有可以提升的从节点
   message: Sentinel 认为 {name} 没有能够接替 {master:node} 的从节点：{why}

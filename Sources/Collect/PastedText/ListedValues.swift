@@ -96,6 +96,12 @@ struct ListedValues {
         return pairs.count * 2 < values.count ? nil : ("CONFIG GET", .config(pairs))
     }
 
+    /// Reads the reply to SENTINEL GET-MASTER-ADDR-BY-NAME, which has only a host and a port; nil for other values.
+    func address(ofMaster name: String) -> (command: String, content: PastedReply.Content)? {
+        guard values.count == 2, values[1].isNumber else { return nil }
+        return ("SENTINEL", .sentinel([["name": name, "ip": values[0], "port": values[1], "flags": "master"]]))
+    }
+
     /// `slave, host, port, state, offset` or `master, offset, (host, port, offset)…` (`roleCommand`).
     private var role: [InfoText.Entry]? {
         var fields = [("role", values[0])]

@@ -285,7 +285,7 @@ package struct Paste: Sendable {
         let server = info.entries.filter { !isCluster($0) }
         if !cluster.isEmpty { add("CLUSTER INFO", content: .clusterInfo(cluster)) }
         if !server.isEmpty { add("INFO", content: .info(server)) }
-        if let reply = list.reply() {
+        if let reply = prompt?.masterName.flatMap(list.address) ?? list.reply() {
             add(reply.command, content: reply.content)
         } else if let listLines {
             let reason: SkippedLines.Reason = listLines.count > 1 || prompt != nil ? .unknownOutput : .prose

@@ -48,7 +48,8 @@ struct PastedLine {
         } else if first.hasPrefix(">") {
             tokens[tokens.startIndex] = first.drop { $0 == ">" }
         } else if second == "|", label == nil {
-            label = Endpoint.plainHost(first)
+            // podman-compose puts the name in brackets.
+            label = Endpoint.plainHost(first.filter { !"[]".contains($0) })
             tokens.removeFirst(2)
         } else if first.hasSuffix("|"), label == nil {
             label = Endpoint.plainHost(first.dropLast())

@@ -24,6 +24,8 @@ struct Prompt {
     private(set) var speaker = Speaker()
     /// The first two words of the server command, in lower case.
     private(set) var command = ""
+    /// The argument of SENTINEL GET-MASTER-ADDR-BY-NAME.
+    private(set) var masterName: String?
     /// The output went through `grep` or the like.
     private(set) var isFiltered = false
     /// Whether the command prints a file, or some of its lines.
@@ -87,6 +89,7 @@ struct Prompt {
     private mutating func readCommand(_ tokens: [String]) {
         guard let name = tokens.first?.lowercased(), Self.commands.contains(name) else { return }
         command = tokens.prefix(name == "role" ? 1 : 2).joined(separator: " ").lowercased()
+        if command.hasSuffix("-addr-by-name") { masterName = tokens.dropFirst(2).first.flatMap(Endpoint.plainHost) }
     }
 
     /// `10.0.0.1:6379`, also with the `[1]` of a database.

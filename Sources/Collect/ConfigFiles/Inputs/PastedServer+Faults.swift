@@ -14,7 +14,8 @@ extension PastedServer {
             (failures(in: list, but: heard) + openSlots(in: list, lines: lines)).map { (command, $0) }
         }
         let others = all.contains { $0.view != nil } ? [] : slotFaults
-        return (stated + others + linkFaults + roleFaults(among: all) + sentinelFaults(but: heard)).map {
+        let sentinels = sentinelFaults(but: heard) + disagreements(among: all)
+        return (stated + others + linkFaults + roleFaults(among: all) + sentinels).map {
             command,
             fault in
             ReportedFaultFact(fault, of: name.description, source: "\(name) \(command)")
@@ -107,6 +108,21 @@ extension PastedServer {
                 StatedFault(.syncFailed, peer: StatedFault.unnamedMaster, text: "master_link_status:down")
             )
         ]
+    }
+
+    /// The masters for which another Sentinel reports another address; an incomplete view fills no Sentinel table.
+    private func disagreements(among all: [PastedServer]) -> [(String, StatedFault)] {
+        watched.filter { $0.role == .master }.compactMap { line in
+            guard let master = line.text("name"), let own = line.endpoint, speaker != Speaker() else { return nil }
+            // Replies at one prompt may be from before and after a failover.
+            let others = all.filter { ![speaker, Speaker()].contains($0.speaker) }.flatMap(\.watched)
+            let differs = others.filter { $0.text("name") == master }.compactMap(\.endpoint).contains { other in
+                // A name, a masked host or a loopback address may stand for the same server.
+                other != own && other.hostIsAddress == own.hostIsAddress && other.isOnlyLocal == own.isOnlyLocal
+                    && [own, other].allSatisfy { Endpoint.unmaskedHost($0.host) != nil }
+            }
+            return differs ? ("SENTINEL", StatedFault(.mastersDiffer, peer: master, text: own.description)) : nil
+        }
     }
 
     private func sentinelFaults(but heard: Set<String>) -> [(String, StatedFault)] {

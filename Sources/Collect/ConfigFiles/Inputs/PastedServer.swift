@@ -106,7 +106,11 @@ struct PastedServer: Sendable {
         info = InfoText(info.entries.filter { !repeated.contains($0.section) } + later.info.entries)
         if !later.clusterInfo.entries.isEmpty { clusterInfo = later.clusterInfo }
         config = later.config + config
-        sentinel = sentinel.filter { !later.hasRecord($0) } + later.sentinel
+        // A bare address must not replace the complete record of the same master.
+        let changes = later.sentinel.filter { record in
+            !sentinel.contains { known in record.allSatisfy { known[$0.key] == $0.value } }
+        }
+        sentinel = sentinel.filter { known in !changes.contains { $0["name"] == known["name"] } } + changes
     }
 
     /// The time of the view, as Unix time in milliseconds; nil unless all other nodes respond to this node.

@@ -111,7 +111,8 @@ enum LogPatterns {
             [
                 "failed to configure tls", "failed opening unix socket", "opening unix socket", "failed finding tls",
                 "failed to configure locale", "failed creating the event loop", "no bind address is configured",
-                "missing connection type", "can't chdir to",
+                "missing connection type", "can't chdir to", "sentinel config file …is not writable",
+                "sentinel needs config file on disk", "sentinel started without a config file",
             ]
         ),
         (.noPasswordWarning, ["redis does not require authentication"]),
@@ -306,6 +307,7 @@ enum LogPatterns {
                 "background aof rewrite terminated with error", "background aof rewrite terminated by signal",
                 "error moving temp append only file", "error trying to rename the temporary aof",
                 "write error writing append only file", "unable to open the temp file",
+                "opening the temp file for aof rewrite",
             ]
         ),
         (.aofFsyncSlow, ["asynchronous aof fsync is taking too long"]),

@@ -183,7 +183,7 @@ struct LogState: Sendable {
             kinds += LogActivity.loadErrors
         }
         // These failures are only consequences if their cause is known.
-        if open[.diskFull] == nil { kinds += [.saveFailed, .aofWriteFailed, .aofRewriteFailed] }
+        if open[.diskFull] == nil, !failsToOpenAOF { kinds += [.saveFailed, .aofWriteFailed, .aofRewriteFailed] }
         let clusterDown = identity.membershipLoss == nil ? fault(.clusterFail, peer: members.keys.min()?.text) : nil
         let others = members.sorted { $0.key < $1.key }.map { id, record in
             StatedFault(
@@ -247,8 +247,14 @@ struct LogState: Sendable {
         var kinds = isRunning ? [.nodesConfUnwritable] : LogActivity.startErrors
         if open[.syncFailed] != nil { kinds.removeAll { $0 == .rdbVersionTooNew } }
         kinds += LogActivity.loadErrors.filter { open[$0]?.message.text.containsBytes(of: "Permission denied") == true }
+        if failsToOpenAOF { kinds.append(.aofWriteFailed) }
         if !isOpen(LogActivity.loadErrors + [.portTooHigh, .crash]) { kinds.append(.fatalError) }
         return kinds.lazy.compactMap { open[$0] }.first.map { StatedFault(.exits, text: $0.message.sanitized) }
+    }
+
+    /// A server that can't open its AOF during startup exits without another message.
+    private var failsToOpenAOF: Bool {
+        !isRunning && isOpen([.started]) && open[.aofWriteFailed]?.message.text.hasPrefix("Can't open") == true
     }
 
     /// A crash is reported even if the server has restarted.

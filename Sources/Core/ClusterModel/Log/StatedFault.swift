@@ -27,6 +27,7 @@ package struct StatedFault: Sendable, Hashable {
         case noQuorum = "no-quorum"
         case loneSentinel = "lone-sentinel"
         case loneMaster = "lone-master"
+        case mastersDiffer = "masters-differ"
         case noReplicas = "no-replicas"
         case noMajority = "no-majority"
         case identityLost = "identity-lost"

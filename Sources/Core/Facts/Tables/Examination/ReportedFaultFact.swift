@@ -8,7 +8,8 @@ package struct ReportedFaultFact: Fact {
     /// node-suspected, node-unreachable, master-down and sentinel-down (reported by a Sentinel), no-quorum,
     /// lone-sentinel, lone-master, no-replicas, no-majority, identity-lost, id-replaced, follows-itself,
     /// follows-replica, follows-internet, saves-to-system, cluster-mode-off, owner-without-address, slots-open,
-    /// slots-uncovered, slots-unlisted, slots-failed, views-differ, not-empty, join-hangs.
+    /// slots-uncovered, slots-unlisted, slots-failed, views-differ, not-empty, join-hangs, masters-differ (whose
+    /// peer is the name of the master).
     package var kind: String
     /// The other side: the master of a replica, the target of a slot, a former node ID, or the reporting node.
     package var peer: String?
